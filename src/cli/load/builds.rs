@@ -22,8 +22,7 @@ pub(super) async fn warn_of_unoptimised(operator: &Client) {
 /// Releases before 0.4.0 have no such label, and count as optimised.
 fn is_unoptimised(metrics: &str) -> bool {
     let label = format!("opt_level=\"{UNOPTIMISED_LEVEL}\"");
-    let mut lines = metrics.lines();
-    lines.any(|line| line.starts_with("mesto_build_info{") && line.contains(&label))
+    metrics.lines().any(|line| line.starts_with("mesto_build_info{") && line.contains(&label))
 }
 
 #[cfg(test)]

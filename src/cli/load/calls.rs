@@ -60,6 +60,7 @@ impl Nodes {
         let begin = self.next.fetch_add(1, Ordering::Relaxed) % self.addresses.len();
         let mut turn = begin;
         let mut answer = self.try_reachable(call, &mut turn).await;
+
         let pause = match &answer {
             Ok((503, _)) => Some(RETRY_PAUSE),
             Ok(_) => None,
@@ -69,7 +70,10 @@ impl Nodes {
             tokio::time::sleep(pause).await;
             answer = self.try_reachable(call, &mut turn).await;
         }
-        judge(call.kind, answer, turn > begin + 1)
+
+        // Skipping a node that takes no connection counts as a retry too.
+        let retried = turn > begin + 1;
+        judge(call.kind, answer, retried)
     }
 
     /// Goes round the nodes from `turn`, once at the most, until one takes the connection; `turn` is then behind that one.
@@ -87,8 +91,10 @@ impl Nodes {
                 }
             }
         };
-        let answer = tokio::time::timeout(REQUEST_TIMEOUT, round).await;
-        answer.unwrap_or(Err("timeout")).map_err(str::to_owned)
+        tokio::time::timeout(REQUEST_TIMEOUT, round)
+            .await
+            .unwrap_or(Err("timeout"))
+            .map_err(str::to_owned)
     }
 
     async fn try_once(&self, call: &Call, address: &str) -> reqwest::Result<(u16, Bytes)> {
@@ -102,6 +108,7 @@ impl Nodes {
         if let Some(body) = &call.body {
             request = request.header("Content-Type", "application/json").body(body.clone());
         }
+
         let response = request.send().await?;
         let status = response.status().as_u16();
         let body = response.bytes().await?;
@@ -113,14 +120,15 @@ impl Nodes {
 fn judge(kind: RequestKind, answer: Result<(u16, Bytes), String>, retried: bool) -> CallResponse {
     let (status, body) = match answer {
         Ok(answer) => answer,
-        Err(name) => {
+        Err(cause) => {
             return CallResponse {
-                outcome: RequestOutcome::Failed(name),
+                outcome: RequestOutcome::Failed(cause),
                 retried,
                 body: Bytes::new(),
             };
         }
     };
+
     let code = || serde_json::from_slice::<Problem>(&body).unwrap_or_default().code;
     let outcome = match (kind, status) {
         (RequestKind::Availability | RequestKind::Cancel, 200) | (RequestKind::Book, 201) => {

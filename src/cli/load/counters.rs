@@ -42,11 +42,13 @@ impl Counters {
     /// Adds the flush and sync counters from a text in the Prometheus exposition format.
     fn add(&mut self, text: &str) {
         for line in text.lines().filter(|line| !line.starts_with('#')) {
-            let Some((series, Ok(value))) =
-                line.rsplit_once(' ').map(|(series, value)| (series, value.parse::<f64>()))
-            else {
+            let Some((series, value)) = line.rsplit_once(' ') else {
                 continue;
             };
+            let Ok(value) = value.parse::<f64>() else {
+                continue;
+            };
+
             let name = series.split('{').next().unwrap_or_default();
             if let Some(bound) = series.strip_prefix(SYNCS) {
                 let bound = bound.trim_end_matches("\"}").to_owned();
@@ -61,11 +63,12 @@ impl Counters {
     /// counters that decreased are omitted.
     pub(super) fn since(&self, before: &Self) -> Self {
         let grown = |now: &BTreeMap<String, f64>, before: &BTreeMap<String, f64>| {
-            let grown = now.iter().filter_map(|(name, now)| {
-                let growth = now - before.get(name).copied().unwrap_or(0.0);
-                (growth >= 0.0).then(|| (name.clone(), growth))
-            });
-            grown.collect()
+            now.iter()
+                .filter_map(|(name, value)| {
+                    let growth = value - before.get(name).copied().unwrap_or(0.0);
+                    (growth >= 0.0).then(|| (name.clone(), growth))
+                })
+                .collect()
         };
         Self {
             flushes: grown(&self.flushes, &before.flushes),
@@ -86,16 +89,19 @@ impl Counters {
             .filter_map(|(bound, count)| Some((bound.parse().ok()?, *count)))
             .collect();
         buckets.sort_by(|(one, _), (other, _)| one.total_cmp(other));
-        let half = buckets.last().map(|(_, all)| all / 2.0)?;
-        let mut from = 0.0;
-        let mut below = 0.0;
+
+        // The counts are cumulative, so the last bucket has the total.
+        let half = buckets.last().map(|(_, total)| total / 2.0)?;
+        let mut lower_bound = 0.0;
+        let mut count_below = 0.0;
         for (bound, count) in buckets {
-            if count >= half && count > below {
-                let inside = (half - below) / (count - below);
-                let seconds: f64 = from + (bound - from) * inside;
+            if count >= half && count > count_below {
+                let fraction = (half - count_below) / (count - count_below);
+                let seconds: f64 = lower_bound + (bound - lower_bound) * fraction;
                 return seconds.is_finite().then(|| (seconds * 1_000_000.0).round() / 1_000.0);
             }
-            (from, below) = (bound, count);
+            lower_bound = bound;
+            count_below = count;
         }
         None
     }

@@ -18,11 +18,11 @@ use super::{
 use crate::cli::Client;
 
 /// How long the last requests may take to finish: a timeout, a pause and another timeout.
-const DRAIN: Duration = Duration::from_secs(65);
-/// How often tokens are looked at.
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(65);
+/// How often the users' tokens are checked, and refreshed if they are due.
 const REFRESH_EVERY: Duration = Duration::from_secs(20);
 
-/// Sends for the given time and sums up.
+/// Sends requests for the given time, and returns their summary.
 pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Summary> {
     check(args)?;
     let work = Arc::new(Workload::new(args, fixture, SystemClock.now_ms())?);
@@ -37,6 +37,7 @@ pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Sum
         None => open_loop(args, &work, &inflight).await?,
     };
     let elapsed = work.started.elapsed().saturating_sub(args.warmup());
+
     let after = Counters::read(&operator).await;
     let before = before.await?;
     view.stop();
@@ -56,6 +57,7 @@ fn check(args: &LoadArgs) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Starts a task that reads the nodes' counters when the warm-up ends.
 fn read_counters_when_warm(
     args: &LoadArgs,
     work: &Workload,
@@ -75,22 +77,32 @@ async fn open_loop(
     inflight: &Arc<AtomicU64>,
 ) -> anyhow::Result<u64> {
     let permits = Arc::new(Semaphore::new(args.max_inflight as usize));
-    let runtime = tokio::runtime::Handle::current();
-    let args_there = args.clone();
-    let work_there = Arc::clone(work);
-    let inflight = Arc::clone(inflight);
-    let permits_there = Arc::clone(&permits);
+
     // A thread of its own: the runtime's timers are a millisecond coarse, which would be added to
     // every latency.
-    let dispatcher = tokio::task::spawn_blocking(move || {
-        dispatch(&args_there, &work_there, &inflight, &permits_there, &runtime)
-    });
+    let dispatcher = {
+        let args = args.clone();
+        let work = Arc::clone(work);
+        let inflight = Arc::clone(inflight);
+        let permits = Arc::clone(&permits);
+        let runtime = tokio::runtime::Handle::current();
+        tokio::task::spawn_blocking(move || dispatch(&args, &work, &inflight, &permits, &runtime))
+    };
     let sent = dispatcher.await.context("the dispatcher failed")?;
-    let drained = tokio::time::timeout(DRAIN, permits.acquire_many(args.max_inflight)).await;
-    ensure!(drained.is_ok(), "some requests were not answered within {} s", DRAIN.as_secs());
+
+    // Each request holds a permit, so all permits are free when the last one has ended.
+    let drained =
+        tokio::time::timeout(DRAIN_TIMEOUT, permits.acquire_many(args.max_inflight)).await;
+    ensure!(
+        drained.is_ok(),
+        "some requests were not answered within {} s",
+        DRAIN_TIMEOUT.as_secs()
+    );
     Ok(sent)
 }
 
+/// Starts each request on the runtime when it is due and a permit is free. Blocks the thread, and
+/// returns the number of requests that were due after the warm-up.
 fn dispatch(
     args: &LoadArgs,
     work: &Arc<Workload>,
@@ -103,15 +115,18 @@ fn dispatch(
     let mut random = StdRng::seed_from_u64(args.seed);
     let schedule = Schedule::new(args.rate, args.arrivals, args.seed.wrapping_add(1));
     let mut sent = 0;
+
     for (number, due) in (0_u64..).zip(schedule.take_while(|due| *due < until)) {
         let intended = work.started + due;
         std::thread::sleep(intended.saturating_duration_since(Instant::now()));
         let Ok(permit) = runtime.block_on(Arc::clone(permits).acquire_owned()) else {
             break;
         };
+
         let user = random.random_range(0..users);
         let plan = work.plan(&mut random, user, number);
         sent += u64::from(due >= args.warmup());
+
         inflight.fetch_add(1, Ordering::Relaxed);
         let work = Arc::clone(work);
         let inflight = Arc::clone(inflight);
@@ -124,15 +139,17 @@ fn dispatch(
     sent
 }
 
+/// Runs the closed loop, and returns the number of requests that began after the warm-up.
 async fn closed_loop(
     args: &LoadArgs,
     work: &Arc<Workload>,
     inflight: &Arc<AtomicU64>,
     clients: u32,
 ) -> u64 {
-    let warm = work.started + args.warmup();
-    let until = warm + args.duration();
-    let think = args.think_ms;
+    let warm_at = work.started + args.warmup();
+    let until = warm_at + args.duration();
+    let think_ms = args.think_ms;
+
     let mut tasks = JoinSet::new();
     for client in 0..clients {
         let work = Arc::clone(work);
@@ -145,15 +162,17 @@ async fn closed_loop(
                 if now >= until {
                     break;
                 }
+
                 // Each client is a separate user, and the number makes every request unique.
                 let plan =
                     work.plan(&mut random, client as usize, (u64::from(client) << 40) | number);
                 inflight.fetch_add(1, Ordering::Relaxed);
                 work.execute(plan, now).await;
                 inflight.fetch_sub(1, Ordering::Relaxed);
-                sent += u64::from(now >= warm);
-                if think > 0 {
-                    let pause_ms = random.random_range(0..=2 * u64::from(think));
+                sent += u64::from(now >= warm_at);
+
+                if think_ms > 0 {
+                    let pause_ms = random.random_range(0..=2 * u64::from(think_ms));
                     tokio::time::sleep(Duration::from_millis(pause_ms)).await;
                 }
             }

@@ -31,27 +31,30 @@ const PATH: &str = "/api/v1/admin/bookings/import";
 const PAGES_AT_ONCE: usize = 4;
 const VIEW_EVERY: Duration = Duration::from_secs(1);
 
-/// Imports `bookings` bookings and sums up.
+/// Imports `bookings` bookings and returns their summary.
 pub(super) async fn run(
     args: &LoadArgs,
     operator: &Client,
     fixture: &Fixture,
     bookings: u64,
 ) -> anyhow::Result<Summary> {
+    // In one slot each user needs a desk of their own.
     let users = fixture.users.len().min(fixture.desks.len());
-    let room = SLOTS.unsigned_abs() * users as u64;
+    let capacity = SLOTS.unsigned_abs() * users as u64;
     let all = args.fill_from..args.fill_from.saturating_add(bookings);
     ensure!(
-        all.end <= room,
-        "{users} users on {} desks have room for {room} bookings; raise --users and --desks",
+        all.end <= capacity,
+        "{users} users on {} desks have room for {capacity} bookings; raise --users and --desks",
         fixture.desks.len()
     );
+
     let imported = Arc::new(AtomicU64::new(0));
     let refused = AtomicU64::new(0);
     let tally = Tally::new();
-    let view = (!args.quiet).then(|| progress(Arc::clone(&imported), bookings));
+    let view = (!args.quiet).then(|| show_progress(Arc::clone(&imported), bookings));
     let before = Counters::read(operator).await;
     let began = Instant::now();
+
     let pages = all.clone().step_by(MAX_IMPORT_ROWS).map(|first| {
         let last = (first + MAX_IMPORT_ROWS as u64).min(all.end);
         page(fixture, users as u64, first..last)
@@ -66,6 +69,7 @@ pub(super) async fn run(
         })
         .await?;
     let elapsed = began.elapsed();
+
     if let Some(view) = view {
         view.abort();
     }
@@ -82,6 +86,7 @@ fn place(number: u64, users: u64, desks: u64) -> (u64, u64, u64) {
     (user, (user + slot * users) % desks, slot)
 }
 
+/// Builds the body of one import, with the bookings of these numbers.
 fn page(fixture: &Fixture, users: u64, numbers: std::ops::Range<u64>) -> Value {
     let at = |position: u64| {
         usize::try_from(position).expect("positions are below the number of users and desks")
@@ -108,6 +113,7 @@ async fn import(operator: &Client, page: Value, tally: &Tally) -> anyhow::Result
     let began = Instant::now();
     let answer = operator.expect(Method::POST, PATH, Some(&page)).await?;
     let latency = began.elapsed();
+
     tally.record(Sample {
         kind: RequestKind::Book,
         latency,
@@ -115,13 +121,14 @@ async fn import(operator: &Client, page: Value, tally: &Tally) -> anyhow::Result
         retried: false,
         warmup: false,
     });
+
     let accepted = answer["accepted"]
         .as_u64()
         .context("the answer to an import does not say how many were imported")?;
     Ok((accepted, rows.saturating_sub(accepted)))
 }
 
-fn progress(imported: Arc<AtomicU64>, bookings: u64) -> tokio::task::JoinHandle<()> {
+fn show_progress(imported: Arc<AtomicU64>, bookings: u64) -> tokio::task::JoinHandle<()> {
     let in_place = std::io::stderr().is_terminal();
     tokio::spawn(async move {
         let mut last = 0;

@@ -103,6 +103,7 @@ pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Resul
         is_furnished: true,
     };
     let (halls, desks) = space.put(operator).await?;
+
     let first_slot = first_slot(i64::try_from(SystemClock.now_ms() / 1_000)?);
     let users = users(args, operator, first_slot).await?;
     Ok(Fixture {
@@ -116,6 +117,8 @@ pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Resul
     })
 }
 
+/// Prepares all users, a few at a time. The slots at which they begin are spread evenly over the
+/// run's slots.
 async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::Result<Vec<User>> {
     let secret = args.cluster.operator_token()?;
     let client = Client::over(
@@ -123,38 +126,51 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
         operator.nodes().to_vec(),
         Duration::from_secs(args.cluster.timeout_s.max(60)),
     )?;
+
     let spread = SLOTS / i64::try_from(args.users)?;
     // Whether the passwords derive from an earlier operator token. The remaining users then skip a sign-in that would fail.
     let is_rotated = &AtomicBool::new(false);
-    let each = (0..args.users).map(|number| {
+
+    let tasks = (0..args.users).map(|number| {
         let client = client.clone();
         let email = format!("load-{:04}@example.com", number + 1);
         let password = password_of(secret.expose(), &email);
         async move {
             let start = i64::try_from(number)? * spread;
-            let prepared = async {
-                // Users of an earlier run are not registered again: refusals count as failed attempts from this address.
-                if !demo::exists(operator, &email).await? {
-                    register(&client, &email, &password).await?;
-                }
-                let sign_in = || sign_in(&client, &email, &password, first_slot, start);
-                if !is_rotated.load(Ordering::Relaxed) {
-                    match sign_in().await {
-                        Err(error) if is_unauthorized(&error) => {
-                            is_rotated.store(true, Ordering::Relaxed);
-                        }
-                        user => return user,
-                    }
-                }
-                let path = format!("/api/v1/admin/users/{email}/password");
-                let body = json!({ "password": password });
-                operator.expect(Method::PUT, &path, Some(&body)).await?;
-                sign_in().await
-            };
-            prepared.await.with_context(|| format!("the user {email} could not be prepared"))
+            prepare_user(operator, &client, &email, &password, first_slot, start, is_rotated)
+                .await
+                .with_context(|| format!("the user {email} could not be prepared"))
         }
     });
-    futures_util::stream::iter(each).buffered(REGISTER_AT_ONCE).try_collect().await
+    futures_util::stream::iter(tasks).buffered(REGISTER_AT_ONCE).try_collect().await
+}
+
+/// Registers a user unless the account exists, and signs in. If the password is refused, the operator sets it anew.
+async fn prepare_user(
+    operator: &Client,
+    client: &Client,
+    email: &str,
+    password: &str,
+    first_slot: i64,
+    start: i64,
+    is_rotated: &AtomicBool,
+) -> anyhow::Result<User> {
+    // Users of an earlier run are not registered again: refusals count as failed attempts from this address.
+    if !demo::exists(operator, email).await? {
+        register(client, email, password).await?;
+    }
+
+    if !is_rotated.load(Ordering::Relaxed) {
+        match sign_in(client, email, password, first_slot, start).await {
+            Err(error) if is_unauthorized(&error) => is_rotated.store(true, Ordering::Relaxed),
+            user => return user,
+        }
+    }
+
+    let path = format!("/api/v1/admin/users/{email}/password");
+    let body = json!({ "password": password });
+    operator.expect(Method::PUT, &path, Some(&body)).await?;
+    sign_in(client, email, password, first_slot, start).await
 }
 
 /// Derives the password of a load test user. It cannot be computed without the operator token.
@@ -177,6 +193,8 @@ async fn register(client: &Client, email: &str, password: &str) -> anyhow::Resul
     Ok(())
 }
 
+/// Signs a user in. The user books on after the last run's newest booking, or else from the slot
+/// `start`.
 async fn sign_in(
     client: &Client,
     email: &str,
@@ -188,15 +206,15 @@ async fn sign_in(
     let session = client.expect(Method::POST, "/api/v1/sessions", Some(&account)).await?;
     let tokens = Tokens::of(&session)?;
     let id = session["user"]["id"].as_str().context("the session names no user")?.to_owned();
-    let mine = client.clone().with_token(&tokens.access);
+    let signed_in = client.clone().with_token(&tokens.access);
+
     // Keeps emails to made-up addresses from delaying those to real members.
-    mine.expect(
-        Method::PUT,
-        "/api/v1/me/notifications",
-        Some(&json!({ "booked": false, "changed": false, "cancelled": false, "no_show": false })),
-    )
-    .await?;
-    let newest = mine.expect(Method::GET, "/api/v1/bookings?status=active&limit=1", None).await?;
+    let no_emails =
+        json!({ "booked": false, "changed": false, "cancelled": false, "no_show": false });
+    signed_in.expect(Method::PUT, "/api/v1/me/notifications", Some(&no_emails)).await?;
+
+    let newest =
+        signed_in.expect(Method::GET, "/api/v1/bookings?status=active&limit=1", None).await?;
     let next_slot = slot_after(&newest["items"][0], first_slot).unwrap_or(start);
     Ok(User {
         id,

@@ -82,6 +82,7 @@ impl FromStr for Mix {
             ensure!(weight <= 1_000_000, "the weight of {name} is above 1000000");
             weights[kind.position()] = weight;
         }
+
         let mix = Self { weights };
         ensure!(mix.total() > 0, "every weight is 0");
         ensure!(

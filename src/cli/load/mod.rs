@@ -55,13 +55,29 @@ pub(crate) struct LoadArgs {
     #[command(flatten)]
     cluster: ClusterArgs,
     /// How long to send
-    #[arg(long, value_name = "SECONDS", default_value_t = 30, value_parser = clap::value_parser!(u64).range(1..=MAX_SECONDS))]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        default_value_t = 30,
+        value_parser = clap::value_parser!(u64).range(1..=MAX_SECONDS)
+    )]
     seconds: u64,
     /// How long to send before anything is counted
-    #[arg(long, value_name = "SECONDS", default_value_t = 2, value_parser = clap::value_parser!(u64).range(0..=600))]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        default_value_t = 2,
+        value_parser = clap::value_parser!(u64).range(0..=600)
+    )]
     warmup_s: u64,
     /// Open loop: the number of requests that start each second, regardless of the responses
-    #[arg(long, value_name = "PER_SECOND", default_value_t = 100, conflicts_with = "clients", value_parser = clap::value_parser!(u32).range(1..=200_000))]
+    #[arg(
+        long,
+        value_name = "PER_SECOND",
+        default_value_t = 100,
+        conflicts_with = "clients",
+        value_parser = clap::value_parser!(u32).range(1..=200_000)
+    )]
     rate: u32,
     /// When requests of the open loop start
     #[arg(long, value_enum, default_value_t = Arrivals::Poisson)]
@@ -71,7 +87,12 @@ pub(crate) struct LoadArgs {
     clients: Option<u32>,
     /// How long a client of the closed loop pauses between a response and its next request, on average; people read before they
     /// click
-    #[arg(long, value_name = "MILLISECONDS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=60_000))]
+    #[arg(
+        long,
+        value_name = "MILLISECONDS",
+        default_value_t = 0,
+        value_parser = clap::value_parser!(u32).range(0..=60_000)
+    )]
     think_ms: u32,
     /// The request mix: weights of availability, book and cancel
     #[arg(long, value_name = "MIX", default_value = "availability=80,book=15,cancel=5")]
@@ -80,19 +101,45 @@ pub(crate) struct LoadArgs {
     #[arg(long, value_enum, default_value_t = Pattern::Spread)]
     pattern: Pattern,
     /// How many users send; they are registered once and used again
-    #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=MAX_USERS))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = 100,
+        value_parser = clap::value_parser!(u64).range(1..=MAX_USERS)
+    )]
     users: u64,
     /// How many desks the space under load has
-    #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(1..=MAX_DESKS))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = 200,
+        value_parser = clap::value_parser!(u64).range(1..=MAX_DESKS)
+    )]
     desks: u64,
     /// Instead of sending a mix: import this many bookings, as fast as the cluster takes them
-    #[arg(long, value_name = "BOOKINGS", conflicts_with_all = ["rate", "clients"], value_parser = clap::value_parser!(u64).range(1..=20_000_000))]
+    #[arg(
+        long,
+        value_name = "BOOKINGS",
+        conflicts_with_all = ["rate", "clients"],
+        value_parser = clap::value_parser!(u64).range(1..=20_000_000)
+    )]
     fill: Option<u64>,
     /// The number of bookings that an earlier fill imported, with as many users and desks: continue after them
-    #[arg(long, value_name = "BOOKINGS", default_value_t = 0, requires = "fill", value_parser = clap::value_parser!(u64).range(0..=20_000_000))]
+    #[arg(
+        long,
+        value_name = "BOOKINGS",
+        default_value_t = 0,
+        requires = "fill",
+        value_parser = clap::value_parser!(u64).range(0..=20_000_000)
+    )]
     fill_from: u64,
     /// The most requests under way; the open loop waits (and counts the wait) beyond it
-    #[arg(long, value_name = "N", default_value_t = 2_048, value_parser = clap::value_parser!(u32).range(1..=20_000))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = 2_048,
+        value_parser = clap::value_parser!(u32).range(1..=20_000)
+    )]
     max_inflight: u32,
     /// The seed of every random choice
     #[arg(long, value_name = "N", default_value_t = 1)]
@@ -123,9 +170,12 @@ pub(crate) enum Pattern {
 pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let nodes = args.cluster.addresses()?;
     ensure!(!nodes.is_empty(), "there is no node to send to");
-    if let Some(remote) = nodes.iter().find(|node| !node.is_loopback() && !args.allow_remote) {
+    if !args.allow_remote
+        && let Some(remote) = nodes.iter().find(|node| !node.is_loopback())
+    {
         anyhow::bail!("{remote} is another machine; pass --allow-remote if it is yours to load");
     }
+
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
@@ -138,10 +188,12 @@ async fn drive(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let operator = args.cluster.client()?;
     builds::warn_of_unoptimised(&operator).await;
     let fixture = fixture::prepare(args, &operator).await?;
+
     let summary = match args.fill {
         Some(bookings) => fill::run(args, &operator, &fixture, bookings).await?,
         None => engine::run(args, fixture).await?,
     };
+
     let lines = if args.json { vec![summary.to_json().to_string()] } else { summary.to_lines() };
     for line in lines {
         crate::cli::say(&line);

@@ -13,7 +13,7 @@ use super::work::Workload;
 
 const QUANTILES: [(&str, f64); 6] =
     [("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99_9", 0.999), ("p99_99", 0.9999), ("max", 1.0)];
-/// How many examples of a broken promise are shown.
+/// How many examples of a double booking are shown.
 const MAX_EXAMPLES: usize = 5;
 
 #[derive(Debug)]
@@ -47,11 +47,18 @@ impl Summary {
     ) -> Self {
         let kinds: Vec<(RequestKind, KindTally)> =
             RequestKind::ALL.into_iter().map(|kind| (kind, work.tally.kind(kind))).collect();
-        Self::of_counts(&way(args), sent, elapsed, &kinds, &work.tally.doubles(), counters)
+        Self::of_counts(
+            &describe_mode(args),
+            sent,
+            elapsed,
+            &kinds,
+            &work.tally.doubles(),
+            counters,
+        )
     }
 
     fn of_counts(
-        way: &str,
+        mode: &str,
         sent: u64,
         elapsed: Duration,
         kinds: &[(RequestKind, KindTally)],
@@ -59,16 +66,17 @@ impl Summary {
         counters: &Counters,
     ) -> Self {
         let seconds = elapsed.as_secs_f64().max(f64::EPSILON);
+        let served: u64 = kinds.iter().map(|(_, tally)| tally.done + tally.conflicts).sum();
         let unexpected: u64 = kinds.iter().flat_map(|(_, tally)| tally.unexpected.values()).sum();
+        let is_good = unexpected == 0 && doubles.is_empty() && served > 0;
+
         let per_kind: serde_json::Map<String, Value> = kinds
             .iter()
             .filter(|(_, tally)| tally.total() > 0)
             .map(|(kind, tally)| (kind.name().to_owned(), kind_json(tally, seconds)))
             .collect();
-        let served: u64 = kinds.iter().map(|(_, tally)| tally.done + tally.conflicts).sum();
-        let is_good = unexpected == 0 && doubles.is_empty() && served > 0;
         let json = json!({
-            "mode": way,
+            "mode": mode,
             "seconds": round(seconds),
             "sent": sent,
             "served": served,
@@ -80,7 +88,23 @@ impl Summary {
             "log_sync_ms": counters.sync_ms(),
             "good": is_good,
         });
-        let lines = lines(way, sent, served, seconds, kinds, doubles, counters, is_good);
+
+        let heading = format!(
+            "{mode}, {seconds:.1} s: {sent} sent, {served} served, {:.0}/s",
+            count(served) / seconds
+        );
+        let verdict = if is_good {
+            "no answer was wrong, and no desk was given twice"
+        } else {
+            "NOT GOOD: something above is wrong, or nothing was served"
+        };
+        let mut lines = vec![heading, String::new()];
+        lines.extend(table_lines(kinds, seconds));
+        lines.push(String::new());
+        lines.extend(problem_lines(kinds, doubles));
+        lines.extend(counters.lines(seconds));
+        lines.push(verdict.to_owned());
+
         Self { json, lines, is_good }
     }
 
@@ -95,6 +119,7 @@ impl Summary {
         let seconds = elapsed.as_secs_f64().max(f64::EPSILON);
         let rate = round(count(imported) / seconds);
         let is_good = imported > 0;
+
         let mut lines = vec![
             format!(
                 "imported {imported} bookings in {seconds:.1} s: {rate:.0} bookings/s; {refused} were taken already"
@@ -107,6 +132,7 @@ impl Summary {
             ),
         ];
         lines.extend(counters.lines(seconds));
+
         let json = json!({
             "mode": "fill",
             "seconds": round(seconds),
@@ -122,7 +148,7 @@ impl Summary {
     }
 }
 
-fn way(args: &LoadArgs) -> String {
+fn describe_mode(args: &LoadArgs) -> String {
     match args.clients {
         Some(clients) => format!("closed loop, {clients} clients"),
         None => format!("open loop, {}/s", args.rate),
@@ -146,38 +172,23 @@ fn kind_json(tally: &KindTally, seconds: f64) -> Value {
     })
 }
 
-#[expect(clippy::too_many_arguments, reason = "the parts of one report, each used once")]
-fn lines(
-    way: &str,
-    sent: u64,
-    served: u64,
-    seconds: f64,
-    kinds: &[(RequestKind, KindTally)],
-    doubles: &[String],
-    counters: &Counters,
-    is_good: bool,
-) -> Vec<String> {
-    let mut lines = vec![
-        format!(
-            "{way}, {seconds:.1} s: {sent} sent, {served} served, {:.0}/s",
-            count(served) / seconds
-        ),
-        String::new(),
-        format!(
-            "{:<13}{:>10}{:>9}{:>10}{:>9}{:>9}   {:>9}{:>9}{:>9}{:>9}{:>9}",
-            "",
-            "done",
-            "done/s",
-            "conflicts",
-            "retried",
-            "failed",
-            "p50 ms",
-            "p90 ms",
-            "p99 ms",
-            "p99.9 ms",
-            "max ms"
-        ),
-    ];
+/// The table of counts and latencies, with a row for each kind that was sent.
+fn table_lines(kinds: &[(RequestKind, KindTally)], seconds: f64) -> Vec<String> {
+    let mut lines = vec![format!(
+        "{:<13}{:>10}{:>9}{:>10}{:>9}{:>9}   {:>9}{:>9}{:>9}{:>9}{:>9}",
+        "",
+        "done",
+        "done/s",
+        "conflicts",
+        "retried",
+        "failed",
+        "p50 ms",
+        "p90 ms",
+        "p99 ms",
+        "p99.9 ms",
+        "max ms"
+    )];
+
     for (kind, tally) in kinds.iter().filter(|(_, tally)| tally.total() > 0) {
         lines.push(format!(
             "{:<13}{:>10}{:>9.0}{:>10}{:>9}{:>9}   {:>9.2}{:>9.2}{:>9.2}{:>9.2}{:>9.2}",
@@ -194,7 +205,12 @@ fn lines(
             tally.quantile_ms(1.0),
         ));
     }
-    lines.push(String::new());
+    lines
+}
+
+/// A line for each kind of failure and of unexpected response, and for the first double bookings.
+fn problem_lines(kinds: &[(RequestKind, KindTally)], doubles: &[String]) -> Vec<String> {
+    let mut lines = Vec::new();
     for (kind, tally) in kinds {
         for (name, times) in &tally.failed {
             lines.push(format!("failed: {}, {times} times: {name}", kind.name()));
@@ -203,21 +219,14 @@ fn lines(
             lines.push(format!("UNEXPECTED: {} was answered {name} {times} times", kind.name()));
         }
     }
+
     for double in doubles.iter().take(MAX_EXAMPLES) {
         lines.push(format!("DOUBLE BOOKING: {double} was acknowledged twice"));
     }
-    lines.extend(counters.lines(seconds));
-    lines.push(
-        if is_good {
-            "no answer was wrong, and no desk was given twice"
-        } else {
-            "NOT GOOD: something above is wrong, or nothing was served"
-        }
-        .to_owned(),
-    );
     lines
 }
 
+/// Rounds to two decimal places.
 pub(super) fn round(number: f64) -> f64 {
     (number * 100.0).round() / 100.0
 }

@@ -52,8 +52,11 @@ impl Space<'_> {
     ) -> anyhow::Result<(Vec<String>, Vec<String>)> {
         let Self { slug, desks, .. } = *self;
         let path = format!("/api/v1/admin/spaces/{slug}");
-        let created = operator.call("PUT", &path, Some(&self.document())).await;
-        created.context("the space under load could not be created")?;
+        operator
+            .call("PUT", &path, Some(&self.document()))
+            .await
+            .context("the space under load could not be created")?;
+
         let path = format!("/api/v1/spaces/{slug}");
         let (halls, found) = halls_and_desks(&operator.call("GET", &path, None).await?)?;
         ensure!(
@@ -95,6 +98,7 @@ impl Space<'_> {
                 "active": true,
             })
         });
+
         json!({
             "name": format!("Hall {}", hall + 1),
             "plan": { "width": 1260, "height": 660, "walls": [], "labels": [] },
@@ -105,20 +109,19 @@ impl Space<'_> {
 }
 
 fn text(object: &Value, name: &str) -> anyhow::Result<String> {
-    let text = object[name].as_str().map(str::to_owned);
-    text.with_context(|| format!("the response has no {name}"))
+    object[name].as_str().map(str::to_owned).with_context(|| format!("the response has no {name}"))
 }
 
 fn halls_and_desks(space: &Value) -> anyhow::Result<(Vec<String>, Vec<String>)> {
     let mut halls = Vec::new();
     let mut desks = Vec::new();
-    let listed = space["halls"].as_array();
-    for hall in listed.context("the space has no halls")? {
+    for hall in space["halls"].as_array().context("the space has no halls")? {
         halls.push(text(hall, "id")?);
         for desk in hall["desks"].as_array().into_iter().flatten() {
             desks.push((text(desk, "label")?, text(desk, "id")?));
         }
     }
+
     desks.sort();
     Ok((halls, desks.into_iter().map(|(_label, id)| id).collect()))
 }
@@ -150,8 +153,8 @@ impl Tokens {
     /// Gets the next tokens. Doing so twice with the same ones ends the session.
     pub(crate) async fn refresh(&self, api: &impl Api) -> anyhow::Result<Self> {
         let body = json!({ "refresh_token": self.refresh });
-        let session = api.call("POST", "/api/v1/sessions/refresh", Some(&body));
-        Self::of(&session.await?)
+        let session = api.call("POST", "/api/v1/sessions/refresh", Some(&body)).await?;
+        Self::of(&session)
     }
 }
 

@@ -43,7 +43,9 @@ pub(super) struct Sample {
 #[derive(Debug)]
 pub(super) struct Tally {
     kinds: [Mutex<KindTally>; RequestKind::ALL.len()],
+    /// The acknowledged bookings, each as the position of its desk and its start in seconds.
     held: Mutex<BTreeSet<(usize, i64)>>,
+    /// A description of each double booking.
     doubles: Mutex<Vec<String>>,
 }
 
@@ -118,6 +120,7 @@ impl Tally {
             kind.recent.reset();
             failures_so_far += kind.failed.values().chain(kind.unexpected.values()).sum::<u64>();
         }
+
         Recent {
             answers: all.len(),
             p50_ms: quantile_ms(&all, 0.5),
@@ -147,13 +150,14 @@ impl KindTally {
         if sample.warmup && !matches!(sample.outcome, RequestOutcome::Unexpected(_)) {
             return;
         }
+
         self.whole.saturating_record(micros.max(1));
         self.retried += u64::from(sample.retried);
         match sample.outcome {
             RequestOutcome::Done => self.done += 1,
             RequestOutcome::Conflict => self.conflicts += 1,
-            RequestOutcome::Failed(name) => note(&mut self.failed, name),
-            RequestOutcome::Unexpected(name) => note(&mut self.unexpected, name),
+            RequestOutcome::Failed(name) => count_error(&mut self.failed, name),
+            RequestOutcome::Unexpected(name) => count_error(&mut self.unexpected, name),
         }
     }
 
@@ -168,9 +172,10 @@ impl KindTally {
     }
 }
 
-fn note(names: &mut BTreeMap<String, u64>, name: String) {
-    let known = names.len() < MAX_ERROR_KINDS || names.contains_key(&name);
-    *names.entry(if known { name } else { "others".to_owned() }).or_default() += 1;
+/// Counts an error under its name, or under "others" once [`MAX_ERROR_KINDS`] names are in use.
+fn count_error(names: &mut BTreeMap<String, u64>, name: String) {
+    let has_room = names.len() < MAX_ERROR_KINDS || names.contains_key(&name);
+    *names.entry(if has_room { name } else { "others".to_owned() }).or_default() += 1;
 }
 
 fn new_histogram() -> Histogram<u64> {

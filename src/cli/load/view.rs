@@ -27,16 +27,18 @@ impl LiveDisplay {
         if args.quiet {
             return Self { task: None, in_place: false };
         }
+
         let warmup = args.warmup();
         let task = tokio::spawn(async move {
             let mut ticks = tokio::time::interval(Duration::from_secs(1));
+            // The first tick completes at once.
             ticks.tick().await;
             loop {
                 ticks.tick().await;
                 let elapsed = work.started.elapsed();
                 let recent = work.tally.take_recent();
-                let now = inflight.load(Ordering::Relaxed);
-                show(&line(elapsed, elapsed < warmup, &recent, now), in_place);
+                let under_way = inflight.load(Ordering::Relaxed);
+                show(&line(elapsed, elapsed < warmup, &recent, under_way), in_place);
             }
         });
         Self { task: Some(task), in_place }

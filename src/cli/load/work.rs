@@ -6,7 +6,7 @@ use rand::RngExt as _;
 use rand::rngs::StdRng;
 use serde::Deserialize;
 
-use super::calls::{Call, Nodes};
+use super::calls::{Call, CallResponse, Nodes};
 use super::fixture::{Fixture, rfc3339};
 use super::mix::{Mix, RequestKind};
 use super::setup::{SLOT_S, SLOTS};
@@ -32,8 +32,11 @@ pub(super) struct Workload {
     pattern: Pattern,
     /// When the run began.
     pub(super) started: Instant,
+    /// The slot at which the hot pattern begins.
     hot_start: i64,
+    /// Distinguishes this run's idempotency keys from those of other runs.
     run: u64,
+    /// When the warm-up ends.
     warm_at: Instant,
 }
 
@@ -63,8 +66,7 @@ impl Workload {
         let nodes = Nodes::new(&fixture.transport, &fixture.nodes)?;
         let timeout = Duration::from_secs(args.cluster.timeout_s);
         let client = Client::over(fixture.transport.clone(), fixture.nodes.clone(), timeout)?;
-        let mix = args.mix.clone();
-        let pattern = args.pattern;
+
         let hot_start = i64::try_from(run % SLOTS.unsigned_abs())?;
         let started = Instant::now();
         let warm_at = started + args.warmup();
@@ -73,8 +75,8 @@ impl Workload {
             nodes,
             client,
             tally: Tally::new(),
-            mix,
-            pattern,
+            mix: args.mix.clone(),
+            pattern: args.pattern,
             started,
             hot_start,
             run,
@@ -90,6 +92,7 @@ impl Workload {
         } else {
             None
         };
+
         let target = match (kind, held) {
             (RequestKind::Availability, _) => RequestTarget::Availability {
                 hall: random.random_range(0..self.fixture.halls.len()),
@@ -124,39 +127,25 @@ impl Workload {
         }
     }
 
-    /// Does it, and counts it. `intended` is when it should have started.
+    /// Sends a request and records its result. `intended` is when it should have started.
     pub(super) async fn execute(&self, plan: PlannedRequest, intended: Instant) {
         if let RequestTarget::Held { desk, slot, .. } = &plan.target {
             self.tally.release(*desk, self.fixture.starts_at_s(*slot));
         }
-        let call = self.call(&plan);
-        let mut reply = self.nodes.send(&call).await;
-        if matches!(&reply.outcome, RequestOutcome::Unexpected(what) if what == "401 token_expired")
-        {
-            let refresh = self.fixture.users[plan.user].refresh_after(&self.client, &call.token);
-            if Box::pin(refresh).await.is_ok() {
-                reply = self.nodes.send(&self.call(&plan)).await;
-                reply.retried = true;
-            }
-        }
+
+        let reply = self.send(&plan).await;
         let latency = intended.elapsed();
+
         let mut outcome = reply.outcome;
-        if let (RequestTarget::Desk { desk, slot }, RequestOutcome::Done) = (&plan.target, &outcome)
+        if outcome == RequestOutcome::Done
+            && let RequestTarget::Desk { desk, slot } = plan.target
         {
             match serde_json::from_slice::<Booked>(&reply.body) {
-                Ok(booked) => {
-                    self.tally.acknowledge(*desk, self.fixture.starts_at_s(*slot));
-                    // Bookings only need to be remembered if the mix cancels some.
-                    if self.mix.has(RequestKind::Cancel) {
-                        self.fixture.users[plan.user]
-                            .held
-                            .lock()
-                            .push_back((booked.id, *desk, *slot));
-                    }
-                }
+                Ok(booked) => self.note_booking(plan.user, booked.id, desk, slot),
                 Err(_) => outcome = RequestOutcome::Unexpected("201 without a booking".to_owned()),
             }
         }
+
         let warmup = intended < self.warm_at;
         self.tally.record(Sample {
             kind: plan.kind,
@@ -165,6 +154,31 @@ impl Workload {
             retried: reply.retried,
             warmup,
         });
+    }
+
+    /// Sends a request. If the user's token has expired, refreshes it and sends the request once more.
+    async fn send(&self, plan: &PlannedRequest) -> CallResponse {
+        let call = self.call(plan);
+        let mut reply = self.nodes.send(&call).await;
+
+        if let RequestOutcome::Unexpected(cause) = &reply.outcome
+            && cause == "401 token_expired"
+        {
+            let user = &self.fixture.users[plan.user];
+            if Box::pin(user.refresh_after(&self.client, &call.token)).await.is_ok() {
+                reply = self.nodes.send(&self.call(plan)).await;
+                reply.retried = true;
+            }
+        }
+        reply
+    }
+
+    fn note_booking(&self, user: usize, id: String, desk: usize, slot: i64) {
+        self.tally.acknowledge(desk, self.fixture.starts_at_s(slot));
+        // Bookings only need to be remembered if the mix cancels some.
+        if self.mix.has(RequestKind::Cancel) {
+            self.fixture.users[user].held.lock().push_back((id, desk, slot));
+        }
     }
 
     fn call(&self, plan: &PlannedRequest) -> Call {
@@ -185,6 +199,7 @@ impl Workload {
             }
             RequestTarget::Held { id, .. } => (format!("/api/v1/bookings/{id}/cancel"), None),
         };
+
         let key = (plan.kind != RequestKind::Availability).then(|| plan.key.clone());
         Call { kind: plan.kind, path, token, body, key }
     }
