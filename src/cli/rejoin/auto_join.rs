@@ -11,14 +11,16 @@ use mesto_service::doctor::WAITING_TO_JOIN;
 use mesto_storage::DataDir;
 use tokio::sync::watch;
 
+use super::machine::{Machine, RejoinReason};
 use super::own_address::check_own_address;
 use super::restart::{JOIN_VARIABLE, restart_with};
-use super::{Machine, RejoinReason, directory, find_cluster, other_addresses};
+use super::{directory, find_cluster, other_addresses};
 use crate::config::{Config, NodeSettings, read_own_member_list};
 use crate::node::{MustJoin, answer_probes, foreign_data_owner, stop_signal};
 
-/// How long one attempt may take, and the pause before the next.
-const PATIENCE: Duration = Duration::from_secs(15);
+/// How long one attempt may take.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(15);
+/// The pause before the next attempt.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 /// The pause after a refusal, which may be repeated for a day. Each such attempt makes a store.
 const REFUSAL_PAUSE: Duration = Duration::from_secs(3);
@@ -43,6 +45,8 @@ fn has_empty_store(folder: &Path) -> bool {
         && read_own_member_list(folder).is_none()
 }
 
+/// Whether `folder` has the store that this process, before its restart, found to be a removed
+/// member's.
 fn has_removed_store(folder: &Path) -> bool {
     let found = DataDir::storage_id_in(folder);
     matches!(earlier_cause(), Some(MustJoin::Removed { storage }) if found == Some(storage))
@@ -50,7 +54,7 @@ fn has_removed_store(folder: &Path) -> bool {
 
 /// Refuses a file that lists only this member of a larger cluster. After the loss of its volume, it would found a second one.
 pub(in crate::cli) fn check_list(config: &Config, node: &NodeSettings) -> anyhow::Result<()> {
-    let members = read_own_member_list(&config.data_dir(node)).map_or(0, |it| it.members.len());
+    let members = read_own_member_list(&config.data_dir(node)).map_or(0, |list| list.members.len());
     ensure!(
         !config.cluster.auto_join || config.nodes.len() > 1 || members <= 1,
         "cluster.auto_join needs a file that lists all nodes, but this one lists 1 of {members}. Add the others, or turn it off"
@@ -69,8 +73,7 @@ pub(in crate::cli) fn is_due(config: &Config, node: &NodeSettings) -> bool {
     }
 
     let was_member = node.read_member_list(config).is_some_and(|list| {
-        let mut members = list.members.values();
-        members.any(|member| member.peer == node.peer.to_string())
+        list.members.values().any(|member| member.peer == node.peer.to_string())
     });
     was_member
         || earlier_cause().is_some()
@@ -91,6 +94,7 @@ pub(in crate::cli) async fn join(
             let refusal = error.downcast_ref::<JoinError>().filter(|error| error.is_refusal);
             let cause = explain(config, node, refusal);
             let error = format!("{error:#}");
+
             if error != logged {
                 tracing::warn!(error, "{cause}");
                 logged = error;
@@ -101,11 +105,13 @@ pub(in crate::cli) async fn join(
             tokio::time::sleep(pause).await;
         }
     };
+
     tokio::select! {
         _ = stop_signal()? => return Ok(false),
         () = answer_probes(config, node, WAITING_TO_JOIN, cause, Box::pin(attempts)) => {}
     }
 
+    // The join has set the earlier store aside as old data. An empty one is not worth keeping.
     for old in directory::old_data(&config.data_dir(node)) {
         if has_empty_store(&old) {
             // If it stays, it only takes some room.
@@ -120,8 +126,9 @@ fn explain(config: &Config, node: &NodeSettings, refusal: Option<&JoinError>) ->
     let rejoin = format!("run `mesto rejoin --node {}` on its machine", node.id);
     if let Some(owner) = foreign_data_owner(config, node) {
         return format!(
-            "this node waits, because its volume holds the data of node {owner}, another member: bind each volume to its own node. \
-             If they share a machine, start that node. If this node's own data is lost, {rejoin}"
+            "this node waits, because its volume holds the data of node {owner}, another member: \
+             bind each volume to its own node. If they share a machine, start that node. If this \
+             node's own data is lost, {rejoin}"
         );
     }
 
@@ -139,8 +146,9 @@ fn explain(config: &Config, node: &NodeSettings, refusal: Option<&JoinError>) ->
             format!("{state}, and waits: {refusal}. Mount its volume; if that is lost, {rejoin}")
         }
         None => format!(
-            "{state}, and waits to join its cluster. The other members must have a majority, and its peer address must lead to it. \
-             If most members have lost their data, run `mesto recover` or `mesto restore`"
+            "{state}, and waits to join its cluster. The other members must have a majority, and \
+             its peer address must lead to it. If most members have lost their data, run \
+             `mesto recover` or `mesto restore`"
         ),
     }
 }
@@ -171,8 +179,9 @@ async fn attempt(config_path: &Path, config: &Config, node: &NodeSettings) -> an
 
     // A member that an operator has removed stays out.
     let member_of = remembered.filter(|own| *own == cluster || has_removed_store(&folder));
-    let rejoined =
-        machine.rejoin(None, serving, RejoinReason::AutoJoin { member_of }, PATIENCE).await?;
+    let rejoined = machine
+        .rejoin(None, serving, RejoinReason::AutoJoin { member_of }, ATTEMPT_TIMEOUT)
+        .await?;
     tracing::info!(node = rejoined.node, "this node has joined its cluster");
     Ok(())
 }

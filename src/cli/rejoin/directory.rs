@@ -47,6 +47,7 @@ const NODE_ENTRIES: [&str; 14] = [
     "verify.aside",
 ];
 
+/// A data directory that this process has locked, so that no node starts on it.
 pub(super) struct LockedDirectory {
     path: PathBuf,
     _lock: CommandLock,
@@ -95,6 +96,7 @@ impl EmptyStore {
 }
 
 impl LockedDirectory {
+    /// Takes the lock, and finishes a swap that was interrupted.
     pub(super) fn open(path: PathBuf) -> anyhow::Result<Self> {
         let advice = "stop the node first, or wait for the other command";
         let lock = CommandLock::take(&path, LOCK_FILE, advice)?;
@@ -114,6 +116,7 @@ impl LockedDirectory {
         read(self.path.join(NEW_STORE)).or_else(|| read(self.path.clone()))
     }
 
+    /// Makes a new empty store in `rejoining/`, in place of any earlier one.
     pub(super) fn create_store(&self) -> anyhow::Result<EmptyStore> {
         let path = self.path.join(NEW_STORE);
         let create = || {
@@ -146,10 +149,12 @@ impl LockedDirectory {
         self.swap_with(&mut rename_durably)
     }
 
+    /// Does steps 2 and 3 of the swap. Tests pass a `rename` that fails.
     fn swap_with(&self, rename: &mut Rename<'_>) -> anyhow::Result<Option<PathBuf>> {
         if !is_swapping(&self.path) {
             return Ok(None);
         }
+
         let incoming = self.path.join(INCOMING);
         let outgoing = self.path.join(OUTGOING);
 
@@ -182,10 +187,10 @@ fn node_entries(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let mut entries = Vec::new();
     for entry in fs::read_dir(folder.canonicalize()?).with_context(unreadable)? {
         let entry = entry.with_context(unreadable)?;
-        let name = entry.file_name();
-        let name = name.to_string_lossy();
-        let whole = name.strip_suffix(".partial").or(name.strip_suffix(".aside"));
-        if NODE_ENTRIES.iter().any(|it| *it == name || Some(*it) == whole) {
+        let file_name = entry.file_name();
+        let name = file_name.to_string_lossy();
+        let stem = name.strip_suffix(".partial").or(name.strip_suffix(".aside"));
+        if NODE_ENTRIES.iter().any(|known| *known == name || Some(*known) == stem) {
             entries.push(entry.path());
         }
     }
@@ -207,8 +212,11 @@ fn rename_durably(from: &Path, to: &Path) -> anyhow::Result<()> {
 /// Moves a node's entries. Creates `to` only if there are any.
 fn move_entries(from: &Path, to: &Path, rename: &mut Rename<'_>) -> anyhow::Result<()> {
     for entry in node_entries(from)? {
-        let created = DirBuilder::new().recursive(true).mode(0o700).create(to);
-        created.with_context(|| format!("cannot create {}", to.display()))?;
+        DirBuilder::new()
+            .recursive(true)
+            .mode(0o700)
+            .create(to)
+            .with_context(|| format!("cannot create {}", to.display()))?;
         rename(&entry, &to.join(entry.file_name().unwrap_or_default()))?;
     }
     Ok(())

@@ -18,12 +18,15 @@ const TIMEOUT: Duration = Duration::from_secs(3);
 /// Listens where the node would, sends a random number to its peer address, and waits for that to arrive.
 pub(super) async fn check_own_address(node: &NodeSettings) -> anyhow::Result<()> {
     let listen = node.peer_listen();
-    let listener = TcpListener::bind((listen.host(), listen.port())).await;
-    let listener = listener.with_context(|| format!("cannot listen on {listen}"))?;
+    let listener = TcpListener::bind((listen.host(), listen.port()))
+        .await
+        .with_context(|| format!("cannot listen on {listen}"))?;
+
     let nonce = mesto_raft::random_u128();
     let exchange = async {
         let mut sender = TcpStream::connect((node.peer.host(), node.peer.port())).await?;
         sender.write_u128(nonce).await?;
+
         // Members call this address too.
         let mut callers = FuturesUnordered::new();
         loop {
@@ -32,18 +35,19 @@ pub(super) async fn check_own_address(node: &NodeSettings) -> anyhow::Result<()>
                     let (mut caller, _) = accepted?;
                     callers.push(async move { caller.read_u128().await.ok() });
                 }
-                Some(said) = callers.next() => {
-                    if said == Some(nonce) {
+                Some(received) = callers.next() => {
+                    if received == Some(nonce) {
                         return std::io::Result::Ok(());
                     }
                 }
             }
         }
     };
+
     ensure!(
         matches!(timeout(TIMEOUT, exchange).await, Ok(Ok(()))),
-        "{} does not lead to this machine, so it replaces nobody. Check that it is node {}. If it is, but cannot reach its own \
-         address, run `mesto rejoin`",
+        "{} does not lead to this machine, so it replaces nobody. Check that it is node {}. If it \
+         is, but cannot reach its own address, run `mesto rejoin`",
         node.peer,
         node.id
     );

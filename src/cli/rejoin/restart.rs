@@ -9,11 +9,12 @@ pub(super) const FAILURE_VARIABLE: &str = "MESTO_INTERNAL_FAILURE";
 /// Tells the new process why it must join a cluster, as JSON.
 pub(super) const JOIN_VARIABLE: &str = "MESTO_INTERNAL_JOIN";
 
-/// Sets one of the variables above. Returns only if the restart fails.
+/// Restarts this process with one of the variables above set. Returns only if the restart fails.
 pub(super) fn restart_with(variable: &str, value: &str) {
     let mut words = std::env::args_os();
     let name = words.next().unwrap_or_default();
     let program = std::env::current_exe().unwrap_or_else(|_| name.clone().into());
+
     let refusal = Command::new(program)
         .arg0(name)
         .args(words)

@@ -1,17 +1,19 @@
 //! Self-repair: a node whose store is damaged rejoins its cluster by itself.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use mesto_raft::{StartError, describe_ms};
+use mesto_raft::{ClusterId, StartError, describe_ms};
 use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_service::doctor::WAITING_TO_REPAIR;
 use mesto_storage::StorageError;
 use tokio::sync::watch;
 
+use super::machine::{Machine, RejoinReason, Rejoined};
 use super::restart::{FAILURE_VARIABLE, restart_with};
-use super::{Machine, RejoinReason, other_addresses, serving_clusters};
+use super::{other_addresses, serving_clusters};
 use crate::cli::output::chain;
 use crate::config::{Config, NodeSettings, Replacement, read_own_member_list};
 use crate::node::{ConsensusFailed, answer_probes};
@@ -22,8 +24,9 @@ const REPAIR_INTERVAL_MS: u64 = 86_400_000;
 const MAX_OLD_FOLDERS: u32 = 3;
 /// How often the cluster may refuse. A member that is slow for a moment is a cause of that too.
 const MAX_REFUSALS: u32 = 5;
-/// How long one attempt may take, and the pause before the next.
-const PATIENCE: Duration = Duration::from_secs(15);
+/// How long one attempt may take.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(15);
+/// The pause before the next attempt.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
 /// Replaces this process with one that attempts a repair, if `error` may come from a damaged store. Otherwise returns the
@@ -53,10 +56,11 @@ pub(in crate::cli) async fn repair(
 ) -> anyhow::Result<()> {
     let folder = config.data_dir(node);
     // A directory without this list is empty or unfinished, or has never been a member's.
-    let list = read_own_member_list(&folder).filter(|list| list.members.len() > 1);
-    let Some(list) = list.filter(|_| is_damaged(&folder, &failure)) else {
-        return Err(with_advice(anyhow::anyhow!(failure), &folder));
+    let cluster = match read_own_member_list(&folder) {
+        Some(list) if list.members.len() > 1 && is_damaged(&folder, &failure) => list.cluster,
+        _ => return Err(with_advice(anyhow::anyhow!(failure), &folder)),
     };
+
     let repair = async {
         let machine = Machine::open(config_path, config, node)?;
         check_limits(&machine, &folder)?;
@@ -64,24 +68,7 @@ pub(in crate::cli) async fn repair(
             failure,
             "the store is damaged; this node rejoins its cluster as soon as the others have a majority"
         );
-        let addresses = other_addresses(config, node);
-        let mut has_warned = false;
-        let mut refusals = 0;
-        loop {
-            if let Some(serving) = serving_clusters(&addresses).await.remove(&list.cluster) {
-                let repair = RejoinReason::SelfRepair { cluster: list.cluster };
-                match machine.rejoin(None, serving, repair, PATIENCE).await {
-                    Err(error) if refusals < MAX_REFUSALS => {
-                        refusals += u32::from(super::is_final(&error));
-                        if !std::mem::replace(&mut has_warned, true) {
-                            tracing::warn!(error = format!("{error:#}"), "the self-repair waits");
-                        }
-                    }
-                    ended => return ended,
-                }
-            }
-            tokio::time::sleep(RETRY_PAUSE).await;
-        }
+        rejoin_when_serving(&machine, &other_addresses(config, node), cluster).await
     };
     let waiting = "this node's store is damaged, and it repairs itself as soon as the other members have a majority";
     let (_, cause) = watch::channel(waiting.to_owned());
@@ -91,9 +78,40 @@ pub(in crate::cli) async fn repair(
             "{failure}. Check the disk, and run `mesto rejoin`; the node does not repair itself"
         )
     })?;
+
     let old_data = rejoined.old_data.unwrap_or_default();
-    tracing::warn!(node = rejoined.node, old_data = %old_data.display(), "this node has repaired itself under a new id; check the disk, and remove the old data");
+    tracing::warn!(
+        node = rejoined.node,
+        old_data = %old_data.display(),
+        "this node has repaired itself under a new id; check the disk, and remove the old data"
+    );
     Ok(())
+}
+
+/// Tries to rejoin whenever `cluster` serves at one of the `addresses`. After [`MAX_REFUSALS`] refusals, the next failure is final.
+async fn rejoin_when_serving(
+    machine: &Machine<'_>,
+    addresses: &BTreeSet<String>,
+    cluster: ClusterId,
+) -> anyhow::Result<Rejoined> {
+    let mut has_warned = false;
+    let mut refusals = 0;
+    loop {
+        if let Some(serving) = serving_clusters(addresses).await.remove(&cluster) {
+            let reason = RejoinReason::SelfRepair { cluster };
+            match machine.rejoin(None, serving, reason, ATTEMPT_TIMEOUT).await {
+                Err(error) if refusals < MAX_REFUSALS => {
+                    refusals += u32::from(super::is_final(&error));
+                    if !has_warned {
+                        has_warned = true;
+                        tracing::warn!(error = format!("{error:#}"), "the self-repair waits");
+                    }
+                }
+                ended => return ended,
+            }
+        }
+        tokio::time::sleep(RETRY_PAUSE).await;
+    }
 }
 
 /// Adds the remedy to a failure that comes from a damaged store in `folder`.
@@ -117,7 +135,7 @@ pub(in crate::cli) fn remedy(folder: &Path) -> &'static str {
     }
 }
 
-/// A full disk, a lack of permission or a wrong build also stops a node, and a new store would not help.
+/// Whether the store itself is damaged. A full disk, a lack of permission or a wrong build also stops a node, and a new store would not help.
 fn is_damaged(folder: &Path, failure: &str) -> bool {
     // The failure has passed through consensus as text.
     let corruption = StorageError::Corruption { what: "".into() }.to_string();
@@ -126,8 +144,9 @@ fn is_damaged(folder: &Path, failure: &str) -> bool {
         || mesto_storage::verify(folder).is_ok_and(|report| !report.damages.iter().all(is_full))
 }
 
+/// Refuses a repair soon after the last one, or when too many folders of old data have collected.
 fn check_limits(machine: &Machine<'_>, folder: &Path) -> anyhow::Result<()> {
-    if let Some(repaired_at_ms) = Replacement::read(folder).and_then(|it| it.repaired_at_ms) {
+    if let Some(repaired_at_ms) = Replacement::read(folder).and_then(|last| last.repaired_at_ms) {
         let ago_ms = SystemClock.now_ms().saturating_sub(repaired_at_ms);
         ensure!(ago_ms >= REPAIR_INTERVAL_MS, "it has done so {} ago", describe_ms(ago_ms));
     }
