@@ -26,7 +26,12 @@ pub struct ClusterArgs {
     #[command(flatten)]
     pub tls: TlsArgs,
     /// How long to try before giving up
-    #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_TIMEOUT_S, value_parser = clap::value_parser!(u64).range(1..=3_600))]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        default_value_t = DEFAULT_TIMEOUT_S,
+        value_parser = clap::value_parser!(u64).range(1..=3_600)
+    )]
     pub timeout_s: u64,
 }
 
@@ -41,7 +46,7 @@ impl ClusterArgs {
             let known = self.load_config()?.known_nodes();
             Ok(known.into_iter().map(|(_, http)| http).collect())
         } else {
-            Ok(self.server.iter().map(|it| it.address.clone()).collect())
+            Ok(self.server.iter().map(|server| server.address.clone()).collect())
         }
     }
 

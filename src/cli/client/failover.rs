@@ -89,10 +89,13 @@ impl<'a> RequestAttempts<'a> {
         if !self.attempts.is_multiple_of(self.client.nodes.len()) {
             return Ok(());
         }
+
+        // Every node has failed once more.
         let no_majority = self.client.missing_majority().await;
         if Instant::now() + PAUSE >= self.deadline {
             return Err(self.error(no_majority));
         }
+
         if let Some(cause) = no_majority {
             let timeout_s = self.client.timeout.as_secs();
             self.client.warn_once(format!(
@@ -108,6 +111,7 @@ impl<'a> RequestAttempts<'a> {
     fn error(&self, no_majority: Option<String>) -> ClientError {
         let mut failures: Vec<_> = self.failures.iter().collect();
         failures.sort_by_key(|(_, failure)| matches!(failure, NodeFailure::NoAnswer(_)));
+
         let lines = failures.iter().map(|(node, failure)| format!("\n  {node}: {failure}"));
         let request = self.request.clone();
         let nodes = lines.collect();
@@ -137,6 +141,7 @@ impl Client {
         }
     }
 
+    /// Completes when `node` counts as hung, as [`Self::unless_hung`] defines it.
     async fn hung(&self, node: &Address, probes: u32) {
         let mut missed = 0;
         loop {
@@ -174,6 +179,7 @@ impl Client {
     pub(super) async fn missing_majority(&self) -> Option<String> {
         // Only operators may see the view.
         self.token.as_ref()?;
+
         let probes = join_all(self.nodes.iter().map(|node| self.probe(node, VIEW_PATH))).await;
         let views = probes.iter().filter_map(|probe| match probe {
             Probe::Answered(view) => Some(view),
@@ -198,16 +204,18 @@ enum Probe {
 
 /// Describes the view that reaches the most voters, unless they are a majority.
 fn minority<'a>(views: impl Iterator<Item = &'a Value>) -> Option<String> {
-    let count = |view: &'a Value| {
+    let count_voters = |view: &'a Value| {
         let nodes = view["nodes"].as_array()?.iter();
         let voters = nodes.filter(|node| node["voter"] == true);
         let (up, down): (Vec<_>, Vec<_>) = voters.partition(|node| node["up"] == true);
         Some((&view["node"], up.len(), down))
     };
-    let (node, up, down) = views.filter_map(count).max_by_key(|(_, up, _)| *up)?;
+    let (node, up, down) = views.filter_map(count_voters).max_by_key(|(_, up, _)| *up)?;
+
     if down.is_empty() || up > down.len() {
         return None;
     }
+
     let voters = up + down.len();
     let down: Vec<String> = down.iter().map(|node| format!("node {}", node["id"])).collect();
     Some(format!("node {node} reaches {up} of {voters} voters, but not {}", down.join(" or ")))

@@ -123,6 +123,7 @@ impl NodeResponse {
         if detail.is_empty() {
             detail = text("title");
         }
+
         for field in self.body["errors"].as_array().into_iter().flatten() {
             let part = |name: &str| field[name].as_str().unwrap_or_default();
             detail.push_str("; ");
@@ -160,7 +161,7 @@ impl Client {
         Self::over(Transport::default(), nodes, timeout)
     }
 
-    /// The same over any transport.
+    /// Like [`Client::new`], over any transport.
     pub fn over(
         transport: Transport,
         nodes: Vec<Address>,
@@ -255,6 +256,7 @@ impl Client {
         if answer.is_success() {
             return Ok(answer.body);
         }
+
         let mut error = answer.refused(&method, path);
         // A leader that has lost its majority refuses a change by itself, and names only the nodes that this change needs.
         if let ClientError::Refused { code, detail, .. } = &mut error
@@ -275,16 +277,16 @@ impl Client {
         body: Option<&Value>,
         key: &str,
     ) -> Result<NodeResponse, reqwest::Error> {
-        let writes = method != Method::GET;
+        let is_write = method != Method::GET;
         let request = self.http.request(method, self.transport.url(node, path));
         let mut request = request.timeout(self.try_timeout);
-        if writes {
+        if is_write {
             request = request.header("Idempotency-Key", key);
         }
         if let Some(body) = body {
             request = request.json(body);
         }
-        self.answer(request).await
+        self.execute(request).await
     }
 
     /// Posts a file to one node, once, and waits as long as a node may work on it.
@@ -295,16 +297,18 @@ impl Client {
         file: bytes::Bytes,
     ) -> Result<NodeResponse, reqwest::Error> {
         let request = self.http.post(self.transport.url(node, path)).body(file);
-        self.answer(request.timeout(UPLOAD_TIMEOUT)).await
+        self.execute(request.timeout(UPLOAD_TIMEOUT)).await
     }
 
-    async fn answer(
+    /// Sends the request with the token, and reads at most [`MAX_ANSWER_BYTES`] of the response.
+    async fn execute(
         &self,
         mut request: reqwest::RequestBuilder,
     ) -> Result<NodeResponse, reqwest::Error> {
         if let Some(token) = &self.token {
             request = request.bearer_auth(token);
         }
+
         let mut response = request.send().await?;
         let status = response.status().as_u16();
         let mut bytes = Vec::new();
@@ -316,10 +320,8 @@ impl Client {
         }
         Ok(NodeResponse { status, body: serde_json::from_slice(&bytes).unwrap_or(Value::Null) })
     }
-}
 
-impl Client {
-    /// Requests a large body from one node, to be read as a stream. An unsuccessful response is returned as an `Answer`.
+    /// Requests a large body from one node, to be read as a stream. An unsuccessful response is returned as the inner error.
     pub(crate) async fn open(
         &self,
         node: &Address,
@@ -331,6 +333,7 @@ impl Client {
             request = request.bearer_auth(token);
         }
         let response = request.timeout(timeout).send().await?;
+
         if response.status().is_success() {
             return Ok(Ok(response));
         }

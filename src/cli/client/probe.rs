@@ -14,7 +14,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The status that an HTTPS port returns for a plain HTTP request.
 const NEEDS_HTTPS: u16 = 400;
 
-/// A client for `node` if it is ready. The client has the operator token, unless that would travel in the clear against `[tls]`.
+/// Returns a client for `node` if it is ready. The client has the operator token, unless that would travel in the clear against `[tls]`.
 pub(crate) async fn client_if_ready(
     config: &Config,
     node: &Address,
@@ -23,17 +23,19 @@ pub(crate) async fn client_if_ready(
     let Ok(mut answer) = get(&client, node, "/readyz").await else {
         return Ok(None);
     };
+
     let is_https = answer.status == NEEDS_HTTPS && answer.code() == "bad_request";
     if is_https {
         let transport = Transport::https(trust_of(config))?;
         client = Client::over(transport, vec![node.clone()], PROBE_TIMEOUT)?;
         answer = get(&client, node, "/readyz").await.map_err(|cause| {
             anyhow!(
-                "a node runs at {node}, and cannot be asked whether it serves: nothing was done. Stop it, or name its \
-                 certificate's authority in SSL_CERT_FILE. The cause: {cause}"
+                "a node runs at {node}, and cannot be asked whether it serves: nothing was done. \
+                 Stop it, or name its certificate's authority in SSL_CERT_FILE. The cause: {cause}"
             )
         })?;
     }
+
     if let Ok(token) = config.operator_token()
         && (is_https || !config.tls.is_on())
     {
@@ -42,6 +44,7 @@ pub(crate) async fn client_if_ready(
     Ok(answer.is_success().then_some(client))
 }
 
+/// Sends one GET request with a short timeout. The error is its cause, as text for people.
 pub(crate) async fn get(
     client: &Client,
     node: &Address,

@@ -31,17 +31,20 @@ impl FromStr for Server {
         let (is_https, address) = match text.split_once("://") {
             None => (None, text.to_owned()),
             Some((scheme, rest)) => {
-                let (is_https, port) = match &*scheme.to_ascii_lowercase() {
+                let (is_https, default_port) = match &*scheme.to_ascii_lowercase() {
                     "https" => (true, 443),
                     "http" => (false, 80),
                     _ => return Err("the scheme must be https:// or http://".to_owned()),
                 };
+
                 let rest = rest.strip_suffix('/').unwrap_or(rest);
                 if rest.contains(['/', '?', '#', '@']) {
                     return Err("write only the scheme, the host and the port".to_owned());
                 }
+
+                // The colons in the brackets of an IPv6 address do not mark a port.
                 let has_port = rest.contains(':') && !rest.ends_with(']');
-                let port = if has_port { String::new() } else { format!(":{port}") };
+                let port = if has_port { String::new() } else { format!(":{default_port}") };
                 (Some(is_https), format!("{rest}{port}"))
             }
         };
@@ -79,6 +82,7 @@ impl TlsArgs {
             || self.tls_name.is_some();
         let is_https = |server: &Server| server.is_https.unwrap_or(is_implied);
         let all_https = servers.first().map_or(is_implied, is_https);
+
         ensure!(
             servers.iter().all(|server| is_https(server) == all_https),
             "every --server needs the same scheme: write https:// before each, or http://"
@@ -86,12 +90,16 @@ impl TlsArgs {
         if !all_https {
             return Ok(Transport::default());
         }
+
         let follows_config = servers.iter().all(|server| server.is_https.is_none());
-        let config = config.filter(|_| follows_config);
-        let mut trust = config.map(trust_of).unwrap_or_default();
+        let mut trust = match config {
+            Some(config) if follows_config => trust_of(config),
+            _ => Trust::default(),
+        };
         // The members that a server names by IP address have its certificate.
         let hosts = servers.iter().map(|server| server.address.host().to_owned());
         trust.names.extend(hosts.chain(self.tls_name.clone()));
+
         if let Some(file) = &self.ca_file {
             trust.authorities = read_chain("--ca-file", file)?;
         }
@@ -106,6 +114,7 @@ pub(super) fn trust_of(config: &Config) -> Trust {
     let site = config.mail.public_url.as_deref().map(url::Url::parse);
     let host = site.and_then(|site| site.ok()?.domain().map(str::to_owned));
     trust.names.extend(host);
+
     if let Some(file) = &config.tls.cert_file {
         let chain = read_chain("tls.cert_file", file);
         trust.own = chain.unwrap_or_default().into_iter().next();
@@ -141,17 +150,19 @@ impl Transport {
     }
 }
 
-/// The cause and the remedy, if the innermost cause of a failed request is an error of TLS.
+/// Returns the cause and the remedy, if the innermost cause of a failed request is an error of TLS.
 pub(super) fn explain(mut cause: &(dyn std::error::Error + 'static)) -> Option<String> {
     // `source` skips the error that an I/O error wraps.
     while let Some(io) = cause.downcast_ref::<std::io::Error>() {
         cause = io.get_ref()?;
     }
+
     let problem = match cause.downcast_ref()? {
         rustls::Error::InvalidMessage(_) => return Some(NO_TLS.to_owned()),
         rustls::Error::InvalidCertificate(problem) => problem,
         _ => return None,
     };
+
     let remedy = match problem {
         CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
             "give the site's name with --tls-name"

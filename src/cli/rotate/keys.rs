@@ -24,6 +24,7 @@ pub(super) async fn data_key(args: &ClusterArgs) -> anyhow::Result<()> {
         key_id(&answer)
     ));
     say_old_keys(&answer);
+
     let config = args.load_config().ok();
     let file = config.map_or_else(
         || "data.key".to_owned(),
@@ -32,11 +33,10 @@ pub(super) async fn data_key(args: &ClusterArgs) -> anyhow::Result<()> {
     say(&format!(
         "every member has added the key to its key file ({file}); copy that file to a safe place, apart from the backups"
     ));
+
     if answer["generation"] == 1 {
-        say(
-            "older backups and log entries still hold the webhook key and two-factor secrets in clear; \
-             `mesto cluster rotate webhook-key` replaces the first",
-        );
+        say("older backups and log entries still hold the webhook key and two-factor secrets in \
+             clear; `mesto cluster rotate webhook-key` replaces the first");
     }
     Ok(())
 }
@@ -54,14 +54,14 @@ pub(super) async fn webhook_key(args: &ClusterArgs) -> anyhow::Result<()> {
         say("the webhook key is replaced; there are no webhooks, so nothing else is to do");
         return Ok(());
     }
+
     say(&format!(
         "the webhook key is replaced, and the old secrets no longer sign; webhooks affected: {}",
         answer["webhooks"]
     ));
-    say(
-        "rotate the secret of each one at /admin/webhooks, or with POST /api/v1/admin/webhooks/{id}/rotate-secret, and give it \
-         to the receiver; refused deliveries are retried meanwhile",
-    );
+    say("rotate the secret of each one at /admin/webhooks, or with POST \
+         /api/v1/admin/webhooks/{id}/rotate-secret, and give it to the receiver; refused \
+         deliveries are retried meanwhile");
     Ok(())
 }
 

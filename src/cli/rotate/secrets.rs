@@ -11,8 +11,7 @@ const SECRET_PATH: &str = "/api/v1/cluster/rotate/secret";
 const TOKEN_PATH: &str = "/api/v1/cluster/rotate/operator-token";
 
 async fn post(client: &Client, path: &str, body: &Value) -> Result<(), ClientError> {
-    let answer = client.expect(Method::POST, path, Some(body)).await;
-    answer.map(drop)
+    client.expect(Method::POST, path, Some(body)).await.map(drop)
 }
 
 fn explain(error: ClientError) -> anyhow::Error {
@@ -28,8 +27,7 @@ fn explain(error: ClientError) -> anyhow::Error {
 }
 
 pub(super) async fn secret(args: &ClusterArgs) -> anyhow::Result<()> {
-    let rotated = post(&args.client()?, SECRET_PATH, &json!({})).await;
-    rotated.map_err(explain)?;
+    post(&args.client()?, SECRET_PATH, &json!({})).await.map_err(explain)?;
     say(
         "every member has stored a new cluster secret and refuses the old one; unused join tokens no longer work",
     );
@@ -38,29 +36,15 @@ pub(super) async fn secret(args: &ClusterArgs) -> anyhow::Result<()> {
 
 pub(super) async fn operator_token(args: &ClusterArgs) -> anyhow::Result<()> {
     let new = Secret::random();
-    let body = json!({ "token": new.expose() });
-    match post(&args.client()?, TOKEN_PATH, &body).await {
-        Ok(()) => {}
-        Err(error @ ClientError::Refused { status: 404, .. }) => bail!(explain(error)),
-        // An attempt that failed late, or whose response was lost, may have ended the old token.
-        Err(first) => {
-            let client = args.client()?.with_token(new.expose());
-            match post(&client, TOKEN_PATH, &body).await {
-                Ok(()) => {}
-                Err(ClientError::Refused { status: 401, .. }) => bail!(explain(first)),
-                Err(second) => bail!(
-                    "{}. If the old token is refused, take the one in any node's token file",
-                    explain(second)
-                ),
-            }
-        }
-    }
+    send_new_token(args, &new).await?;
+
     let done = "every member has stored a new operator token and refuses the old one";
     if Secret::from_environment(OPERATOR_TOKEN_VARIABLE)?.is_some() {
         print_error(&format!("{done}; set {OPERATOR_TOKEN_VARIABLE} to this:"));
         say(new.expose());
         return Ok(());
     }
+
     let config = args.load_config()?;
     let path = &config.security.operator_token_file;
     // On a node's machine, the node has written the file, and must stay its owner.
@@ -73,4 +57,25 @@ pub(super) async fn operator_token(args: &ClusterArgs) -> anyhow::Result<()> {
         path.display()
     ));
     Ok(())
+}
+
+/// Has the cluster replace its operator token with `new`.
+async fn send_new_token(args: &ClusterArgs, new: &Secret) -> anyhow::Result<()> {
+    let body = json!({ "token": new.expose() });
+    let first = match post(&args.client()?, TOKEN_PATH, &body).await {
+        Ok(()) => return Ok(()),
+        Err(error @ ClientError::Refused { status: 404, .. }) => bail!(explain(error)),
+        Err(error) => error,
+    };
+
+    // An attempt that failed late, or whose response was lost, may have ended the old token.
+    let client = args.client()?.with_token(new.expose());
+    match post(&client, TOKEN_PATH, &body).await {
+        Ok(()) => Ok(()),
+        Err(ClientError::Refused { status: 401, .. }) => bail!(explain(first)),
+        Err(second) => bail!(
+            "{}. If the old token is refused, take the one in any node's token file",
+            explain(second)
+        ),
+    }
 }

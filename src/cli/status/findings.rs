@@ -8,68 +8,62 @@ use serde_json::{Value, json};
 use super::{NodeStatus, Status};
 
 impl Status {
-    /// Returns `None` if nodes respond, but none has a diagnosis.
+    /// Returns the diagnosis of the best informed node, with each node's own findings merged in. Returns `None` if nodes respond, but none has a diagnosis.
     pub(in crate::cli) fn diagnosis(&self) -> Option<Value> {
-        let told = self.nodes.iter().filter(|node| !node.diagnosis.is_null());
-        let best = told.max_by_key(|node| {
+        let best = self.nodes.iter().filter(|node| !node.diagnosis.is_null()).max_by_key(|node| {
             let is_ours = node.view["cluster"].as_str() == self.cluster.as_deref();
             (is_ours, node.ready, Some(node.id) == self.leader)
         });
         let mut diagnosis = match best {
             // A node without a cluster knows nothing of the members or the backup.
-            Some(best) if best.view["cluster"].is_null() => {
-                json!({"findings": best.diagnosis["findings"], "failures_tolerated": null, "backup": null})
-            }
+            Some(best) if best.view["cluster"].is_null() => json!({
+                "findings": best.diagnosis["findings"],
+                "failures_tolerated": null,
+                "backup": null,
+            }),
             Some(best) => best.diagnosis.clone(),
             None if self.nodes.iter().any(|node| node.up && node.waiting.is_none()) => {
                 return None;
             }
             None => json!({"failures_tolerated": null, "backup": null}),
         };
+
         let mut findings: Vec<Value> = all_findings(&diagnosis).cloned().collect();
         for node in &self.nodes {
-            let is_observed = |finding: &Value| {
-                finding["node"] == node.id
-                    && OBSERVED_KINDS.iter().any(|kind| finding["kind"] == *kind)
-            };
-
             if !node.diagnosis.is_null() {
-                // A node's own report is newer than the copy that the other nodes have.
-                let is_own = |finding: &Value| {
-                    finding["node"] == node.id && finding["kind"] != "settings_differ"
-                };
-                findings.retain(|finding| !is_own(finding) || is_observed(finding));
-
-                for own in all_findings(&node.diagnosis).filter(|finding| is_own(finding)) {
-                    let is_same =
-                        |known: &Value| is_observed(known) && known["kind"] == own["kind"];
-                    if !findings.iter().any(is_same) {
-                        findings.push(own.clone());
-                    }
-                }
+                node.merge_own_findings(&mut findings);
             }
 
             if let Some(waiting) = &node.waiting {
                 // To the other members it is only down.
-                findings.retain(|finding| !is_observed(finding));
+                findings.retain(|finding| !node.is_observed_in(finding));
                 findings.push(json!(waiting));
-            } else if node.is_silent_member() && !findings.iter().any(is_observed) {
-                let cause = node.troubles.first().map_or("", String::as_str);
-                let mut detail =
-                    format!("node {} does not answer at {}: {cause}", node.id, node.http);
-                if node.member == Some(true) && !diagnosis["failures_tolerated"].is_null() {
-                    detail += ". The other members have just heard from it, so if it runs, check the firewall and the name of that address";
-                }
-                let finding = Finding::new("member_down", node.known_id(), detail);
-                findings.push(match self.nodes.len() {
-                    1 => json!(finding.for_single_node()),
-                    _ => json!(finding),
-                });
+            } else if node.is_silent_member()
+                && !findings.iter().any(|finding| node.is_observed_in(finding))
+            {
+                findings.push(self.member_down(node, &diagnosis));
             }
         }
-        findings.sort_by_key(|it| (it["severity"] != "problem", it["node"].as_u64()));
+
+        findings
+            .sort_by_key(|finding| (finding["severity"] != "problem", finding["node"].as_u64()));
         diagnosis["findings"] = findings.into();
         Some(diagnosis)
+    }
+
+    /// The finding for a member that does not answer this command, and that `diagnosis` does not report.
+    fn member_down(&self, node: &NodeStatus, diagnosis: &Value) -> Value {
+        let cause = node.troubles.first().map_or("", String::as_str);
+        let mut detail = format!("node {} does not answer at {}: {cause}", node.id, node.http);
+        if node.member == Some(true) && !diagnosis["failures_tolerated"].is_null() {
+            detail += ". The other members have just heard from it, so if it runs, check the firewall and the name of that address";
+        }
+
+        let finding = Finding::new("member_down", node.known_id(), detail);
+        match self.nodes.len() {
+            1 => json!(finding.for_single_node()),
+            _ => json!(finding),
+        }
     }
 
     pub(super) fn findings(&self) -> Vec<Value> {
@@ -83,12 +77,34 @@ impl Status {
             let mut nodes = self.nodes.iter().filter(|node| finding["node"] == node.id);
             nodes.any(|node| !node.up || node.problems("kind").any(|kind| finding["kind"] == kind))
         };
-        let findings = self.findings().into_iter();
-        findings.filter(move |it| !is_shown(it)).map(|it| describe_finding(&it))
+        self.findings()
+            .into_iter()
+            .filter(move |finding| !is_shown(finding))
+            .map(|finding| describe_finding(&finding))
     }
 }
 
 impl NodeStatus {
+    /// Whether `finding` is about this node, and of a kind that the other nodes observe.
+    fn is_observed_in(&self, finding: &Value) -> bool {
+        finding["node"] == self.id && OBSERVED_KINDS.iter().any(|kind| finding["kind"] == *kind)
+    }
+
+    /// Replaces the findings about this node with those of its own diagnosis, which is newer than the copy that the other nodes have. What they have observed themselves stays.
+    fn merge_own_findings(&self, findings: &mut Vec<Value>) {
+        let is_own =
+            |finding: &Value| finding["node"] == self.id && finding["kind"] != "settings_differ";
+        findings.retain(|finding| !is_own(finding) || self.is_observed_in(finding));
+
+        for own in all_findings(&self.diagnosis).filter(|finding| is_own(finding)) {
+            let is_same =
+                |known: &Value| self.is_observed_in(known) && known["kind"] == own["kind"];
+            if !findings.iter().any(is_same) {
+                findings.push(own.clone());
+            }
+        }
+    }
+
     /// A member that is known only from the others may be out of this machine's reach, and well.
     fn is_silent_member(&self) -> bool {
         !self.up && self.member != Some(false) && self.note.is_none()

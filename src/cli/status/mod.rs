@@ -7,22 +7,22 @@
 //! disagreeing. So the nodes are queried several times, and every index that two of them reported is compared.
 
 mod findings;
+mod render;
 mod unreported;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use mesto_service::doctor::Finding;
-use mesto_service::replica::Upgrade;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 pub(super) use findings::describe_finding;
 
 use super::{
     Client, ClusterArgs, Method,
     client::{NO_TLS, new_key, root_cause},
-    output::table,
-    upgrade::{self, Build},
+    upgrade::Build,
 };
 use crate::config::Address;
 
@@ -31,7 +31,7 @@ pub(super) const VIEW_PATH: &str = "/api/v1/cluster?consistency=local";
 const DOCTOR_PATH: &str = "/api/v1/cluster/doctor?consistency=local";
 /// Findings that leave a node healthy, so that a rolling restart can continue, or repair them.
 const HARMLESS_KINDS: [&str; 2] = ["settings_differ", "mail_outage"];
-/// How often the nodes are asked until all were met at one index.
+/// How often the nodes are asked at most, until all have reported the same index.
 const ROUNDS: usize = 6;
 /// The pause between two rounds.
 const ROUND_PAUSE: Duration = Duration::from_millis(60);
@@ -91,9 +91,9 @@ struct NodeStatus {
 enum Agreement {
     /// This many nodes had the same digest at this index, and none differed anywhere.
     Equal { index: u64, nodes: usize },
-    /// Two nodes had different digests at this index: the promise is broken.
+    /// Two nodes had different digests at this index, which must never happen.
     Differ { index: u64 },
-    /// No two nodes were met at one index.
+    /// No two nodes reported the same index.
     NotCompared,
 }
 
@@ -113,10 +113,11 @@ impl Digests {
         if let Some((index, _)) = self.0.iter().find(|(_, digests)| digests.len() > 1) {
             return Agreement::Differ { index: *index };
         }
-        let met = |digests: &BTreeMap<String, BTreeSet<u64>>| {
+
+        let most_nodes = |digests: &BTreeMap<String, BTreeSet<u64>>| {
             digests.values().map(BTreeSet::len).max().unwrap_or(0)
         };
-        match self.0.iter().map(|(index, digests)| (met(digests), *index)).max() {
+        match self.0.iter().map(|(index, digests)| (most_nodes(digests), *index)).max() {
             Some((nodes, index)) if nodes > 1 => Agreement::Equal { index, nodes },
             _ => Agreement::NotCompared,
         }
@@ -127,20 +128,27 @@ impl Digests {
 pub(super) async fn of_cluster(args: &ClusterArgs) -> anyhow::Result<Status> {
     let client = args.client()?;
     if !args.server.is_empty() {
-        let given = args.server.iter().map(|it| (None, it.address.clone()));
+        let given = args.server.iter().map(|server| (None, server.address.clone()));
         return Ok(gather(&client, given.collect()).await);
     }
+
     let config = args.load_config()?;
     let known = config.known_nodes().into_iter();
     let mut asked: Vec<_> = known.map(|(id, http)| (Some(id), http)).collect();
     let mut status = gather(&client, asked.clone()).await;
-    let unlisted = status.nodes.iter().filter(|it| it.note.is_some() && it.member != Some(false));
-    let unlisted: Vec<_> =
-        unlisted.filter_map(|it| Some((Some(it.id), it.http.parse().ok()?))).collect();
+
+    // The answers may name members that this machine does not know. Ask again, with those too.
+    let unlisted: Vec<_> = status
+        .nodes
+        .iter()
+        .filter(|node| node.note.is_some() && node.member != Some(false))
+        .filter_map(|node| Some((Some(node.id), node.http.parse().ok()?)))
+        .collect();
     if !unlisted.is_empty() {
         asked.extend(unlisted);
         status = gather(&client, asked).await;
     }
+
     status.forget_former_members(|http| {
         config.nodes.iter().any(|node| node.http.to_string() == http)
     });
@@ -153,68 +161,70 @@ pub(super) async fn of_cluster(args: &ClusterArgs) -> anyhow::Result<Status> {
 /// Asks for readiness first, which waits for an election if there is no leader, so that the view fetched afterwards is at least
 /// as new. In the opposite order, the view could name a leader that has just died.
 pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) -> Status {
-    let readiness = asked.iter().map(|(_, address)| ask_ready(client, address));
-    let readiness = futures_util::future::join_all(readiness).await;
+    let readiness = join_all(asked.iter().map(|(_, address)| ask_ready(client, address))).await;
     let (mut nodes, digests) = ask_repeatedly(client, &asked).await;
     for (node, readiness) in nodes.iter_mut().zip(readiness) {
         node.note_readiness(readiness);
     }
     unreported::identify(&mut nodes);
 
-    let diagnoses = nodes.iter().zip(&asked).map(|(node, (_, address))| async move {
-        let call = client.try_once(address, Method::GET, DOCTOR_PATH, None, "");
-        let call = node.has_reported().then(|| tokio::time::timeout(ASK_TIMEOUT, call));
-        let answer = call?.await.ok()?.ok()?;
-        Some(answer.body).filter(|body| body["findings"].is_array())
-    });
-    let diagnoses = futures_util::future::join_all(diagnoses).await;
+    let asks =
+        nodes.iter().zip(&asked).map(|(node, (_, address))| ask_diagnosis(client, node, address));
+    let diagnoses = join_all(asks).await;
     for (node, diagnosis) in nodes.iter_mut().zip(diagnoses) {
         node.diagnosis = diagnosis.unwrap_or_default();
     }
-    let mut unlisted_members = unlisted_members(&nodes);
-    let asks = unlisted_members.iter().map(|node| async {
-        match node.http.parse() {
-            Ok(address) => match ask_ready(client, &address).await {
-                // The server may be a proxy that ends TLS. This request carries no token.
-                Err(cause) if cause == NO_TLS => {
-                    let plain = Client::new(Vec::new(), ASK_TIMEOUT).map_err(|_| cause)?;
-                    ask_ready(&plain, &address).await
-                }
-                readiness => readiness,
-            },
-            Err(_unusable) => Err("its address is not known".to_owned()),
-        }
-    });
-    let readiness = futures_util::future::join_all(asks).await;
-    for (node, readiness) in unlisted_members.iter_mut().zip(readiness) {
+
+    let mut unlisted = unlisted_members(&nodes);
+    let readiness = join_all(unlisted.iter().map(|node| ask_unlisted_ready(client, node))).await;
+    for (node, readiness) in unlisted.iter_mut().zip(readiness) {
         node.up = readiness.is_ok();
         match &readiness {
             Ok(_) => node.note_readiness(readiness),
             Err(trouble) => node.troubles.push(trouble.clone()),
         }
     }
-    nodes.extend(unlisted_members);
+    nodes.extend(unlisted);
 
-    let asks = nodes.iter().map(|node| unreported::ask_why_waiting(client, node));
-    let waits = futures_util::future::join_all(asks).await;
+    let waits = join_all(nodes.iter().map(|node| unreported::ask_why_waiting(client, node))).await;
     for (node, waiting) in nodes.iter_mut().zip(waits) {
         node.waiting = waiting;
     }
 
     let mut status = assemble(nodes, &digests);
-    // The others pass on the problems of a member that was not asked.
-    for finding in status.findings() {
-        let kind = finding["kind"].as_str().unwrap_or_default();
-        let mut unlisted = status.nodes.iter_mut().filter(|it| it.note.is_some() && it.up);
-        if let Some(node) =
-            unlisted.find(|it| finding["node"] == it.id && !HARMLESS_KINDS.contains(&kind))
-        {
-            node.troubles.push(kind.to_owned());
-        }
-    }
+    status.note_troubles_of_unlisted();
     status
 }
 
+/// Fetches the diagnosis of a node that has reported its state.
+async fn ask_diagnosis(client: &Client, node: &NodeStatus, address: &Address) -> Option<Value> {
+    if !node.has_reported() {
+        return None;
+    }
+
+    let call = client.try_once(address, Method::GET, DOCTOR_PATH, None, "");
+    let body = tokio::time::timeout(ASK_TIMEOUT, call).await.ok()?.ok()?.body;
+    body["findings"].is_array().then_some(body)
+}
+
+/// Like [`ask_ready`], for a member that is known only from the other nodes' views.
+async fn ask_unlisted_ready(client: &Client, node: &NodeStatus) -> Result<bool, String> {
+    let Ok(address) = node.http.parse() else {
+        return Err("its address is not known".to_owned());
+    };
+
+    match ask_ready(client, &address).await {
+        // The server may be a proxy that ends TLS. This request carries no token.
+        Err(cause) if cause == NO_TLS => {
+            let plain = Client::new(Vec::new(), ASK_TIMEOUT).map_err(|_| cause)?;
+            ask_ready(&plain, &address).await
+        }
+        readiness => readiness,
+    }
+}
+
+/// Asks for the nodes' views in up to [`ROUNDS`] rounds, until their digests can be compared.
+/// Returns the last round's views, and the digests of all rounds.
 async fn ask_repeatedly(
     client: &Client,
     asked: &[(Option<u64>, Address)],
@@ -225,10 +235,12 @@ async fn ask_repeatedly(
         if round > 0 {
             tokio::time::sleep(ROUND_PAUSE).await;
         }
+
         nodes = ask_all(client, asked).await;
         for node in nodes.iter().filter(|node| node.has_reported()) {
             digests.note(node.id, &node.view);
         }
+
         let reported = nodes.iter().filter(|node| node.has_reported()).count();
         match digests.agreement() {
             Agreement::Equal { nodes, .. } if nodes >= reported => break,
@@ -253,14 +265,15 @@ async fn ask_ready(client: &Client, address: &Address) -> Result<bool, String> {
 }
 
 async fn ask_all(client: &Client, asked: &[(Option<u64>, Address)]) -> Vec<NodeStatus> {
-    let asks = asked.iter().map(|(id, address)| ask(client, *id, address));
-    futures_util::future::join_all(asks).await
+    join_all(asked.iter().map(|(id, address)| ask(client, *id, address))).await
 }
 
+/// Fetches one node's view. A failure becomes a trouble of the node.
 async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus {
     let key = new_key();
     let call = client.try_once(address, Method::GET, VIEW_PATH, None, &key);
-    let blank = |state: &str, up: bool, troubles: Vec<String>, view: Value| NodeStatus {
+
+    let status = |state: &str, up: bool, troubles: Vec<String>, view: Value| NodeStatus {
         id: view["node"].as_u64().or(id).unwrap_or(UNKNOWN_ID),
         http: address.to_string(),
         state: view["state"].as_str().unwrap_or(state).to_owned(),
@@ -276,33 +289,36 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
         diagnosis: Value::Null,
         waiting: None,
     };
-    let down = |trouble: String| blank("unreachable", false, vec![trouble], Value::Null);
+    let down = |trouble: String| status("unreachable", false, vec![trouble], Value::Null);
+
     match tokio::time::timeout(ASK_TIMEOUT, call).await {
-        Ok(Ok(answer)) if answer.is_success() => blank("unknown", true, Vec::new(), answer.body),
+        Ok(Ok(answer)) if answer.is_success() => status("unknown", true, Vec::new(), answer.body),
         Ok(Ok(answer)) => {
             let problem = answer.problem();
             let trouble = match answer.status {
                 401 | 403 => format!("refuses the operator token ({problem})"),
                 _ => format!("does not tell its state ({problem})"),
             };
-            blank("unknown", true, vec![trouble], Value::Null)
+            status("unknown", true, vec![trouble], Value::Null)
         }
         Ok(Err(error)) => down(root_cause(&error)),
         Err(_elapsed) => down(format!("no answer within {} s", ASK_TIMEOUT.as_secs())),
     }
 }
 
-/// A node that can serve knows who leads with a quorum. Without one, the newest term knows best, because a deposed leader may not have
+/// Returns the node whose view counts. A node that can serve knows who leads with a quorum. Without one, the newest term knows best, because a deposed leader may not have
 /// noticed yet.
 fn best_informed(nodes: &[NodeStatus]) -> Option<&NodeStatus> {
     nodes.iter().filter(|node| node.has_reported()).max_by_key(|node| {
-        let led = node.view["leader"].is_u64();
+        let knows_leader = node.view["leader"].is_u64();
         let leads = node.state == "leader";
         let ready = node.ready == Some(true);
-        (ready, node.view["term"].as_u64(), led, leads)
+        (ready, node.view["term"].as_u64(), knows_leader, leads)
     })
 }
 
+/// Takes the leader, the cluster and its members from the best informed node, and judges every
+/// node against them.
 fn assemble(mut nodes: Vec<NodeStatus>, digests: &Digests) -> Status {
     let best = best_informed(&nodes);
     let term = best.and_then(|node| node.view["term"].as_u64());
@@ -310,16 +326,19 @@ fn assemble(mut nodes: Vec<NodeStatus>, digests: &Digests) -> Status {
     let is_down = |id: u64| nodes.iter().any(|node| node.id == id && !node.up);
     let is_confirmed = best.is_some_and(|node| node.ready == Some(true));
     let leader = claimed.filter(|id| is_confirmed && !is_down(*id));
+
     let cluster = best
         .and_then(|node| node.view["cluster"].as_str())
         .or_else(|| nodes.iter().find_map(|node| node.view["cluster"].as_str()))
         .map(str::to_owned);
+
     let members = best.map(members_of).unwrap_or_default();
     let commit = nodes
         .iter()
         .filter(|node| node.view["cluster"].as_str() == cluster.as_deref())
         .filter_map(|node| node.view["commit"].as_u64())
         .max();
+
     for node in &mut nodes {
         node.judge(cluster.as_deref(), &members, commit);
     }
@@ -337,9 +356,11 @@ fn members_of(node: &NodeStatus) -> BTreeMap<u64, Value> {
 fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
     let known: BTreeSet<u64> = nodes.iter().map(|node| node.id).collect();
     let mut unlisted_members = BTreeMap::new();
-    for member in nodes.iter().flat_map(|node| node.view["nodes"].as_array().into_iter().flatten())
-    {
-        if let Some(id) = member["id"].as_u64().filter(|id| !known.contains(id)) {
+    let members = nodes.iter().flat_map(|node| node.view["nodes"].as_array().into_iter().flatten());
+    for member in members {
+        if let Some(id) = member["id"].as_u64()
+            && !known.contains(&id)
+        {
             unlisted_members.entry(id).or_insert_with(|| NodeStatus {
                 id,
                 http: member["http"].as_str().unwrap_or_default().to_owned(),
@@ -350,7 +371,7 @@ fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
                 lag: None,
                 troubles: Vec::new(),
                 note: Some("not in the configuration, so its state was not asked for"),
-                build: Build::of(member).filter(|_| member["version"].is_string()),
+                build: if member["version"].is_string() { Build::of(member) } else { None },
                 entry: Value::Null,
                 view: Value::Null,
                 diagnosis: Value::Null,
@@ -358,10 +379,26 @@ fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
             });
         }
     }
+
     unlisted_members.into_values().collect()
 }
 
 impl Status {
+    /// Makes the findings about a member that was not asked its troubles: the others pass its problems on.
+    fn note_troubles_of_unlisted(&mut self) {
+        for finding in self.findings() {
+            let kind = finding["kind"].as_str().unwrap_or_default();
+            if HARMLESS_KINDS.contains(&kind) {
+                continue;
+            }
+
+            let mut unlisted = self.nodes.iter_mut().filter(|node| node.note.is_some() && node.up);
+            if let Some(node) = unlisted.find(|node| finding["node"] == node.id) {
+                node.troubles.push(kind.to_owned());
+            }
+        }
+    }
+
     /// Leaves out the nodes that are neither members nor configured: only an outdated list of members has named them.
     fn forget_former_members(&mut self, is_configured: impl Fn(&str) -> bool) {
         self.nodes.retain(|node| node.member != Some(false) || is_configured(&node.http));
@@ -372,94 +409,6 @@ impl Status {
     pub(super) fn is_healthy(&self) -> bool {
         let agrees = !matches!(self.digests, Agreement::Differ { .. });
         self.leader.is_some() && agrees && self.nodes.iter().all(NodeStatus::is_healthy)
-    }
-
-    /// Returns the active format and the progress of any upgrade, or `None` if no node reported them.
-    fn format(&self) -> Option<(u32, Option<Upgrade>)> {
-        let ours = self
-            .nodes
-            .iter()
-            .filter(|node| node.view["cluster"].as_str() == self.cluster.as_deref());
-        let format = ours.filter_map(|node| Some(Build::of(&node.view)?.format)).max()?;
-        let members = self.nodes.iter().filter(|node| node.member != Some(false));
-        let highest = members.map(|node| Some(node.build.as_ref()?.formats[1]));
-        self.cluster.is_some().then(|| (format, Upgrade::of(format, highest)))
-    }
-
-    fn headline(&self) -> String {
-        let reported = self.nodes.iter().any(NodeStatus::has_reported);
-        let name = self.name.as_deref().unwrap_or("at these addresses");
-        let cluster = match &self.cluster {
-            Some(id) => id,
-            None if reported => "not initialized",
-            None => "unknown: no node reports its state",
-        };
-        let leader = match (self.leader, self.claimed) {
-            (Some(id), _) => format!(", node {id} leads"),
-            (None, Some(id)) if self.nodes.iter().any(|node| node.ready == Some(true)) => {
-                format!(", node {id} was the leader, but does not answer")
-            }
-            (None, Some(id)) => {
-                format!(", no node can serve; node {id} was the leader, but no quorum confirms it")
-            }
-            (None, None) if reported => ", no leader".to_owned(),
-            (None, None) => String::new(),
-        };
-        let term = self.term.map_or_else(String::new, |term| format!(", term {term}"));
-        format!("cluster {name} ({cluster}){leader}{term}")
-    }
-
-    /// The object that the contract describes, with more fields.
-    pub(super) fn to_json(&self) -> Value {
-        let nodes: Vec<Value> = self.nodes.iter().map(NodeStatus::to_json).collect();
-        let digests = match self.digests {
-            Agreement::Equal { index, nodes } => {
-                json!({ "verdict": "equal", "index": index, "nodes": nodes })
-            }
-            Agreement::Differ { index } => json!({ "verdict": "differ", "index": index }),
-            Agreement::NotCompared => json!({ "verdict": "not_compared" }),
-        };
-        json!({
-            "name": self.name,
-            "cluster": self.cluster,
-            "leader": self.leader,
-            "term": self.term,
-            "format": self.format().map(|(format, _)| format),
-            "upgrade": self.format().and_then(|(_, upgrade)| upgrade),
-            "healthy": self.is_healthy(),
-            "findings": self.findings(),
-            "digests": digests,
-            "nodes": nodes,
-        })
-    }
-
-    /// A table for people.
-    pub(super) fn to_lines(&self) -> Vec<String> {
-        let mut lines = vec![self.headline(), String::new()];
-        let heading = [
-            "node", "http", "state", "ready", "applied", "commit", "snapshot", "lag", "digest",
-            "version", "",
-        ];
-        let mut rows = vec![heading.map(str::to_owned).to_vec()];
-        rows.extend(self.nodes.iter().map(NodeStatus::to_row));
-        lines.extend(table(&rows));
-        lines.push(String::new());
-        for node in &self.nodes {
-            let messages = node.problems("message");
-            lines.extend(messages.map(|message| format!("node {}: {message}", node.id)));
-        }
-        lines.extend(self.other_findings());
-        lines.extend(self.format().map(|(format, upgrade)| upgrade::describe(format, upgrade)));
-        lines.push(match &self.digests {
-            Agreement::Equal { index, nodes } => format!("{nodes} nodes have the same state at index {index}"),
-            Agreement::Differ { index } => {
-                format!("THE STATES DIFFER at index {index}: stop the node that differs, and run `mesto rejoin` there, which keeps its data for an inquiry")
-            }
-            Agreement::NotCompared => "no two nodes reported the same index, so their states were not compared".to_owned(),
-        });
-        let verdict = if self.is_healthy() { "healthy" } else { "NOT HEALTHY" };
-        lines.push(verdict.to_owned());
-        lines
     }
 }
 
@@ -502,6 +451,7 @@ impl NodeStatus {
         self.entry = members.get(&self.id).cloned().unwrap_or_default();
         let applied = self.view["applied"].as_u64();
         self.lag = commit.zip(applied).map(|(commit, applied)| commit.saturating_sub(applied));
+
         let own = self.view["cluster"].as_str();
         match (own, cluster) {
             (Some(own), Some(cluster)) if own != cluster => {
@@ -513,6 +463,7 @@ impl NodeStatus {
             }
             _ => {}
         }
+
         if self.entry["voter"] == false && self.entry["read_only"] == false {
             self.troubles.push("does not vote yet".to_owned());
         }
@@ -524,86 +475,12 @@ impl NodeStatus {
         }
         let kinds: Vec<String> = self.problems("kind").map(str::to_owned).collect();
         self.troubles.extend(kinds);
+
         if let Some(lag) = self.lag
             && (lag > MAX_LAG || (lag > 0 && self.ready == Some(false)))
         {
             self.troubles.push(format!("{lag} entries behind"));
         }
-    }
-
-    fn to_json(&self) -> Value {
-        let mut object = json!({
-            "id": self.id,
-            "http": self.http,
-            "state": self.state,
-            "up": self.up,
-            "applied": self.view["applied"],
-            "ready": self.ready,
-            "member": self.member,
-            "voter": self.entry["voter"],
-            "read_only": self.entry["read_only"] == true,
-            "version": self.build.as_ref().map(|build| &build.version),
-            "formats": self.build.as_ref().map(|build| build.formats),
-            "healthy": self.is_healthy(),
-        });
-        for name in [
-            "peer",
-            "term",
-            "commit",
-            "last_log",
-            "snapshot",
-            "purged",
-            "digest",
-            "staleness_ms",
-            "problems",
-        ] {
-            if !self.view[name].is_null() {
-                object[name] = self.view[name].clone();
-            }
-        }
-        if let Some(lag) = self.lag {
-            object["lag"] = json!(lag);
-        }
-        if !self.remarks().is_empty() {
-            object["trouble"] = json!(self.remarks());
-        }
-        object
-    }
-
-    /// Returns the reasons why the node is unhealthy, and any other remarks.
-    fn remarks(&self) -> String {
-        let troubles = self.troubles.iter().map(String::as_str);
-        let remarks: Vec<&str> = troubles.chain(self.note).collect();
-        remarks.join("; ")
-    }
-
-    fn to_row(&self) -> Vec<String> {
-        let number = |name: &str| {
-            self.view[name].as_u64().map_or_else(|| "-".to_owned(), |value| value.to_string())
-        };
-        let lag = self.lag.map_or_else(|| "-".to_owned(), |lag| lag.to_string());
-        let ready = match self.ready {
-            Some(true) => "yes",
-            Some(false) => "no",
-            None => "-",
-        };
-        let digest: String = self.view["digest"].as_str().unwrap_or("-").chars().take(12).collect();
-        let state = match &*self.state {
-            "learner" if self.entry["read_only"] == true => "read-only",
-            state => state,
-        };
-        let mut row = vec![self.id.to_string(), self.http.clone(), state.to_owned()];
-        row.push(ready.to_owned());
-        row.extend([
-            number("applied"),
-            number("commit"),
-            number("snapshot"),
-            lag,
-            digest,
-            self.build.as_ref().map_or("-", |build| &build.version).to_owned(),
-        ]);
-        row.push(self.remarks());
-        row
     }
 }
 

@@ -1,5 +1,7 @@
 //! Tests of `mesto cluster status`.
 
+use serde_json::json;
+
 use super::*;
 
 fn node(id: u64, view: Value) -> NodeStatus {

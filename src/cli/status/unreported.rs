@@ -15,8 +15,7 @@ pub(super) fn identify(nodes: &mut [NodeStatus]) {
         if node.has_reported() {
             return Some(node.id);
         }
-        let found = members.iter().find(|(_, member)| member["http"] == *node.http);
-        found.map(|(id, _)| *id)
+        members.iter().find(|(_, member)| member["http"] == *node.http).map(|(id, _)| *id)
     };
 
     let taken: BTreeSet<u64> = nodes.iter().filter_map(true_id).collect();
