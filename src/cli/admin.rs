@@ -82,7 +82,12 @@ pub(super) struct CreateArgs {
 #[derive(Debug, Args)]
 pub(super) struct InviteArgs {
     /// For how many days the link is valid
-    #[arg(long, value_name = "N", default_value_t = 7, value_parser = clap::value_parser!(u16).range(1..=90))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = 7,
+        value_parser = clap::value_parser!(u16).range(1..=90)
+    )]
     days: u16,
     #[command(flatten)]
     grant: GrantArgs,
@@ -143,15 +148,17 @@ impl GrantArgs {
 }
 
 impl PasswordArgs {
+    /// Returns the password from standard input with `--password-stdin`, or else a random one.
     fn choose(&self) -> anyhow::Result<String> {
         if !self.password_stdin {
             return Ok(format!("{:032x}", rand::random::<u128>()));
         }
-        let mut bytes = Vec::new();
-        let read = io::stdin().take(STDIN_MAX_BYTES).read_to_end(&mut bytes);
+
         let failed = "cannot read the password from standard input";
-        read.context(failed)?;
+        let mut bytes = Vec::new();
+        io::stdin().take(STDIN_MAX_BYTES).read_to_end(&mut bytes).context(failed)?;
         let text = mesto_service::text::decode_file(&bytes).context(failed)?;
+
         let line = text.trim_end_matches(['\r', '\n']);
         ensure!(
             !line.is_empty() && !line.contains('\n'),
@@ -196,8 +203,9 @@ async fn grant(args: &GrantArgs) -> anyhow::Result<()> {
 fn unverified_warning(email: &str, account: &Value) -> Option<String> {
     (account["email_verified"] == false).then(|| {
         format!(
-            "warning: {email} is unverified, so somebody other than its owner may have registered it. \
-             If in doubt, take the account over: `mesto admin reset-password {email} --take-over`"
+            "warning: {email} is unverified, so somebody other than its owner may have registered \
+             it. If in doubt, take the account over: \
+             `mesto admin reset-password {email} --take-over`"
         )
     })
 }
@@ -208,15 +216,21 @@ async fn create(args: &CreateArgs) -> anyhow::Result<()> {
     let client = cluster.client()?;
     let password = args.password.choose()?;
     let invitation = create_invitation(&client, &args.grant, 1).await?;
-    let body = json!({ "email": email, "password": password, "display_name": args.name, "invite": invitation.token });
+
+    let body = json!({
+        "email": email,
+        "password": password,
+        "display_name": args.name,
+        "invite": invitation.token,
+    });
     let anonymous = client.clone().without_token();
-    let registering = anonymous.expect(Method::POST, "/api/v1/users", Some(&body));
-    if let Err(error) = registering.await {
+    if let Err(error) = anonymous.expect(Method::POST, "/api/v1/users", Some(&body)).await {
         // If this fails too, the invitation expires unused: nobody else knows its token.
         let path = format!("{INVITES_PATH}/{}", invitation.id);
         let _ = client.send(Method::DELETE, &path, None).await;
         return Err(error.into());
     }
+
     print_error(&format!("created {email} with {}", args.grant.describe()));
     args.password.print_if_random(&password);
     Ok(())
@@ -225,16 +239,9 @@ async fn create(args: &CreateArgs) -> anyhow::Result<()> {
 async fn invite(args: &InviteArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.grant.account;
     let client = cluster.client()?;
-    let node = client.nodes().first().context("no node is named")?;
-    // With --server there may be no configuration, or that of another cluster.
-    let config = cluster.server.is_empty().then(|| cluster.load_config());
-    let site = match (config.transpose()?, stored_public_url(&client).await) {
-        (Some(config), stored) if config.mail.public_url.is_some() || stored.is_none() => {
-            config.public_url(node)
-        }
-        (_, stored) => stored.unwrap_or_else(|| client.transport().url(node, "")),
-    };
+    let site = site_url(cluster, &client).await?;
     let Invitation { token, .. } = create_invitation(&client, &args.grant, args.days).await?;
+
     let unit = if args.days == 1 { "day" } else { "days" };
     print_error(&format!(
         "{email} can register with {} at this link, once, within {} {unit}:",
@@ -246,11 +253,27 @@ async fn invite(args: &InviteArgs) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Returns the public URL for links: the configuration's, else the one stored in the cluster, else that of the first node.
+async fn site_url(cluster: &ClusterArgs, client: &Client) -> anyhow::Result<String> {
+    let node = client.nodes().first().context("no node is named")?;
+    // With --server there may be no configuration, or that of another cluster.
+    let config = if cluster.server.is_empty() { Some(cluster.load_config()?) } else { None };
+    let stored = stored_public_url(client).await;
+
+    Ok(match config {
+        Some(config) if config.mail.public_url.is_some() || stored.is_none() => {
+            config.public_url(node)
+        }
+        _ => stored.unwrap_or_else(|| client.transport().url(node, "")),
+    })
+}
+
 struct Invitation {
     id: String,
     token: String,
 }
 
+/// Creates an invitation for the address and role in `grant`. Fails if the address has an account.
 async fn create_invitation(
     client: &Client,
     grant: &GrantArgs,
@@ -265,6 +288,7 @@ async fn create_invitation(
             "{email} has an account already; use `mesto admin grant` or `mesto admin reset-password`"
         );
     }
+
     let mut body = grant.body();
     body["email"] = email.as_str().into();
     body["expires_in_days"] = days.into();
@@ -276,18 +300,21 @@ async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.account;
     let client = cluster.client()?;
     let password = args.password.choose()?;
+
     let path = format!("{}/password", account_to_rescue(&client, email).await?);
     let mut body = json!({ "password": password });
     // A node of an earlier release refuses the field.
     if args.take_over {
         body["take_over"] = true.into();
     }
+
     let answer = client.send(Method::PUT, &path, Some(&body)).await?;
     ensure!(
         answer.status != 404,
         "the node that was asked has mesto 0.1.0, which cannot set passwords: upgrade it, or name an upgraded node with --server"
     );
     ensure!(answer.is_success(), answer.refused(&Method::PUT, &path));
+
     print_error(&format!("{email} has a new password, and is signed out everywhere"));
     if args.take_over {
         print_error("its API tokens, calendar feed and two-factor authentication are revoked");
@@ -305,6 +332,7 @@ async fn reset_totp(args: &AccountArgs) -> anyhow::Result<()> {
         say(&format!("{email} has no two-factor authentication"));
         return Ok(());
     }
+
     ensure!(answer.is_success(), answer.refused(&Method::DELETE, &path));
     say(&format!("two-factor authentication is off for {email}"));
     Ok(())
@@ -329,8 +357,9 @@ async fn passwords(args: &PasswordsArgs) -> anyhow::Result<()> {
 
 /// The API path of an account that must exist. Warns if its owner will still be unable to sign in.
 async fn account_to_rescue(client: &Client, email: &str) -> anyhow::Result<String> {
-    let account = find_account(client, email).await?;
-    let account = account.with_context(|| format!("no account has the address {email}"))?;
+    let account = find_account(client, email)
+        .await?
+        .with_context(|| format!("no account has the address {email}"))?;
     if account["status"] == "disabled" {
         print_error(&format!(
             "warning: {email} is suspended, and cannot sign in until an administrator lifts that"
@@ -351,8 +380,7 @@ async fn find_account(client: &Client, email: &str) -> anyhow::Result<Option<Val
 }
 
 fn field<'a>(body: &'a Value, name: &str) -> anyhow::Result<&'a str> {
-    let text = body[name].as_str();
-    text.with_context(|| format!("the node's response lacks `{name}`"))
+    body[name].as_str().with_context(|| format!("the node's response lacks `{name}`"))
 }
 
 fn user_path(id_or_email: &str) -> String {

@@ -36,6 +36,7 @@ pub(super) fn run(args: &CheckConfigArgs) -> anyhow::Result<ExitCode> {
     for warning in config.warnings() {
         print_error(&warning);
     }
+
     let mut checks = vec![check_certificates(&config), check_smtp_password(&config)];
     if args.node.is_some() || is_set_up(&config) {
         checks.extend(check_secrets(&config));
@@ -45,19 +46,23 @@ pub(super) fn run(args: &CheckConfigArgs) -> anyhow::Result<ExitCode> {
         }
     } else {
         print_error(
-            "warning: this machine has neither the secrets nor a node's data, so no node can start here and only the file was \
-             checked. With --node N, that is an error",
+            "warning: this machine has neither the secrets nor a node's data, so no node can start \
+             here and only the file was checked. With --node N, that is an error",
         );
     }
-    let errors = checks.into_iter().filter_map(Result::err);
-    let errors: String = errors.map(|it| format!("\n  {}", chain(&it))).collect();
+
+    let errors: String = checks
+        .into_iter()
+        .filter_map(Result::err)
+        .map(|error| format!("\n  {}", chain(&error)))
+        .collect();
     ensure!(errors.is_empty(), "a node cannot work with {name}:{errors}");
     ensure!(config.tolerated.is_empty(), "{name} has mistakes, although a node starts with it");
     say(&format!("{name} is valid"));
     Ok(ExitCode::SUCCESS)
 }
 
-/// False on a machine that only edits or deploys the file.
+/// Whether this machine has secrets or a node's files. False on a machine that only edits or deploys the file.
 fn is_set_up(config: &Config) -> bool {
     let secrets = [config.cluster_secrets(), config.operator_tokens()];
     let is_missing =
@@ -67,6 +72,7 @@ fn is_set_up(config: &Config) -> bool {
     !secrets.into_iter().all(is_missing) || config.nodes.iter().any(has_files)
 }
 
+/// Returns the node that `--node` names, or else those that seem to run on this machine.
 fn local_nodes<'a>(
     config: &'a Config,
     args: &CheckConfigArgs,
@@ -75,6 +81,7 @@ fn local_nodes<'a>(
         let missing = || format!("{} names no node {id}", args.config.display());
         return Ok(vec![config.node(id).with_context(missing)?]);
     }
+
     let is_here = |node: &&NodeSettings| {
         config.nodes.len() == 1 || node.peer.is_loopback() || node.data.exists()
     };
@@ -105,14 +112,15 @@ fn check_smtp_password(config: &Config) -> anyhow::Result<()> {
     if !is_needed || std::env::var(variable).is_ok_and(|value| !value.is_empty()) {
         return Ok(());
     }
+
     let advice = format!(
-        "mail.smtp_user needs a password or client secret, or the node holds its emails: set {variable}, or store it in the cluster with \
-         `mesto config set {key}=-`"
+        "mail.smtp_user needs a password or client secret, or the node holds its emails: set \
+         {variable}, or store it in the cluster with `mesto config set {key}=-`"
     );
     // This is the check of a reload, which must not fail for a password that the cluster has.
-    let runs = |node| is_running(&config.data_dir(node));
+    let is_node_running = |node| is_running(&config.data_dir(node));
     ensure!(
-        config.nodes.iter().any(runs),
+        config.nodes.iter().any(is_node_running),
         "{advice}. This command cannot see the cluster, so then move mail.smtp_user there too"
     );
     print_error(&format!("warning: {advice}. `mesto doctor` says whether it is stored"));
@@ -144,6 +152,8 @@ fn check_node(config: &Config, node: &NodeSettings) -> Vec<anyhow::Result<()>> {
         usable.with_context(|| format!("the data directory of node {} cannot be used", node.id)),
         super::rejoin::auto_join::check_list(config, node),
     ];
+
+    // A running node holds its own addresses.
     if !is_running(&data) {
         checks.extend([node.http_listen(), node.peer_listen()].map(check_address));
     }
@@ -152,10 +162,11 @@ fn check_node(config: &Config, node: &NodeSettings) -> Vec<anyhow::Result<()>> {
 
 /// Checks that files can be created in `folder`, or that the folder itself can be.
 fn check_folder(folder: &Path) -> anyhow::Result<()> {
-    let existing = folder.ancestors().find(|it| it.symlink_metadata().is_ok());
-    let existing = existing.unwrap_or(Path::new("."));
-    let created = tempfile::tempfile_in(existing).map(drop);
-    created.map_err(|error| anyhow!("cannot write in {}: {}", existing.display(), error.kind()))
+    let existing =
+        folder.ancestors().find(|path| path.symlink_metadata().is_ok()).unwrap_or(Path::new("."));
+    tempfile::tempfile_in(existing)
+        .map(drop)
+        .map_err(|error| anyhow!("cannot write in {}: {}", existing.display(), error.kind()))
 }
 
 /// Finds a file that a command of another user has left in `folder`, such as a restore by root.
@@ -174,6 +185,7 @@ fn check_content(folder: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Whether a process holds the lock of the data directory.
 fn is_running(data: &Path) -> bool {
     let lock = File::open(data.join("lock"));
     lock.is_ok_and(|lock| matches!(lock.try_lock_shared(), Err(TryLockError::WouldBlock)))

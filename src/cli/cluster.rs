@@ -126,7 +126,12 @@ pub(super) struct TokenArgs {
     #[arg(long)]
     read_only: bool,
     /// How long the token is valid
-    #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_TTL_S, value_parser = clap::value_parser!(u64).range(1..=MAX_TTL_S))]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        default_value_t = DEFAULT_TTL_S,
+        value_parser = clap::value_parser!(u64).range(1..=MAX_TTL_S)
+    )]
     ttl_s: u64,
     #[command(flatten)]
     cluster: ClusterArgs,
@@ -189,13 +194,15 @@ fn secrets(args: &SecretsArgs) -> anyhow::Result<()> {
     let config = args.cluster.load_config()?;
     let security = &config.security;
     let required = [&security.secret_file, &security.operator_token_file];
+
     for path in required.into_iter().chain(&security.metrics_token_file) {
-        let verdict = if create_secret_file(path)? { "created" } else { "exists" };
+        let is_created = create_secret_file(path)?;
+        let verdict = if is_created { "created" } else { "exists" };
         say(&format!("{}: {verdict}", path.display()));
-        if verdict == "created" && config.has_members_elsewhere() {
+        if is_created && config.has_members_elsewhere() {
             super::output::print_error(
-                "warning: the other members do not have this new value. If they have a value, copy their file over this one; \
-                 otherwise copy this file to all of them",
+                "warning: the other members do not have this new value. If they have a value, copy \
+                 their file over this one; otherwise copy this file to all of them",
             );
         }
     }
@@ -251,6 +258,7 @@ async fn show_status(args: &StatusArgs) -> anyhow::Result<ExitCode> {
             say(&line);
         }
     }
+
     let healthy = !args.check || status.is_healthy();
     Ok(if healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
@@ -272,6 +280,7 @@ async fn snapshot(args: &NodeArgs) -> anyhow::Result<()> {
     if let Some(id) = args.node {
         client = client.only(http_of(&args.cluster, id)?);
     }
+
     let answer = client.expect(Method::POST, "/api/v1/cluster/snapshot", Some(&json!({}))).await?;
     match answer["index"].as_u64() {
         Some(index) => say(&format!("the snapshot covers everything up to index {index}")),
@@ -283,8 +292,8 @@ async fn snapshot(args: &NodeArgs) -> anyhow::Result<()> {
 async fn token(args: &TokenArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let body = json!({ "read_only": args.read_only, "ttl_s": args.ttl_s });
-    let answer = match client.expect(Method::POST, "/api/v1/cluster/join-tokens", Some(&body)).await
-    {
+    let path = "/api/v1/cluster/join-tokens";
+    let answer = match client.expect(Method::POST, path, Some(&body)).await {
         Err(ClientError::Refused { status: 404, .. }) => bail!(
             "the node that was asked has mesto 0.1.0, which makes no tokens: upgrade all nodes and run `mesto cluster upgrade`"
         ),
@@ -302,6 +311,7 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
     if args.read_only {
         body["read_only"] = true.into();
     }
+
     let deadline = Instant::now() + JOIN_TIMEOUT;
     let mut announced = false;
     // Sending a large state takes longer than a request. Repeating the request reports the progress.
@@ -315,23 +325,24 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
             announced = true;
         }
     }
+
     say(&format!("node {} has joined; add it to the configuration of every machine", args.id));
     Ok(())
 }
 
 /// Whether a node belongs to the cluster and has no vote yet.
 async fn is_learner(client: &Client, id: u64) -> bool {
-    let seen = client.expect(Method::GET, "/api/v1/cluster", None).await;
-    let seen = seen.unwrap_or_default();
-    let mut nodes = seen["nodes"].as_array().into_iter().flatten();
+    let view = client.expect(Method::GET, "/api/v1/cluster", None).await.unwrap_or_default();
+    let mut nodes = view["nodes"].as_array().into_iter().flatten();
     nodes.any(|node| node["id"] == id && node["voter"] == false)
 }
 
 async fn update_node(args: &UpdateNodeArgs) -> anyhow::Result<()> {
-    let [http, peer] =
-        [&args.http, &args.peer].map(|address| address.as_ref().map(Address::to_string));
+    let http = args.http.as_ref().map(Address::to_string);
+    let peer = args.peer.as_ref().map(Address::to_string);
     let path = format!("/api/v1/cluster/nodes/{}", args.id);
     let body = json!({ "http": http, "peer": peer });
+
     let client = args.cluster.client()?;
     match client.expect(Method::PATCH, &path, Some(&body)).await {
         Err(ClientError::Refused { code, .. }) if code == "method_not_allowed" => bail!(
@@ -343,8 +354,12 @@ async fn update_node(args: &UpdateNodeArgs) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Returns the client address that the configuration has for the node `id`.
 fn http_of(args: &ClusterArgs, id: u64) -> anyhow::Result<Address> {
-    let mut known = args.load_config()?.known_nodes().into_iter();
-    let http = known.find_map(|(other, http)| (other == id).then_some(http));
-    http.with_context(|| format!("{} names no node {id}", args.config.display()))
+    args.load_config()?
+        .known_nodes()
+        .into_iter()
+        .find(|(other, _)| *other == id)
+        .map(|(_, http)| http)
+        .with_context(|| format!("{} names no node {id}", args.config.display()))
 }

@@ -11,7 +11,7 @@ use anyhow::{Context as _, bail};
 #[error("{0}")]
 pub(super) struct InUse(String);
 
-/// Dropping it removes the file if it has made that, and the folder too if that has stayed empty.
+/// A held lock. Dropping it removes the file and the folder if `take` created them, the folder only if it is empty.
 pub(super) struct CommandLock {
     _file: File,
     new_file: Option<PathBuf>,
@@ -22,18 +22,22 @@ impl CommandLock {
     /// Locks the file `name` in `folder`. `advice` is for the case that another process has it.
     pub(super) fn take(folder: &Path, name: &str, advice: &str) -> anyhow::Result<Self> {
         let path = folder.join(name);
-        let [new_file, new_folder] =
-            [&*path, folder].map(|it| (!it.exists()).then(|| it.to_owned()));
-        let created = DirBuilder::new().recursive(true).mode(0o700).create(folder);
-        let file = created.and_then(|()| File::options().create(true).append(true).open(&path));
-        let name = folder.display();
-        let file =
-            file.with_context(|| format!("cannot write to {name}, and nothing was changed"))?;
+        let new_file = (!path.exists()).then(|| path.clone());
+        let new_folder = (!folder.exists()).then(|| folder.to_owned());
+
+        let place = folder.display();
+        let file = DirBuilder::new()
+            .recursive(true)
+            .mode(0o700)
+            .create(folder)
+            .and_then(|()| File::options().create(true).append(true).open(&path))
+            .with_context(|| format!("cannot write to {place}, and nothing was changed"))?;
+
         // A file system without locks still serves a single command.
         let is_held = matches!(file.try_lock(), Err(TryLockError::WouldBlock));
         // The last holder may have removed the file since it was opened here.
         if is_held || file.metadata().is_ok_and(|found| found.nlink() == 0) {
-            bail!(InUse(format!("{name} is in use, and nothing was changed: {advice}")));
+            bail!(InUse(format!("{place} is in use, and nothing was changed: {advice}")));
         }
         Ok(Self { _file: file, new_file, new_folder })
     }
@@ -41,8 +45,12 @@ impl CommandLock {
 
 impl Drop for CommandLock {
     fn drop(&mut self) {
-        self.new_file.iter().for_each(|it| drop(fs::remove_file(it)));
-        self.new_folder.iter().for_each(|it| drop(fs::remove_dir(it)));
+        if let Some(file) = &self.new_file {
+            drop(fs::remove_file(file));
+        }
+        if let Some(folder) = &self.new_folder {
+            drop(fs::remove_dir(folder));
+        }
     }
 }
 

@@ -40,31 +40,28 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         data.display()
     );
     super::owner::check_store(&data)?;
+
     let before = HumanBytes(disk_usage(&data));
     let report = mesto_raft::compact(&data, &BookingApp.formats()).map_err(|error| {
-        let advice = match &error {
-            RestoreError::Storage(StorageError::Locked { .. }) => "stop the node first".to_owned(),
-            RestoreError::Storage(StorageError::Corruption { .. }) => "check it with `mesto verify`".to_owned(),
-            RestoreError::Storage(StorageError::Io { .. } | StorageError::Poisoned { .. }) => {
-                format!("no data was lost; see that the disk works and has {before} and another 64 MiB free, and try again")
-            }
-            _ => "nothing was changed".to_owned(),
-        };
+        let advice = advice_for(&error, &before);
         anyhow::Error::new(error).context(format!("cannot compact {} ({advice})", data.display()))
     })?;
     let after = HumanBytes(disk_usage(&data));
     say(&format!("compacted {} from {before} to {after}", data.display()));
     if let Some((first, last)) = report.log {
         say(&format!(
-            "log entries {first} to {last} were not applied yet, and are kept. They hold the changes of the node's last seconds, \
-             so they can name only people who were active or erased then"
+            "log entries {first} to {last} were not applied yet, and are kept. They hold the \
+             changes of the node's last seconds, so they can name only people who were active or \
+             erased then"
         ));
     }
+
     let mail = data.join("mail");
     let has_state = report.applied_index > 0;
-    let spool = config.mail.spool.as_ref().filter(|it| **it != mail);
-    let mut folders = spool.into_iter().chain([&mail]);
-    folders
+    let spool = config.mail.spool.as_ref().filter(|spool| **spool != mail);
+    spool
+        .into_iter()
+        .chain([&mail])
         .try_for_each(|folder| handle_emails(folder, args.purge))
         .and_then(|()| handle_old_data(&data, args.purge, has_state))
         .context("the store is compacted, but other files may name erased people")?;
@@ -74,6 +71,20 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         );
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Says what to do after a failed compaction of a store that takes `size` on the disk.
+fn advice_for(error: &RestoreError, size: &HumanBytes) -> String {
+    match error {
+        RestoreError::Storage(StorageError::Locked { .. }) => "stop the node first".to_owned(),
+        RestoreError::Storage(StorageError::Corruption { .. }) => {
+            "check it with `mesto verify`".to_owned()
+        }
+        RestoreError::Storage(StorageError::Io { .. } | StorageError::Poisoned { .. }) => format!(
+            "no data was lost; see that the disk works and has {size} and another 64 MiB free, and try again"
+        ),
+        _ => "nothing was changed".to_owned(),
+    }
 }
 
 /// Names or deletes the emails in a folder, which the operator may use for other files too.
@@ -87,10 +98,13 @@ fn handle_emails(folder: &Path, purge: bool) -> anyhow::Result<()> {
             emails.push(entry?.path());
         }
     }
-    emails.retain(|path| path.extension().is_some_and(|it| it == "eml" || it == "part"));
+    emails.retain(|path| {
+        path.extension().is_some_and(|extension| extension == "eml" || extension == "part")
+    });
     if emails.is_empty() {
         return Ok(());
     }
+
     if purge {
         for email in emails {
             unless_gone(fs::remove_file(&email))
@@ -111,6 +125,7 @@ fn handle_old_data(data: &Path, purge: bool, has_state: bool) -> anyhow::Result<
             say(&format!("the old data in {place} may name erased people; --purge deletes it"));
             continue;
         }
+
         ensure!(
             has_state,
             "{place} is kept, because the new store is empty; start the node and let it catch up first"
@@ -133,8 +148,8 @@ fn unless_gone<T>(result: io::Result<T>) -> io::Result<Option<T>> {
 /// The bytes that the readable files below a folder take on the disk.
 fn disk_usage(folder: &Path) -> u64 {
     let size = |entry: fs::DirEntry| match entry.metadata() {
-        Ok(it) if it.is_dir() => disk_usage(&entry.path()),
-        Ok(it) => it.blocks() * 512,
+        Ok(found) if found.is_dir() => disk_usage(&entry.path()),
+        Ok(found) => found.blocks() * 512,
         Err(_) => 0,
     };
     fs::read_dir(folder).into_iter().flatten().flatten().map(size).sum()

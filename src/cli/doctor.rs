@@ -26,8 +26,10 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
             status.to_lines().join("\n")
         );
     };
+
     let findings = diagnosis["findings"].as_array().map_or(&[][..], Vec::as_slice);
-    let problems = findings.iter().filter(|it| it["severity"] == "problem").count();
+    let problems = findings.iter().filter(|finding| finding["severity"] == "problem").count();
+
     if args.json {
         say(&diagnosis.to_string());
     } else {
@@ -35,6 +37,7 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
             say(&status::describe_finding(finding));
             say(&format!("  {}\n", finding["remedy"].as_str().unwrap_or_default()));
         }
+
         if let Some(failures) = diagnosis["failures_tolerated"].as_u64() {
             say(&format!("voters that can fail now: {failures}"));
             say(&format!("backup: {}", describe_backup(&diagnosis["backup"])));

@@ -23,7 +23,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How often a line about the progress is written where no bar can be drawn.
 const LINE_INTERVAL: Duration = Duration::from_secs(5);
 /// How many probes a node may miss before the file goes to another one.
-const PROBES: u32 = 3;
+const MISSED_PROBES_MAX: u32 = 3;
 /// The exit code if the file was read and some of its rows were refused.
 const SOME_REFUSED: u8 = 3;
 
@@ -70,10 +70,17 @@ impl ImportArgs {
             ("email", self.email.as_deref()),
             ("sheet", self.sheet.as_deref()),
         ];
-        let given = given.iter().filter_map(|(name, it)| Some((name, (*it)?)));
-        let given = given.chain(self.column.iter().map(|it| (&"column", it.as_str())));
+
         let mut query = url::form_urlencoded::Serializer::new(String::new());
-        format!("{PATH}/{}?{}", self.kind, query.extend_pairs(given).finish())
+        for (name, value) in given {
+            if let Some(value) = value {
+                query.append_pair(name, value);
+            }
+        }
+        for column in &self.column {
+            query.append_pair("column", column);
+        }
+        format!("{PATH}/{}?{}", self.kind, query.finish())
     }
 }
 
@@ -81,33 +88,44 @@ pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
     let name = args.file.display();
     let file = read(&args.file).with_context(|| format!("cannot import {name}"))?;
     let client = args.cluster.client()?;
-    let path = args.path();
-    let mut failover = RequestAttempts::new(&client, &Method::POST, &path);
-    let answer = loop {
-        let node = failover.node()?;
-        let upload = client.upload(node, &path, file.clone());
-        let sent = tokio::select! {
-            sent = Box::pin(client.unless_hung(node, PROBES, upload)) => sent,
-            never = Box::pin(show_progress(&client, node)) => match never {},
-        };
-        let failure = match sent {
-            Ok(answer) if answer.is_retryable() => NodeFailure::Unavailable(answer),
-            Ok(answer) => break answer,
-            Err(failure) => failure,
-        };
-        let again = "the import did not finish; it is safe to run the command again";
-        let failed = Box::pin(failover.failed(node, failure));
-        failed.await.context(again)?;
-    };
+    let answer = upload(&client, &args.path(), file).await?;
     if !answer.is_success() {
         bail!("cannot import {name}: {}", cause(&answer));
     }
-    let stored = FileKind::from_name(&args.kind).filter(|_| args.dry_run);
-    let stored = stored.into_iter().flat_map(|kind| preview(&answer.body, kind));
-    for line in stored.chain(summary(&answer.body, args.dry_run)) {
+
+    if args.dry_run
+        && let Some(kind) = FileKind::from_name(&args.kind)
+    {
+        for line in preview(&answer.body, kind) {
+            say(&line);
+        }
+    }
+    for line in summary(&answer.body, args.dry_run) {
         say(&line);
     }
     Ok(if answer.body["refused"] == 0 { ExitCode::SUCCESS } else { ExitCode::from(SOME_REFUSED) })
+}
+
+/// Sends the file to one node after another, and shows the progress, until one gives a response that is not retryable.
+async fn upload(client: &Client, path: &str, file: Bytes) -> anyhow::Result<NodeResponse> {
+    let mut failover = RequestAttempts::new(client, &Method::POST, path);
+    loop {
+        let node = failover.node()?;
+        let attempt = client.upload(node, path, file.clone());
+        let sent = tokio::select! {
+            sent = Box::pin(client.unless_hung(node, MISSED_PROBES_MAX, attempt)) => sent,
+            never = Box::pin(show_progress(client, node)) => match never {},
+        };
+
+        let failure = match sent {
+            Ok(answer) if answer.is_retryable() => NodeFailure::Unavailable(answer),
+            Ok(answer) => return Ok(answer),
+            Err(failure) => failure,
+        };
+        Box::pin(failover.failed(node, failure))
+            .await
+            .context("the import did not finish; it is safe to run the command again")?;
+    }
 }
 
 fn read(path: &Path) -> anyhow::Result<Bytes> {
@@ -124,10 +142,12 @@ async fn show_progress(client: &Client, node: &Address) -> std::convert::Infalli
     let bar = progress::rows("importing");
     let mut written = Instant::now();
     let path = format!("{PATH}?consistency=local");
+
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
         let answer = client.try_once(node, Method::GET, &path, None, "").await;
         let body = answer.map_or(Value::Null, |answer| answer.body);
+
         if let (Some(done), Some(rows @ 1..)) = (body["done"].as_u64(), body["rows"].as_u64()) {
             bar.set_length(rows);
             bar.set_position(done);
@@ -171,10 +191,12 @@ fn preview(report: &Value, kind: FileKind) -> Vec<String> {
 fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
     let count = |name: &str| report[name].as_u64().unwrap_or_default();
     let mut lines = Vec::new();
-    let mut unlisted = count("refused");
     if let Some(sheet) = report["sheet"].as_str() {
         lines.push(format!("the sheet “{}” is read", sheet.replace(char::is_control, " ")));
     }
+
+    // The report may list fewer rows than were refused.
+    let mut unlisted = count("refused");
     for problem in report["problems"].as_array().into_iter().flatten() {
         let detail = problem["detail"].as_str().unwrap_or_default();
         let line = match (problem["row"].as_u64(), problem["column"].as_str()) {
@@ -182,18 +204,25 @@ fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
             (Some(row), None) => format!("row {row}: {detail}"),
             (Some(row), Some(column)) => format!("row {row}, {column}: {detail}"),
         };
-        let is_warning = mesto_service::imports::WARNINGS.iter().any(|it| problem["code"] == *it);
+
+        let is_warning =
+            mesto_service::imports::WARNINGS.iter().any(|code| problem["code"] == *code);
+        if problem["row"].is_u64() && !is_warning {
+            unlisted = unlisted.saturating_sub(1);
+        }
         let line = if is_warning { format!("warning: {line}") } else { line };
-        unlisted = unlisted.saturating_sub((problem["row"].is_u64() && !is_warning).into());
         // The line quotes the file, which must not control the terminal.
         lines.push(line.replace(char::is_control, " "));
     }
     if unlisted > 0 {
         lines.push(format!("{unlisted} more refused rows are not listed"));
     }
-    let counts = ["created", "updated", "unchanged", "refused", "invited"].into_iter();
-    let counts = counts.filter(|name| *name != "invited" || count(name) > 0);
-    let counts: Vec<String> = counts.map(|it| format!("{} {it}", count(it))).collect();
+
+    let counts: Vec<String> = ["created", "updated", "unchanged", "refused", "invited"]
+        .into_iter()
+        .filter(|name| *name != "invited" || count(name) > 0)
+        .map(|name| format!("{} {name}", count(name)))
+        .collect();
     let rows = count("rows");
     let noun = if rows == 1 { "row" } else { "rows" };
     lines.push(format!("{rows} {noun}: {}", counts.join(", ")));

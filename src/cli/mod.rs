@@ -74,9 +74,9 @@ static BUILD: LazyLock<String> = LazyLock::new(|| {
     name = "mesto",
     version = BUILD.as_str(),
     about = "Books desks in coworking spaces on a replicated cluster",
-    long_about = "Books desks in coworking spaces on a replicated cluster: three or more equal nodes \
-                  that agree on every booking, so that a desk is never booked twice, and that keep \
-                  serving while one of them is down.",
+    long_about = "Books desks in coworking spaces on a replicated cluster: three or more equal \
+        nodes that agree on every booking, so that a desk is never booked twice, and that keep \
+        serving while one of them is down.",
     after_help = "A cluster on this machine:  mesto dev\n\
                   The first machine:          mesto init; mesto serve; mesto cluster token\n\
                   Each further machine:       mesto join; mesto serve\n\
@@ -198,7 +198,7 @@ enum Command {
     /// Open loop by default: requests start on a schedule, regardless of the responses, and latency is measured from the moment
     /// a request should have started. It creates its own space and accounts. They are kept with their bookings, and the next
     /// run reuses them.
-    Load(Box<crate::cli::load::LoadArgs>),
+    Load(Box<load::LoadArgs>),
     /// Print the completion script for a shell
     Completions(manual::CompletionsArgs),
     /// Write the manual pages of all commands into a directory
@@ -217,7 +217,13 @@ struct DemoArgs {
     #[arg(long)]
     large: bool,
     /// With --large: multiply its members and desks
-    #[arg(long, value_name = "N", requires = "large", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=10))]
+    #[arg(
+        long,
+        value_name = "N",
+        requires = "large",
+        default_value_t = 1,
+        value_parser = clap::value_parser!(u8).range(1..=10)
+    )]
     scale: u8,
     #[command(flatten)]
     cluster: ClusterArgs,
@@ -292,7 +298,7 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
         Command::Admin(command) => client_runtime()?.block_on(Box::pin(admin::run(command))),
         Command::Import(args) => client_runtime()?.block_on(Box::pin(import::run(&args))),
         Command::Demo(args) => client_runtime()?.block_on(Box::pin(demo(&args))),
-        Command::Load(args) => crate::cli::load::run(&args),
+        Command::Load(args) => load::run(&args),
         Command::Completions(args) => {
             manual::print_completions(&args);
             Ok(ExitCode::SUCCESS)
@@ -304,7 +310,7 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
 async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
     let client = args.cluster.client()?;
     if !args.force
-        && let Some(found) = crate::cli::demo::other_data(&client).await?
+        && let Some(found) = demo::other_data(&client).await?
     {
         let refusal =
             format!("the cluster is in use (it has {found}), so the example was not added");
@@ -315,12 +321,14 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
         output::print_error(&refusal);
         return Ok(ExitCode::SUCCESS);
     }
-    let mut lines = crate::cli::demo::fill(&client).await?;
+
+    let mut lines = demo::fill(&client).await?;
     if args.large {
         let config = args.cluster.load_config().ok();
         let mailbox = config.as_ref().and_then(demo::Mailbox::of);
         lines.extend(demo::large::fill(&client, mailbox, args.scale.into()).await?);
     }
+
     for line in lines {
         say(&line);
     }

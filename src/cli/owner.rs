@@ -35,17 +35,20 @@ pub(super) fn check_new(folder: &Path) -> anyhow::Result<()> {
     }
 }
 
+/// Fails if this process is root and `path` belongs to another user.
 fn check(path: &Path) -> anyhow::Result<()> {
     let owner = fs::metadata(path).map_or(0, |found| found.uid());
     // On a volume that maps owners, as NFS may, root's own files have another owner too.
     let owner_of_new = || {
-        let folder = Some(path).filter(|it| it.is_dir()).or(path.parent())?;
+        let folder = if path.is_dir() { path } else { path.parent()? };
         Some(tempfile::tempfile_in(folder).ok()?.metadata().ok()?.uid())
     };
+
     if owner != 0 && geteuid().is_root() && owner_of_new() != Some(owner) {
         bail!(
-            "{} belongs to the user with id {owner}, who could not use files that root makes, so nothing was changed. Run this \
-             command as that user: with `sudo -u '#{owner}'`, or with `mesto-as-service` from the Debian package",
+            "{} belongs to the user with id {owner}, who could not use files that root makes, so \
+             nothing was changed. Run this command as that user: with `sudo -u '#{owner}'`, or \
+             with `mesto-as-service` from the Debian package",
             path.display()
         );
     }

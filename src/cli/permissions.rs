@@ -10,12 +10,14 @@ use rustix::fs::{Access, access};
 use rustix::io::Errno;
 use rustix::process::geteuid;
 
-const READ_ONLY: &str = "Mount the volume read-write, and look for disk errors with `dmesg`. Under systemd, the service can write \
-                         only below /var/lib/mesto: add the directory to `ReadWritePaths=` with `systemctl edit mesto`. In a \
-                         container, put the data on a volume that is not mounted with `:ro` or `readOnly`.";
+const READ_ONLY: &str = "Mount the volume read-write, and look for disk errors with `dmesg`. Under \
+    systemd, the service can write only below /var/lib/mesto: add the directory to \
+    `ReadWritePaths=` with `systemctl edit mesto`. In a container, put the data on a volume that \
+    is not mounted with `:ro` or `readOnly`.";
 const PRIVILEGED_PORT: &str =
     "A port below 1024 needs CAP_NET_BIND_SERVICE, which mesto.service has.";
 
+/// Returns advice if the text of an error shows a denied access or a read-only file system.
 pub(super) fn advice(error: &str) -> Option<String> {
     if failed_action(error, Errno::ROFS).is_some() {
         return Some(READ_ONLY.to_owned());
@@ -30,9 +32,10 @@ pub(super) fn advice(error: &str) -> Option<String> {
     let uid = geteuid().as_raw();
     let owner = describe_owner(action).unwrap_or_default();
     Some(format!(
-        "This process runs as uid {uid}{owner}. Run it as the owner of the node's files, or give it the node's directory with \
-         `chown -R {uid} DIRECTORY` and `chmod -R u+rwX DIRECTORY`. The container image runs as uid 8101. Under systemd, the user \
-         is `mesto`, and a directory outside /var/lib/mesto also needs `ReadWritePaths=`."
+        "This process runs as uid {uid}{owner}. Run it as the owner of the node's files, or give \
+         it the node's directory with `chown -R {uid} DIRECTORY` and `chmod -R u+rwX DIRECTORY`. \
+         The container image runs as uid 8101. Under systemd, the user is `mesto`, and a directory \
+         outside /var/lib/mesto also needs `ReadWritePaths=`."
     ))
 }
 

@@ -23,10 +23,10 @@ pub(super) struct RemoveNodeArgs {
 
 pub(super) async fn run(args: &RemoveNodeArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
-    let seen = client.expect(Method::GET, "/api/v1/cluster", None).await;
+    let view = client.expect(Method::GET, "/api/v1/cluster", None).await;
     let (id, members) = match &args.peer {
         Some(peer) => {
-            let members = peer_addresses(&seen?);
+            let members = peer_addresses(&view?);
             let missing = || {
                 format!("no member has the peer address {peer}; `mesto cluster status` shows them")
             };
@@ -34,11 +34,13 @@ pub(super) async fn run(args: &RemoveNodeArgs) -> anyhow::Result<()> {
         }
         None => {
             let id = args.id.context("name the node with --id or --peer")?;
-            let members = peer_addresses(&seen.unwrap_or_default());
+            // With an id, the removal is tried even if the view could not be fetched.
+            let members = peer_addresses(&view.unwrap_or_default());
             refuse_ambiguous_id(&args.cluster, &members, id)?;
             (id, members)
         }
     };
+
     let path = format!("/api/v1/cluster/nodes/{id}");
     client.expect(Method::DELETE, &path, None).await?;
     say(&format!("node {id} is no longer a member; stop it, and never use its number again"));
@@ -56,8 +58,7 @@ fn peer_addresses(view: &Value) -> BTreeMap<u64, String> {
 }
 
 fn member_at(members: &BTreeMap<u64, String>, peer: &Address) -> Option<u64> {
-    let found = members.iter().find(|(_, it)| **it == peer.to_string());
-    found.map(|(id, _)| *id)
+    members.iter().find(|(_, address)| **address == peer.to_string()).map(|(id, _)| *id)
 }
 
 /// A node that joins gets the next free id, so the file and the cluster can give one number to two members.
@@ -66,8 +67,9 @@ fn refuse_ambiguous_id(
     members: &BTreeMap<u64, String>,
     id: u64,
 ) -> anyhow::Result<()> {
-    let config = args.load_config().ok().filter(|it| it.cluster.auto_join);
-    if let Some(listed) = config.as_ref().and_then(|it| it.node(id))
+    if let Ok(config) = args.load_config()
+        && config.cluster.auto_join
+        && let Some(listed) = config.node(id)
         && let Some(peer) = members.get(&id)
         && let Some(other) = member_at(members, &listed.peer).filter(|other| *other != id)
     {

@@ -46,11 +46,13 @@ pub(super) struct ServeArgs {
 pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     // First of all: until it is handled, SIGHUP ends the process.
     let clients = client_runtime()?;
-    let hangups = clients.block_on(async { signal(SignalKind::hangup()) });
-    let hangups = hangups.context("cannot listen for SIGHUP")?;
+    let hangups = clients
+        .block_on(async { signal(SignalKind::hangup()) })
+        .context("cannot listen for SIGHUP")?;
     if let Some(parent) = args.parent {
         end_with_parent(parent)?;
     }
+
     let (mut config, mut text) = Config::load_with_text(&args.config)?;
     finish_interrupted(&config, args.node)?;
     let node = match choose_node(&config, &args.config, args.node)? {
@@ -60,8 +62,9 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     let folder = config.data_dir(node);
     super::owner::check_store(&folder)?;
     auto_join::check_list(&config, node)?;
-    let mut id = node.id;
     let set_log_level = start_log(&config.log)?;
+
+    // A node with a damaged or an empty store first gets a new one from its cluster.
     let is_replaced = if let Some(failure) = self_repair::earlier_failure() {
         let repair = self_repair::repair(&args.config, &config, node, failure);
         clients.block_on(Box::pin(repair))?;
@@ -74,11 +77,15 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     } else {
         false
     };
+
+    // That gives it a new id, and may have rewritten the configuration.
+    let mut id = node.id;
     if is_replaced {
         (config, text) = Config::load_with_text(&args.config)?;
         id = config.node_or_replacement(id).map_or(id, |node| node.id);
     }
     let id = config.use_replacement(id);
+
     let repairs_itself = config.cluster.self_repair;
     let reloader = Reloader {
         hangups,
@@ -87,6 +94,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
         log_level: config.log.level.clone(),
         set_log_level,
     };
+
     if let Some(warning) = unoptimised_warning() {
         tracing::warn!("{warning}");
     }
@@ -94,12 +102,16 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
         tracing::warn!("{warning}");
     }
     budget_open_files(&mut config);
+
     let consensus = ConsensusThread::start()?;
     let serving = crate::node::serve(config, id, &consensus.handle, reloader);
     let ended = clients.block_on(Box::pin(serving));
+
     // Work that still blocks after the timeout, such as building a snapshot, is abandoned.
     clients.shutdown_timeout(SHUTDOWN_TIMEOUT);
     consensus.stop();
+
+    // Each `restart_after` replaces this process if the error calls for a join or a repair.
     match ended.map_err(auto_join::restart_after) {
         Ok(()) => Ok(ExitCode::SUCCESS),
         Err(error) if repairs_itself => Err(self_repair::restart_after(error)),
@@ -114,12 +126,12 @@ pub(super) fn choose_node<'a>(
     wanted: Option<u64>,
 ) -> anyhow::Result<Result<&'a NodeSettings, ExitCode>> {
     let path = path.display();
-    let ids = ids(config);
+    let ids = list_node_ids(config);
     match (wanted, &config.nodes[..]) {
-        (Some(id), _) => {
-            let node = config.node_or_replacement(id).map(Ok);
-            node.with_context(|| format!("{path} names no node {id}; it has {ids}"))
-        }
+        (Some(id), _) => config
+            .node_or_replacement(id)
+            .map(Ok)
+            .with_context(|| format!("{path} names no node {id}; it has {ids}")),
         (None, [only]) => Ok(Ok(only)),
         (None, _) => {
             print_error(&format!(
@@ -142,7 +154,7 @@ fn end_with_parent(parent: i32) -> anyhow::Result<()> {
 /// Files and sockets that a node needs beside those of its clients: for the store, snapshots, peers, mail, webhooks.
 const RESERVED_FILES: u64 = 256;
 
-/// Lets this process open as many files as it may, and clients no more of them than leaves the node its own. Without a free one
+/// Raises the limit of open files as far as allowed, and lowers `http.max_connections` so that the node keeps [`RESERVED_FILES`]. Without a free file,
 /// neither the log nor a snapshot can go on, which ends the node.
 fn budget_open_files(config: &mut Config) {
     let limit = getrlimit(Resource::Nofile);
@@ -151,6 +163,7 @@ fn budget_open_files(config: &mut Config) {
         Ok(()) => raised.current,
         Err(_) => limit.current,
     };
+
     let wanted = config.http.max_connections;
     let possible = connections_within(files.unwrap_or(u64::MAX), wanted);
     if possible < wanted {
@@ -169,14 +182,16 @@ fn connections_within(files: u64, wanted: usize) -> usize {
     usize::try_from(left).unwrap_or(usize::MAX).min(wanted)
 }
 
-/// One core is left to consensus. A thread more than there are cores costs more in wake-ups than it brings: a lone
+/// Builds the runtime that serves clients. One core is left to consensus. A thread more than there are cores costs more in wake-ups than it brings: a lone
 /// client's booking on three nodes and two cores, p50 0.84 ms with two threads for clients and 0.75 ms with one.
 fn client_runtime() -> anyhow::Result<Runtime> {
     let cores = std::thread::available_parallelism().map_or(2, NonZero::get);
-    let mut builder = tokio::runtime::Builder::new_multi_thread();
-    builder.worker_threads(cores.saturating_sub(1).max(1));
-    let built = builder.enable_all().thread_name("clients").build();
-    built.context("cannot start the runtime for clients")
+    tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(cores.saturating_sub(1).max(1))
+        .enable_all()
+        .thread_name("clients")
+        .build()
+        .context("cannot start the runtime for clients")
 }
 
 /// The one thread that consensus and the peers' server run on.
@@ -191,10 +206,13 @@ struct ConsensusThread {
 
 impl ConsensusThread {
     fn start() -> anyhow::Result<Self> {
-        let mut builder = tokio::runtime::Builder::new_current_thread();
-        let runtime = builder.enable_all().thread_name("consensus-blocking").build();
-        let runtime = runtime.context("cannot start the runtime for consensus")?;
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .thread_name("consensus-blocking")
+            .build()
+            .context("cannot start the runtime for consensus")?;
         let handle = runtime.handle().clone();
+
         let (stop, stopped) = oneshot::channel();
         let thread = std::thread::Builder::new().name("consensus".to_owned()).spawn(move || {
             // Told to stop, or abandoned: both end it.
@@ -216,7 +234,7 @@ impl ConsensusThread {
     }
 }
 
-fn ids(config: &Config) -> String {
+fn list_node_ids(config: &Config) -> String {
     let ids: Vec<String> = config.nodes.iter().map(|node| node.id.to_string()).collect();
     ids.join(", ")
 }
@@ -230,6 +248,7 @@ const RELEASED_LOG_TARGETS: &[(&str, &str)] = &[
     ("mesto::webhooks", "mesto_service::webhooks"),
 ];
 
+/// Builds the filter for `log.level`, with directives for renamed targets and for noisy libraries.
 fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
     let mut directives = String::new();
     for directive in level.split(',') {
@@ -239,6 +258,7 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
             directives += &format!("{new}={wanted},");
         }
     }
+
     directives += &format!("{level},{RELOAD_LOG_TARGET}=info");
     // Consensus reports each failed heartbeat to a dead peer; the node itself says once that the peer is down.
     if !level.contains("openraft") {
@@ -253,11 +273,13 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
     EnvFilter::try_new(directives).context("log.level is invalid")
 }
 
+/// Starts logging, and returns the function with which a reload changes the level.
 fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {
     let (filter, handle) = reload::Layer::new(log_filter(&settings.level)?);
     let filtered = tracing_subscriber::registry().with(filter);
     // A node outlives its terminal. Reporting a failed write there would panic.
     let lines = fmt::layer().log_internal_errors(false);
+
     let started = match settings.format {
         LogFormat::Json => filtered.with(lines.json().flatten_event(true)).try_init(),
         LogFormat::Text => {

@@ -65,7 +65,12 @@ pub(super) struct JoinArgs {
     #[command(flatten)]
     machine: MachineArgs,
     /// How long to try before giving up
-    #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_TIMEOUT_S, value_parser = clap::value_parser!(u64).range(1..=3_600))]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        default_value_t = DEFAULT_TIMEOUT_S,
+        value_parser = clap::value_parser!(u64).range(1..=3_600)
+    )]
     timeout_s: u64,
 }
 
@@ -117,11 +122,13 @@ impl MachineArgs {
     fn check(&self) -> anyhow::Result<(String, Config)> {
         ensure!(
             !self.config_path().exists(),
-            "{} exists already, and nothing was changed: start that node with `mesto serve`, replace it with `mesto rejoin` if \
-             it is damaged, wiped or removed, or give another --dir",
+            "{} exists already, and nothing was changed: start that node with `mesto serve`, \
+             replace it with `mesto rejoin` if it is damaged, wiped or removed, or give another \
+             --dir",
             self.config_path().display()
         );
         super::owner::check_new(&self.dir)?;
+
         ensure!(self.http != self.peer, "--http and --peer must differ");
         let roles =
             [("http", &self.http, &self.http_listen), ("peer", &self.peer, &self.peer_listen)];
@@ -130,19 +137,9 @@ impl MachineArgs {
                 !address.is_unspecified(),
                 "nobody can connect to --{name} {address}: name this machine there, and listen with --{name}-listen {address}"
             );
-            let listen = listen.as_ref().unwrap_or(address);
-            match TcpListener::bind((listen.host(), listen.port())) {
-                Ok(_) => {}
-                Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
-                    print_error(&format!(
-                        "note: listening on {listen} needs CAP_NET_BIND_SERVICE, which mesto.service has"
-                    ));
-                }
-                Err(error) => print_error(&format!(
-                    "warning: the node could not listen on {listen} now: {error}"
-                )),
-            }
+            warn_unless_free(listen.as_ref().unwrap_or(address));
         }
+
         self.config(1, false, &with_self_repair("")?)
     }
 
@@ -165,6 +162,21 @@ impl MachineArgs {
     }
 }
 
+/// Tries to listen on an address, and prints a warning or a note if that fails.
+fn warn_unless_free(listen: &Address) {
+    match TcpListener::bind((listen.host(), listen.port())) {
+        Ok(_) => {}
+        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
+            print_error(&format!(
+                "note: listening on {listen} needs CAP_NET_BIND_SERVICE, which mesto.service has"
+            ));
+        }
+        Err(error) => {
+            print_error(&format!("warning: the node could not listen on {listen} now: {error}"));
+        }
+    }
+}
+
 pub(super) fn init(InitArgs { machine: args, tls }: &InitArgs) -> anyhow::Result<ExitCode> {
     let tls = tls.table()?;
     if let Some((config, text)) = args.existing() {
@@ -175,17 +187,21 @@ pub(super) fn init(InitArgs { machine: args, tls }: &InitArgs) -> anyhow::Result
             return Ok(args.say_unchanged());
         }
     }
-    let text = [INIT_HEADING, &args.check()?.0, &tls].concat();
+
+    let (generated, _) = args.check()?;
+    let text = [INIT_HEADING, &generated, &tls].concat();
     let config = Config::parse(&text, &args.config_path().to_string_lossy(), &args.dir)?;
     let node = &config.nodes[0];
     DataDir::check_empty(&config.data_dir(node))
         .context("a new cluster needs an empty data directory")?;
+
     let _lock = args.lock_dir()?;
     create_secret_file(&config.security.secret_file)?;
     create_secret_file(&config.security.operator_token_file)?;
     create_secret_file(&config.data_key_file())?;
     write_private_file(&node.bootstrap_marker(), "")?;
     write_private_file(&args.config_path(), &text)?;
+
     args.say_next(node.id, "`mesto cluster token` then lets another machine join");
     Ok(ExitCode::SUCCESS)
 }
@@ -199,47 +215,26 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
     if machine.existing().is_some_and(|(_, text)| text.starts_with(&heading)) {
         return Ok(machine.say_unchanged());
     }
+
     let (_, draft) = machine.check()?;
-    let is_loopback = |address: &String| address.parse().is_ok_and(|it: Address| it.is_loopback());
-    ensure!(
-        !machine.peer.is_loopback() || token.addresses().iter().any(is_loopback),
-        "the cluster's other machines cannot reach --peer {}: give this machine's address in their network",
-        machine.peer
-    );
-    // The cluster would record a member at another machine's address.
-    let listen = draft.nodes[0].peer_listen();
-    let bound = TcpListener::bind((listen.host(), listen.port())).map(drop);
-    ensure!(
-        !bound.is_err_and(|error| error.kind() == io::ErrorKind::AddrNotAvailable),
-        "{listen} is not an address of this machine, and nothing was changed: run this on the new machine, or behind a translated \
-         address give --peer-listen"
-    );
+    check_peer_address(machine, &token, draft.nodes[0].peer_listen())?;
 
     let _lock = machine.lock_dir()?;
     let data = draft.data_dir(&draft.nodes[0]);
     let marker = draft.nodes[0].join_marker();
+    // The marker stays until the join is complete, so it shows that an earlier run was interrupted.
     let is_repeat = marker.exists();
     let is_new = !data.exists();
     if !is_repeat {
-        DataDir::check_empty(&data).context("a node joins with an empty data directory")?;
-        for path in [&draft.security.secret_file, &draft.security.operator_token_file] {
-            ensure!(
-                !path.exists(),
-                "{} exists already: move it away, or give another --dir",
-                path.display()
-            );
-        }
-        // With it, `serve` would begin a second cluster.
-        let bootstrap = draft.nodes[0].bootstrap_marker();
-        ensure!(
-            !bootstrap.exists(),
-            "{} is left from `mesto init`: remove it, or give another --dir",
-            bootstrap.display()
-        );
+        check_unused(&draft, &data)?;
         write_private_file(&marker, "")?;
     }
-    let disk = DataDir::open(&data, &DataDirOptions::default());
-    let storage = StorageId(disk.context("cannot create the data directory")?.storage_id());
+
+    let storage = StorageId(
+        DataDir::open(&data, &DataDirOptions::default())
+            .context("cannot create the data directory")?
+            .storage_id(),
+    );
     let newcomer = Newcomer {
         peer: machine.peer.to_string(),
         http: machine.http.to_string(),
@@ -247,6 +242,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         formats: BookingApp.formats(),
         rejoin: None,
     };
+
     let welcome = match token.spend(newcomer, Duration::from_secs(args.timeout_s)).await {
         Ok(welcome) => welcome,
         Err(error) if error.may_be_spent => {
@@ -256,29 +252,31 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         }
         Err(error) => {
             // An earlier run may have spent a token on this disk. If something cannot be removed, the marker stays for the next run.
-            if !is_repeat
-                && empty_dir(&data).and_then(|()| fs::remove_file(&marker)).is_ok()
-                && is_new
-            {
-                drop(fs::remove_dir(&data));
+            if !is_repeat {
+                let is_undone = empty_dir(&data).and_then(|()| fs::remove_file(&marker)).is_ok();
+                if is_undone && is_new {
+                    drop(fs::remove_dir(&data));
+                }
             }
             return Err(error.into());
         }
     };
+
     let id = welcome.node;
     write_setup(machine, &welcome, &heading).with_context(|| {
         format!(
-            "node {id} was admitted, but its configuration is not written. Run the same command again, or undo the join with \
-             `mesto cluster remove-node --id {id}`"
+            "node {id} was admitted, but its configuration is not written. Run the same command \
+             again, or undo the join with `mesto cluster remove-node --id {id}`"
         )
     })?;
     fs::remove_file(&marker).with_context(|| format!("cannot remove {}", marker.display()))?;
-    let then = if welcome.read_only {
+
+    let role = if welcome.read_only {
         "it is a read-only member"
     } else {
         "it votes once it has caught up"
     };
-    machine.say_next(id, then);
+    machine.say_next(id, role);
     if !gate::HAS_SELF_REPAIR.is_enabled(welcome.format) {
         say(
             "self-repair is off, because older versions refuse its key: after `mesto cluster upgrade`, add `self_repair = true` under `[cluster]`",
@@ -287,6 +285,52 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Checks that the cluster can reach `--peer`, and that the address to `listen` on is this machine's.
+fn check_peer_address(
+    machine: &MachineArgs,
+    token: &JoinToken,
+    listen: &Address,
+) -> anyhow::Result<()> {
+    let is_loopback =
+        |text: &String| text.parse().is_ok_and(|address: Address| address.is_loopback());
+    ensure!(
+        !machine.peer.is_loopback() || token.addresses().iter().any(is_loopback),
+        "the cluster's other machines cannot reach --peer {}: give this machine's address in their network",
+        machine.peer
+    );
+
+    // The cluster would record a member at another machine's address.
+    let bound = TcpListener::bind((listen.host(), listen.port())).map(drop);
+    ensure!(
+        !bound.is_err_and(|error| error.kind() == io::ErrorKind::AddrNotAvailable),
+        "{listen} is not an address of this machine, and nothing was changed: run this on the new \
+         machine, or behind a translated address give --peer-listen"
+    );
+    Ok(())
+}
+
+/// Refuses a directory that has the data, the secrets or the bootstrap marker of an earlier node.
+fn check_unused(draft: &Config, data: &Path) -> anyhow::Result<()> {
+    DataDir::check_empty(data).context("a node joins with an empty data directory")?;
+    for path in [&draft.security.secret_file, &draft.security.operator_token_file] {
+        ensure!(
+            !path.exists(),
+            "{} exists already: move it away, or give another --dir",
+            path.display()
+        );
+    }
+
+    // With it, `serve` would begin a second cluster.
+    let bootstrap = draft.nodes[0].bootstrap_marker();
+    ensure!(
+        !bootstrap.exists(),
+        "{} is left from `mesto init`: remove it, or give another --dir",
+        bootstrap.display()
+    );
+    Ok(())
+}
+
+/// Writes the secrets that the cluster has sent, and then the configuration.
 fn write_setup(machine: &MachineArgs, welcome: &Welcome, heading: &str) -> anyhow::Result<()> {
     let setup = Setup::parse(&welcome.setup)?;
     // Until the format rises, a node must be able to go back to an older version.
@@ -295,6 +339,7 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome, heading: &str) -> anyho
     } else {
         setup.settings.clone()
     };
+
     let (text, config) = machine.config(welcome.node, setup.metrics_token.is_some(), &settings)?;
     write_secrets(&config, &setup, &config.data_dir(&config.nodes[0]))?;
     write_private_file(&machine.config_path(), &[heading, &text].concat())
@@ -307,6 +352,7 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
         write_private_file(&data.join(SEEN_FILE), folder)?;
     }
     add_data_keys(&config.data_key_file(), &setup.data_keys)?;
+
     let security = &config.security;
     let secrets = [
         (
@@ -320,6 +366,8 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
             (&setup.operator_token, &setup.accepted_tokens),
         ),
     ];
+
+    // `own` is what the node would use now, from the variable or the file.
     for (own, (variable, path), (in_use, accepted)) in secrets {
         let sent = [in_use].into_iter().chain(accepted);
         let is_same = own.is_ok_and(|own| own.all().eq(sent));
@@ -330,6 +378,7 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
                 path.display()
             ));
         }
+
         // The node itself may start without the variable, so a missing file is written if that is possible.
         match (is_same, path.exists()) {
             (true, true) => {}
@@ -337,8 +386,9 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
             (false, _) => write_secret_files(path, in_use, accepted)?,
         }
     }
-    if let Some((path, token)) =
-        security.metrics_token_file.as_ref().zip(setup.metrics_token.as_ref())
+
+    if let Some(path) = &security.metrics_token_file
+        && let Some(token) = &setup.metrics_token
         && !path.exists()
     {
         write_private_file(path, &format!("{token}\n"))?;
@@ -346,7 +396,7 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
     Ok(())
 }
 
-/// Keeps the directory itself, which may be a mount point, and its `lost+found`.
+/// Deletes a directory's content. Keeps the directory itself, which may be a mount point, and its `lost+found`.
 pub(super) fn empty_dir(dir: &Path) -> io::Result<()> {
     fs::read_dir(dir)?.try_for_each(|entry| {
         let entry = entry?;

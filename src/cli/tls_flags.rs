@@ -41,10 +41,13 @@ impl TlsFlags {
         }
         let texts = [("acme_email", &self.acme_email), ("acme_directory", &self.acme_directory)];
         for (key, text) in texts {
-            tls.extend(text.clone().map(|text| (key.into(), text.into())));
+            if let Some(text) = text {
+                tls.insert(key.into(), text.clone().into());
+            }
         }
-        let files = [&self.acme_ca_file, &self.cert_file, &self.key_file];
-        let files = files.map(|file| file.clone().map(expand_home));
+
+        let files = [&self.acme_ca_file, &self.cert_file, &self.key_file]
+            .map(|file| file.clone().map(expand_home));
         if let [_, Some(cert_file), Some(key_file)] = &files {
             Certificate::load(cert_file, key_file)?;
         }
@@ -55,6 +58,7 @@ impl TlsFlags {
             let file = file.to_str().context("a path must be valid Unicode")?;
             tls.insert((*key).into(), Value::from(file));
         }
+
         Ok(if tls.is_empty() { String::new() } else { format!("\n[tls]\n{tls}") })
     }
 }

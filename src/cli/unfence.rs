@@ -25,29 +25,33 @@ pub(super) struct UnfenceArgs {
 pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let rival = args.rival.trim().to_ascii_lowercase();
+
     // The rival may answer at an address of the configuration, so each node is first asked for its cluster.
     let mut nodes = BTreeMap::new();
     let mut failure = None;
     for node in client.nodes() {
         match view_of(&client, node, Instant::now()).await {
             Ok(view) => {
-                if let Some(cluster) = view["cluster"].as_str().filter(|it| *it != rival) {
+                if let Some(cluster) = view["cluster"].as_str().filter(|cluster| *cluster != rival)
+                {
                     nodes.entry(cluster.to_owned()).or_insert(node);
                 }
             }
             Err(error) => failure = failure.or(Some(error)),
         }
     }
+
     ensure!(
         nodes.len() <= 1,
-        "the nodes belong to several clusters besides {rival}, and nothing was changed: check that id, and name a node of the \
-         cluster to keep with --server"
+        "the nodes belong to several clusters besides {rival}, and nothing was changed: check that \
+         id, and name a node of the cluster to keep with --server"
     );
     let Some((cluster, node)) = nodes.pop_first() else {
         return Err(failure.unwrap_or_else(|| {
             anyhow!("this machine belongs to {rival} itself, or to no cluster: run this on a machine of the cluster to keep")
         }));
     };
+
     let body = json!({ "rival": rival, "accept_double_bookings": args.accept_double_bookings });
     let only = client.clone().only(node.clone());
     only.expect(Method::POST, "/api/v1/cluster/unfence", Some(&body)).await?;

@@ -47,6 +47,7 @@ pub(super) async fn run(client: &Client) -> anyhow::Result<()> {
         say(&format!("the cluster has format {}", answer.body["format"]));
         return Ok(());
     }
+
     if answer.status == 404 {
         // The first release does not have this call. The client asks the same node again.
         let view = client.expect(Method::GET, VIEW_PATH, None).await?;

@@ -29,6 +29,7 @@ pub(super) struct VerifyArgs {
 pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     let directory = &args.directory;
     let identity = args.identity.as_deref();
+
     if Location::is_url(directory) || backup::verify::is_archive(directory) {
         let location = Location::parse(directory)?;
         let verifying = backup::verify::archive(&location, identity, args.latest);
@@ -37,6 +38,7 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     if directory.is_file() {
         return backup::verify::file(directory, identity);
     }
+
     let report = check(directory)?;
     say(&report.to_string());
     if report.is_sound() {
@@ -52,15 +54,16 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
 fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
     let mut walk = StateWalk::default();
     let bar = backup::progress::stream("checking");
-    let report = mesto_storage::verify_with(directory, &mut |key, value| {
+    let verified = mesto_storage::verify_with(directory, &mut |key, value| {
         bar.inc((key.len() + value.len()) as u64);
         walk.pair(key, value);
     });
     drop(bar);
-    let mut report = report.with_context(|| format!("cannot check {}", directory.display()))?;
+
+    let mut report = verified.with_context(|| format!("cannot check {}", directory.display()))?;
     match walk.finish() {
         Ok(walked) if report.is_sound() => {
-            say(&format!("ledger    {} records, chain {}", walked.records, walked.chain))
+            say(&format!("ledger    {} records, chain {}", walked.records, walked.chain));
         }
         Err(broken) if report.is_sound() => report.damages.push(format!("ledger: {broken}")),
         // A damaged state is expected to break the chain too.
