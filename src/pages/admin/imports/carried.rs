@@ -21,6 +21,9 @@ pub(super) fn pack(bytes: &[u8]) -> String {
 pub(super) fn unpack(text: &str, max_bytes: usize) -> Result<Vec<u8>, Failure> {
     let damaged = || Failure::field("/file", "damaged", "the file is damaged; choose it again");
     let packed = BASE64_URL_SAFE_NO_PAD.decode(text).map_err(|_| damaged())?;
+
+    // One byte more than the limit is read, to tell a file that is too large from one that just
+    // fits.
     let mut bytes = Vec::new();
     let mut decoder = ZlibDecoder::new(packed.as_slice()).take(max_bytes as u64 + 1);
     match decoder.read_to_end(&mut bytes) {

@@ -39,10 +39,10 @@ pub(in crate::admin) fn file_links(
     let space = filters.clone().filter(|(name, _)| *name == "space");
     let import = format!("/admin/imports/{}", subject.name());
     let export = |format: &str| {
-        let pairs = filters.clone().cloned();
-        let pairs = pairs.chain([("format", format.to_owned())]);
+        let pairs = filters.clone().cloned().chain([("format", format.to_owned())]);
         links::with_query(&format!("/admin/exports/{}", subject.name()), pairs)
     };
+
     html! {
         p.links.files {
             @if !matches!(subject, ExportKind::Usage | ExportKind::Statement) {
@@ -61,7 +61,8 @@ pub(in crate::admin) fn file_links(
     }
 }
 
-fn parsed<T: std::str::FromStr>(query: &str, name: &str) -> Result<Option<T>, Failure> {
+/// Parses a query parameter. A blank one counts as absent.
+fn parse_parameter<T: std::str::FromStr>(query: &str, name: &str) -> Result<Option<T>, Failure> {
     let malformed = |_| Failure::field(&format!("/{name}"), "malformed", "is not well formed");
     let text = links::parameter(query, name).filter(|text| !text.is_empty());
     text.map(|text| text.parse().map_err(malformed)).transpose()
@@ -74,6 +75,7 @@ pub(crate) async fn download(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let subject = ExportKind::from_name(&subject).ok_or(Failure::NotFound("page"))?;
+
     let query = query.unwrap_or_default();
     let format = match links::parameter(&query, "format").as_deref() {
         None | Some("csv") => ExportFormat::Csv { separator: ctx.locale.csv_separator() },
@@ -81,18 +83,24 @@ pub(crate) async fn download(
         Some(_) => return Err(Failure::field("/format", "unknown_value", "is csv or xlsx").into()),
     };
     let selection = Selection {
-        space: parsed(&query, "space")?,
-        from: parsed(&query, "from")?,
-        until: parsed(&query, "to")?,
-        month: parsed(&query, "month")?,
+        space: parse_parameter(&query, "space")?,
+        from: parse_parameter(&query, "from")?,
+        until: parse_parameter(&query, "to")?,
+        month: parse_parameter(&query, "month")?,
     };
-    let export = ctx.service().export_list(admin, subject, format, &selection);
-    let export = export.await?.value;
+
+    let export = ctx.service().export_list(admin, subject, format, &selection).await?.value;
     Ok(attachment(&export.name, export.content_type, export.bytes))
 }
 
-pub(super) fn attachment(name: &str, kind: &str, bytes: Vec<u8>) -> axum::response::Response {
+/// A response that the browser saves as a file.
+pub(super) fn attachment(
+    name: &str,
+    content_type: &str,
+    bytes: Vec<u8>,
+) -> axum::response::Response {
     let disposition = format!("attachment; filename=\"{name}\"");
-    let headers = [(header::CONTENT_TYPE, kind), (header::CONTENT_DISPOSITION, &disposition)];
+    let headers =
+        [(header::CONTENT_TYPE, content_type), (header::CONTENT_DISPOSITION, &disposition)];
     (headers, bytes).into_response()
 }

@@ -9,7 +9,7 @@ pub(super) fn field_name(locale: &Locale, field: Field) -> String {
     locale.t(&format!("import-field-{}", field.name().replace('_', "-")))
 }
 
-/// Why a row is refused. The rules of booking have the titles that their problems have elsewhere.
+/// Why a row is refused. A broken booking rule has the same title as on the other pages.
 pub(super) fn of_row(locale: &Locale, code: &str) -> String {
     let code = code.replace('_', "-");
     let known = |family| translate_if_known(locale.language, &format!("{family}-{code}"));
@@ -41,8 +41,8 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
             locale.t_with("import-file-columns", &[("fields", names.into())])
         }
         FileError::DuplicateColumn { first, second, .. } => {
-            let with = [("first", first.as_str().into()), ("second", second.as_str().into())];
-            locale.t_with("import-file-twice", &with)
+            let arguments = [("first", first.as_str().into()), ("second", second.as_str().into())];
+            locale.t_with("import-file-twice", &arguments)
         }
         FileError::UnclearColumn(header) => {
             locale.t_with("import-file-unclear", &[("header", header.as_str().into())])
@@ -54,12 +54,12 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
             locale.t_with("import-file-sheets", &[("sheets", names.join(", ").into())])
         }
         FileError::AmbiguousDates { row, text } => {
-            let with = [("row", (*row).into()), ("date", text.as_str().into())];
-            locale.t_with("import-file-ambiguous", &with)
+            let arguments = [("row", (*row).into()), ("date", text.as_str().into())];
+            locale.t_with("import-file-ambiguous", &arguments)
         }
         FileError::MixedDates { day_first, month_first } => {
-            let with = [("first", (*day_first).into()), ("second", (*month_first).into())];
-            locale.t_with("import-file-mixed", &with)
+            let arguments = [("first", (*day_first).into()), ("second", (*month_first).into())];
+            locale.t_with("import-file-mixed", &arguments)
         }
     }
 }

@@ -41,9 +41,9 @@ use crate::{
     shared::{calls::all_spaces, context::PageContext, empty, form::Form, links, upload::Upload},
 };
 
-/// A form with a carried file: Base64 adds a third.
+/// The limit of a form with a carried file, to which Base64 adds a third.
 const FORM_BYTES_MAX: usize = MAX_FILE_BYTES / 3 * 4 + (1 << 20);
-/// The refused rows of a file, each with its reason.
+/// The limit of the file of refused rows, each with its reason.
 const REFUSED_BYTES_MAX: usize = 8 * MAX_FILE_BYTES;
 
 /// The target of an import, and the page that started it.
@@ -55,6 +55,7 @@ pub(super) struct ImportTarget {
 }
 
 impl ImportTarget {
+    /// `value` looks up a parameter of the query or a field of the form.
     fn new(kind: &str, value: impl Fn(&str) -> Option<String>) -> Result<Self, Failure> {
         Ok(Self {
             kind: FileKind::from_name(kind).ok_or(Failure::NotFound("page"))?,
@@ -82,7 +83,7 @@ impl ImportTarget {
         }
     }
 
-    /// The page around a stage of the import.
+    /// Renders a stage of the import, as a step of the setup guide or as a page of its own.
     async fn page(
         &self,
         admin_ctx: &AdminContext,
@@ -95,6 +96,7 @@ impl ImportTarget {
             FileKind::Desks => "import-desks",
             FileKind::Bookings => "import-bookings",
         });
+
         let page = if self.in_setup {
             setup::page(admin_ctx, self.step(), &self.space, title, main).await?
         } else {
@@ -105,7 +107,7 @@ impl ImportTarget {
     }
 }
 
-/// All that can be imported and exported.
+/// The page that lists everything that can be imported and exported.
 pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
@@ -128,6 +130,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
             }
         }
     };
+
     Ok(page(ctx, Section::Imports, locale.t("imports"), &main).show(ctx))
 }
 
@@ -159,13 +162,12 @@ pub(super) async fn choose_file(
     let locale = &ctx.locale;
     let mut spaces = all_spaces(ctx).await?.indexed.value;
     spaces.retain(|space| !space.is_archived());
+
     let needs_space = target.kind != FileKind::Members;
-    let names = spaces.iter().map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
+    let names =
+        spaces.iter().map(|space| (space.details.slug.to_string(), space.details.name.to_string()));
     let limits = [("size", (MAX_FILE_BYTES >> 20).into()), ("rows", MAX_ROWS.into())];
-    let status = match refusal {
-        Some(_) => StatusCode::UNPROCESSABLE_ENTITY,
-        None => StatusCode::OK,
-    };
+
     let main = html! {
         @if needs_space && spaces.is_empty() {
             (empty::no_spaces(ctx))
@@ -175,12 +177,13 @@ pub(super) async fn choose_file(
             form.card.stack method="post" action=(target.path()) enctype="multipart/form-data" {
                 (ctx.hidden_fields())
                 @if target.in_setup { input type="hidden" name="setup" value="yes"; }
-                @if let Some(refusal) = refusal { (refusal) }
+                @if let Some(refusal) = &refusal { (refusal) }
                 @match spaces.as_slice() {
                     _ if !needs_space => input type="hidden" name="space" value=(target.space);,
                     [only] => input type="hidden" name="space" value=(only.details.slug);,
                     _ => (choice("space", &locale.t("space"), names, &target.space)),
                 }
+
                 label.field {
                     span {
                         (locale.t(if target.kind == FileKind::Bookings {
@@ -194,11 +197,18 @@ pub(super) async fn choose_file(
                 p.hint #about-file { (locale.t_with("import-file-hint", &limits)) }
                 button.main { (locale.t("import-preview")) }
             }
+
             @if target.kind == FileKind::Members {
                 p.links { a href="/admin/invites" { (locale.t("setup-invite")) } }
             }
         }
+
         @if target.in_setup { (target.step().skip_link(ctx, &target.space)) }
+    };
+
+    let status = match refusal {
+        Some(_) => StatusCode::UNPROCESSABLE_ENTITY,
+        None => StatusCode::OK,
     };
     target.page(admin_ctx, &main, status).await
 }
@@ -209,8 +219,13 @@ fn options_of(form: &Form) -> Options {
     let is_same_sheet = sheet.is_none() || sheet == form.optional("previewed_sheet");
     let column = |index: usize| {
         let name = form.all(&preview::column_field(index)).first()?;
-        (is_same_sheet && name != preview::UNASSIGNED).then(|| (index, Field::from_name(name)))
+        if is_same_sheet && name != preview::UNASSIGNED {
+            Some((index, Field::from_name(name)))
+        } else {
+            None
+        }
     };
+
     Options {
         date_order: DateOrder::from_name(&form.text("date_order")),
         columns: (0..MAX_COLUMNS).filter_map(column).collect(),
@@ -224,8 +239,9 @@ fn options_of(form: &Form) -> Options {
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, Failure> {
-    let done = tokio::task::spawn_blocking(work).await;
-    done.map_err(|_| Failure::Internal("packing a file panicked"))
+    tokio::task::spawn_blocking(work)
+        .await
+        .map_err(|_| Failure::Internal("packing a file panicked"))
 }
 
 /// The table of the chosen or the carried file, and the file's bytes.
@@ -240,8 +256,8 @@ async fn read_table(
         (None, text) if text.is_empty() => Bytes::new(),
         (None, text) => blocking(move || carried::unpack(&text, MAX_FILE_BYTES)).await??.into(),
     };
-    let table = ctx.service().read_import_file(kind, bytes.clone(), options);
-    Ok((table.await?, bytes))
+    let table = ctx.service().read_import_file(kind, bytes.clone(), options).await?;
+    Ok((table, bytes))
 }
 
 /// Previews a file, or imports it if its preview is confirmed.
@@ -254,6 +270,7 @@ pub(crate) async fn submit(
     let form = &upload.form;
     let target = ImportTarget::new(&kind, |name| form.optional(name))?;
     let options = options_of(form);
+
     let (table, bytes) = match read_table(ctx, target.kind, &upload, &options).await {
         Ok(read) => read,
         Err(failure) => {
@@ -261,10 +278,12 @@ pub(crate) async fn submit(
             return choose_file(&admin_ctx, &target, Some(refusal)).await;
         }
     };
+
     let mut missing_plans = plans::missing(&admin_ctx, &table).await?;
     if form.optional("create_plans").is_some() {
         plans::create(&admin_ctx, std::mem::take(&mut missing_plans)).await?;
     }
+
     // Nothing is imported under other choices than those whose numbers were shown.
     let choices = preview::choices(&table, &options);
     let is_confirmed = form.optional("confirm").is_some();
@@ -274,9 +293,9 @@ pub(crate) async fn submit(
         dry_run: !is_confirmed || form.text("previewed") != choices,
         invite: form.optional("invite").is_some(),
     };
+
     let service = ctx.service();
-    let result = service.import_table(admin, &ctx.context, &import, &table);
-    let result = match Box::pin(result).await {
+    let result = match Box::pin(service.import_table(admin, &ctx.context, &import, &table)).await {
         Ok(report) => {
             let locale = ctx.locale.clone();
             let table = Arc::clone(&table);
@@ -284,15 +303,21 @@ pub(crate) async fn submit(
         }
         Err(failure) => Err(failure),
     };
+
+    if !import.dry_run
+        && let Ok(outcome) = &result
+    {
+        let main = report::result(ctx, &target, outcome);
+        return target.page(&admin_ctx, &main, StatusCode::OK).await;
+    }
+
+    // After a dry run or a failure, show the preview, which carries the file to the next request.
     let status = match &result {
-        Ok(outcome) if !import.dry_run => {
-            let main = report::result(ctx, &target, outcome);
-            return target.page(&admin_ctx, &main, StatusCode::OK).await;
-        }
         Ok(_) => StatusCode::OK,
         Err(ImportFailure::File(_)) => StatusCode::UNPROCESSABLE_ENTITY,
         Err(ImportFailure::Other(failure)) => Problem::from(failure.clone()).code().status(),
     };
+
     let preview = PreviewPage {
         target: &target,
         table: &table,

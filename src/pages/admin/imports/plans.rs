@@ -23,6 +23,8 @@ use crate::{
 /// The most plans that are offered. A column with more values is hardly one of plans.
 const OFFERED_MAX: usize = 12;
 
+/// Returns the plans that a file names and that do not exist, or none if they exceed
+/// `OFFERED_MAX`.
 pub(super) async fn missing(
     admin_ctx: &AdminContext,
     table: &Arc<FileTable>,
@@ -30,32 +32,36 @@ pub(super) async fn missing(
     if table.header_of(Field::Plan).is_none() {
         return Ok(Vec::new());
     }
+
     let plans =
         read(|consistency| admin_ctx.ctx.service().plans(&admin_ctx.admin, consistency)).await?;
     let mut names: Vec<Name> = plans.indexed.value.into_iter().map(|plan| plan.name).collect();
-    let stored = names.len();
+    let stored_count = names.len();
+
     let table = Arc::clone(table);
     blocking(move || {
         for row in table.rows().into_iter().flatten() {
             let Ok(RowValues::Member(member)) = row.record else {
                 continue;
             };
-            let Some(name) = member.plan.and_then(|it| text::parse::<Name>(&it).ok()) else {
+            let Some(name) = member.plan.and_then(|cell| text::parse::<Name>(&cell).ok()) else {
                 continue;
             };
-            if text::named(name.as_str(), names.iter().map(|it| (it.as_str(), ()))).is_empty() {
+
+            if text::named(name.as_str(), names.iter().map(|known| (known.as_str(), ()))).is_empty()
+            {
                 names.push(name);
             }
-            if names.len() > stored + OFFERED_MAX {
+            if names.len() > stored_count + OFFERED_MAX {
                 return Vec::new();
             }
         }
-        names.split_off(stored)
+        names.split_off(stored_count)
     })
     .await
 }
 
-/// Creates them without any limit.
+/// Creates plans with these names and no limits.
 pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     for name in names {
@@ -67,6 +73,7 @@ pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result
     Ok(())
 }
 
+/// Renders the missing plans with a button that creates them, or nothing if there are none.
 pub(super) fn offer(ctx: &PageContext, names: &[Name]) -> Markup {
     let list: Vec<&str> = names.iter().map(Name::as_str).collect();
     html! {

@@ -29,10 +29,12 @@ pub(super) struct PreviewPage<'a> {
     pub missing_plans: Vec<mesto_booking::text::Name>,
 }
 
+/// The name of the form field that assigns a column.
 pub(super) fn column_field(index: usize) -> String {
     format!("column/{index}")
 }
 
+/// The value of a column's select field. The empty one means that the column is ignored.
 fn chosen(column: &Column) -> &'static str {
     match column.field {
         Some(field) => field.name(),
@@ -43,8 +45,7 @@ fn chosen(column: &Column) -> &'static str {
 
 /// A text that differs whenever the administrator's choices do.
 pub(super) fn choices(table: &FileTable, options: &Options) -> String {
-    let columns = table.columns().iter();
-    let mut parts: Vec<&str> = columns.map(chosen).collect();
+    let mut parts: Vec<&str> = table.columns().iter().map(chosen).collect();
     parts.push(table.sheet().unwrap_or(""));
     parts.push(options.date_order.map_or("", DateOrder::name));
     parts.push(options.email.as_deref().unwrap_or(""));
@@ -69,6 +70,7 @@ impl PreviewPage<'_> {
                 input type="hidden" name="space" value=(target.space);
                 input type="hidden" name="previewed" value=(choices(self.table, self.options));
                 input type="hidden" name=(carried::FIELD) value=(self.carried);
+
                 section.card.stack {
                     h2 { (locale.t("import-preview")) }
                     (self.sheet(ctx))
@@ -79,15 +81,18 @@ impl PreviewPage<'_> {
                 }
                 (self.columns(ctx))
             }
+
             @if let Ok(outcome) = &self.result { (outcome.problems(ctx, target)) }
             p.links { a href=(target.link()) { (locale.t("import-another")) } }
         }
     }
 
+    /// Renders the choice of a sheet, if the workbook has several.
     fn sheet(&self, ctx: &PageContext) -> Markup {
         let (Some(sheet), names @ [_, _, ..]) = (self.table.sheet(), self.table.sheets()) else {
             return html! {};
         };
+
         let names = names.iter().map(|name| (name.clone(), name.clone()));
         html! {
             input type="hidden" name="previewed_sheet" value=(sheet);
@@ -95,6 +100,7 @@ impl PreviewPage<'_> {
         }
     }
 
+    /// Renders the dry run's result, and the button that imports if there is anything to do.
     fn confirmation(&self, ctx: &PageContext, outcome: &ImportOutcome) -> Markup {
         let locale = &ctx.locale;
         let report = &outcome.report;
@@ -102,12 +108,14 @@ impl PreviewPage<'_> {
         // Members who are stored already can still be invited.
         let can_invite = is_members && ctx.service().sends_email();
         let has_work = report.created + report.updated > 0 || can_invite && report.unchanged > 0;
+
         html! {
             @if self.is_changed { div.alert role="alert" { (locale.t("import-choices-changed")) } }
             p { (locale.t(if has_work { "import-not-yet" } else { "import-nothing-new" })) }
             (super::plans::offer(ctx, &self.missing_plans))
             (outcome.numbers(locale))
             (stored::table(locale, self.target.kind, &report.preview))
+
             @if has_work {
                 @if can_invite {
                     label.check {
@@ -128,6 +136,7 @@ impl PreviewPage<'_> {
         }
     }
 
+    /// Renders why the file was not imported, and the inputs for another try.
     fn obstacle(&self, ctx: &PageContext, failure: &ImportFailure) -> Markup {
         let locale = &ctx.locale;
         html! {
@@ -177,14 +186,20 @@ impl PreviewPage<'_> {
         }
     }
 
+    /// Renders the assignment of columns to fields, with samples of each column's cells.
     fn columns(&self, ctx: &PageContext) -> Markup {
         let locale = &ctx.locale;
         let rows = self.table.preview(SAMPLES);
-        let fields = self.target.kind.fields().iter();
-        let fields = fields.map(|field| (field.name().to_owned(), field_name(locale, *field)));
+        let fields = self
+            .target
+            .kind
+            .fields()
+            .iter()
+            .map(|field| (field.name().to_owned(), field_name(locale, *field)));
         let unassigned = (UNASSIGNED.to_owned(), locale.t("import-unassigned"));
         let ignore = (String::new(), locale.t("import-ignore"));
         let options: Vec<_> = [unassigned, ignore].into_iter().chain(fields).collect();
+
         html! {
             section.card.stack {
                 h2 { (locale.t("import-columns")) }
@@ -216,6 +231,7 @@ impl PreviewPage<'_> {
                         }
                     }
                 }
+
                 @if self.options.date_order.is_some() && !self.asks_for_date_order() {
                     (self.date_order(ctx))
                 }

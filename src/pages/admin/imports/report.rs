@@ -18,7 +18,7 @@ use crate::{
 const PROBLEMS_SHOWN: usize = 50;
 
 pub(super) struct ImportOutcome {
-    /// With the first refused rows as its only problems.
+    /// The report, whose problems are cut down to the first refused rows.
     pub report: ImportReport,
     /// The CSV file of all refused rows, packed for a form.
     refused: Option<String>,
@@ -28,17 +28,21 @@ impl ImportOutcome {
     /// Takes time in proportion to the refused rows, so it must run off the async threads.
     pub(super) fn new(locale: &Locale, table: &FileTable, mut report: ImportReport) -> Self {
         report.problems.retain(|problem| problem.row.is_some());
+
         let mut translated = HashMap::new();
         let reasons = report.problems.iter().filter_map(|problem| {
-            let message = translated.entry(problem.code);
-            let message = message.or_insert_with(|| messages::of_row(locale, problem.code));
+            let message = translated
+                .entry(problem.code)
+                .or_insert_with(|| messages::of_row(locale, problem.code));
             Some((problem.row?, format!("{message}: {}", problem.detail)))
         });
         let refused = (report.refused > 0).then(|| carried::pack(&table.refused_csv(reasons)));
+
         report.problems.truncate(PROBLEMS_SHOWN);
         Self { report, refused }
     }
 
+    /// Renders the counts of rows, and the warnings.
     pub(super) fn numbers(&self, locale: &Locale) -> Markup {
         let report = &self.report;
         let numbers = [
@@ -48,6 +52,7 @@ impl ImportOutcome {
             ("import-refused", report.refused),
         ];
         let invited = (report.invited > 0).then_some(("import-invited", report.invited));
+
         html! {
             @if let Some(sheet) = &report.sheet {
                 p.fine { (locale.t_with("import-sheet-read", &[("sheet", sheet.as_str().into())])) }
@@ -60,31 +65,38 @@ impl ImportOutcome {
                     }
                 }
             }
+
             @for (code, id) in
                 WARNINGS.into_iter().zip(["import-unverified", "import-possible-duplicate"])
             {
-                @let all = Vec::from_iter(
-                    report.warnings.iter().filter(|it| it.code == code).filter_map(|it| it.row),
-                );
-                @let more = (all.len() > PROBLEMS_SHOWN).then(|| "…".to_owned());
-                @let rows = Vec::from_iter(
-                    all.iter().take(PROBLEMS_SHOWN).map(ToString::to_string).chain(more),
-                )
-                .join(", ");
-                @if !all.is_empty() {
-                    p.alert id=(id) { (locale.t_with(id, &[("rows", rows.into())])) }
-                }
+                (self.warning(locale, code, id))
             }
         }
     }
 
+    /// Renders the message `id` with the first rows that have the warning `code`, if any do.
+    fn warning(&self, locale: &Locale, code: &str, id: &str) -> Markup {
+        let warnings = self.report.warnings.iter().filter(|warning| warning.code == code);
+        let rows: Vec<_> = warnings.filter_map(|warning| warning.row).collect();
+        if rows.is_empty() {
+            return html! {};
+        }
+
+        let more = (rows.len() > PROBLEMS_SHOWN).then(|| "…".to_owned());
+        let listed: Vec<_> =
+            rows.iter().take(PROBLEMS_SHOWN).map(ToString::to_string).chain(more).collect();
+        html! { p.alert id=(id) { (locale.t_with(id, &[("rows", listed.join(", ").into())])) } }
+    }
+
+    /// Renders the first refused rows and the download of all, if there are any.
     pub(super) fn problems(&self, ctx: &PageContext, target: &ImportTarget) -> Markup {
         let locale = &ctx.locale;
         let report = &self.report;
         let Some(refused) = &self.refused else {
             return html! {};
         };
-        let shown = [("count", report.problems.len().into()), ("all", report.refused.into())];
+
+        let counts = [("count", report.problems.len().into()), ("all", report.refused.into())];
         html! {
             section.card.stack {
                 h2 { (locale.t("import-refused-rows")) }
@@ -96,6 +108,7 @@ impl ImportOutcome {
                     input type="hidden" name=(carried::FIELD) value=(refused);
                     button { (locale.t("import-refused-download")) }
                 }
+
                 table.list.refused {
                     thead {
                         tr {
@@ -119,7 +132,7 @@ impl ImportOutcome {
                     }
                 }
                 @if report.refused > report.problems.len() {
-                    p.fine { (locale.t_with("import-refused-more", &shown)) }
+                    p.fine { (locale.t_with("import-refused-more", &counts)) }
                 }
             }
         }
@@ -140,6 +153,7 @@ pub(super) fn result(ctx: &PageContext, target: &ImportTarget, outcome: &ImportO
             (format!("/admin/bookings?space={space}&status="), "import-see-bookings")
         }
     };
+
     html! {
         section.card.stack #imported {
             h2 { (locale.t("import-done")) }

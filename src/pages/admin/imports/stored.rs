@@ -9,8 +9,8 @@ use mesto_service::imports::{
 use super::messages::field_name;
 use crate::shared::{dates::local_date, locale::Locale};
 
-/// A date has its month in words, so that a swapped day and month can be seen.
-fn shown(locale: &Locale, field: Field, value: &PreviewValue) -> String {
+/// Formats a value. A date has its month in words, so that a swapped day and month can be seen.
+fn cell_text(locale: &Locale, field: Field, value: &PreviewValue) -> String {
     match (field, value) {
         (_, PreviewValue::Time(at, zone)) => {
             format!("{}, {}", locale.short_date(local_date(*at, zone)), locale.time(*at, zone))
@@ -27,8 +27,10 @@ fn shown(locale: &Locale, field: Field, value: &PreviewValue) -> String {
 }
 
 pub(super) fn table(locale: &Locale, kind: FileKind, rows: &[StoredRow]) -> Markup {
-    let is_set = |field: &Field| rows.iter().flat_map(|row| &row.values).any(|it| it.0 == *field);
+    let is_set =
+        |field: &Field| rows.iter().flat_map(|row| &row.values).any(|(set, _)| set == field);
     let fields: Vec<Field> = kind.fields().iter().copied().filter(is_set).collect();
+
     html! {
         @if !rows.is_empty() {
             h3 { (locale.t("import-stored")) }
@@ -46,9 +48,9 @@ pub(super) fn table(locale: &Locale, kind: FileKind, rows: &[StoredRow]) -> Mark
                             @for field in &fields {
                                 td {
                                     @if let Some((_, value)) =
-                                        row.values.iter().find(|it| it.0 == *field)
+                                        row.values.iter().find(|(set, _)| set == field)
                                     {
-                                        (shown(locale, *field, value))
+                                        (cell_text(locale, *field, value))
                                     }
                                 }
                             }

@@ -33,27 +33,30 @@ use crate::{
 const PASSES_ONLY: &str = "passes-only";
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    shown(&admin_ctx, &space_in(query.as_deref()), None).await
+    step_page(&admin_ctx, &space_in(query.as_deref()), None).await
 }
 
-async fn shown(
+async fn step_page(
     admin_ctx: &AdminContext,
     space: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let now = read(|consistency| ctx.service().settings(admin, consistency)).await?.indexed.value;
+    let settings =
+        read(|consistency| ctx.service().settings(admin, consistency)).await?.indexed.value;
     let locale = &ctx.locale;
-    let body = SettingsBody::show(&now);
-    let is_new = now.version == 0;
+    let body = SettingsBody::show(&settings);
     let (form, problem) = sent.unzip();
+
+    // Settings that were never saved suggest invitations, and a front desk that sees members.
+    let is_new = settings.version == 0;
     let stored = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy && !is_new);
     let policy = form.map_or_else(
         || stored.map_or("invitation", |(name, _)| name).to_owned(),
-        |it| it.text("policy"),
+        |form| form.text("policy"),
     );
-    let sees = form.map_or(is_new || body.front_desk_sees_members, |it| {
-        it.optional("front_desk_sees_members").is_some()
+    let sees_members = form.map_or(is_new || body.front_desk_sees_members, |form| {
+        form.optional("front_desk_sees_members").is_some()
     });
     let domains = FormField {
         name: "registration/domains",
@@ -61,21 +64,24 @@ async fn shown(
         kind: "text",
         value: form.map_or_else(
             || body.registration.domains.join(" "),
-            |it| it.text("registration/domains"),
+            |form| form.text("registration/domains"),
         ),
         hint: Some(locale.t("setup-domains-hint")),
         required: false,
     };
+
     let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
-    let plans = default_plans(ctx, &plans)
+    let plan_options = default_plans(ctx, &plans)
         .chain([(PASSES_ONLY.to_owned(), locale.t("default-plan-passes"))]);
-    let default_plan =
-        form.map_or(body.default_plan.clone().unwrap_or_default(), |it| it.text("default_plan"));
+    let default_plan = form
+        .map_or(body.default_plan.clone().unwrap_or_default(), |form| form.text("default_plan"));
+
     let main = html! {
         form.card.stack method="post" action="/admin/setup/access" data-send {
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(space);
             (error_summary(ctx, problem))
+
             fieldset {
                 legend { (locale.t("registration")) }
                 @for (name, _) in POLICIES {
@@ -87,16 +93,19 @@ async fn shown(
             }
             p.hint { (locale.t("setup-access-hint")) }
             (domains.show(ctx, problem))
-            (choice("default_plan", &locale.t("default-plan"), plans, &default_plan))
+
+            (choice("default_plan", &locale.t("default-plan"), plan_options, &default_plan))
             p.hint { (locale.t("default-plan-hint")) }
             label.check {
-                input type="checkbox" name="front_desk_sees_members" value="yes" checked[sees];
+                input type="checkbox" name="front_desk_sees_members" value="yes"
+                    checked[sees_members];
                 span { (locale.t("settings-front-desk")) }
             }
             button.main { (locale.t("save")) }
         }
     };
-    let status = problem.map(|it| it.code().status()).unwrap_or_default();
+
+    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
     Ok(page(admin_ctx, SetupStep::Access, space, locale.t("setup-access"), &main)
         .await?
         .status(status)
@@ -114,14 +123,16 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         if form.text("default_plan") == PASSES_ONLY {
             change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
         }
+
         let keyed = form.write_terms();
         write(|| ctx.service().change_settings(admin, &keyed, change.clone())).await.0
     };
+
     match saved.await {
         Ok(_) => Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            shown(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
+            step_page(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
         }
     }
 }
@@ -135,6 +146,7 @@ async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Fail
         Err(Failure::NotFound(_)) => {}
         found => return Ok(found?.indexed.value.id.to_string()),
     }
+
     let nothing = Allowance {
         unit: Unit::Days,
         amount: Some(0),
@@ -146,6 +158,7 @@ async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Fail
         allowances: Added(Some(vec![nothing])),
         ..PlanChange::default()
     };
+
     let request = PlanRequest { change, ..PlanRequest::default() };
     let unkeyed = Write::unkeyed(&ctx.context);
     let saved = write(|| service.save_plan(admin, &unkeyed, None, &request, None)).await.0?;

@@ -21,6 +21,7 @@ use crate::{
 /// The picture formats that a file dialog offers.
 pub(super) const IMAGE_TYPES: &str = "image/png,image/jpeg,image/webp";
 
+/// The name in the branding, if one is set.
 pub(super) async fn name(admin_ctx: &AdminContext) -> Result<Option<String>, Failure> {
     let service = admin_ctx.ctx.service();
     let branding = read(|consistency| service.branding(&admin_ctx.admin, consistency)).await?;
@@ -28,10 +29,10 @@ pub(super) async fn name(admin_ctx: &AdminContext) -> Result<Option<String>, Fai
 }
 
 pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
-    shown(&admin_ctx, None).await
+    step_page(&admin_ctx, None).await
 }
 
-async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> PageResult {
+async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
@@ -39,6 +40,7 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
         Some((form, _)) => form.text("name"),
         None => name(admin_ctx).await?.unwrap_or_default(),
     };
+
     let main = html! {
         p.lead { (locale.t("setup-brand-why")) }
         form.card.stack method="post" action=(SetupStep::Brand.link(""))
@@ -63,6 +65,7 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
         }
         (SetupStep::Brand.skip_link(ctx, ""))
     };
+
     let page = page(admin_ctx, SetupStep::Brand, "", locale.t("setup-brand"), &main).await?;
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page.status(status).show(ctx))
@@ -72,22 +75,27 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
     let saved = async {
-        let name = form.optional("name").map(|name| text::parse(&name));
-        let name = name.transpose();
+        let name = form
+            .optional("name")
+            .map(|name| text::parse(&name))
+            .transpose()
+            .map_err(|error| Failure::Fields(vec![error.at("/name")]))?;
         let change = BrandingChange {
-            name: Some(name.map_err(|error| Failure::Fields(vec![error.at("/name")]))?),
+            name: Some(name),
             logo: upload.file("logo").map(|file| Some(file.bytes.clone())),
             ..BrandingChange::default()
         };
+
         let keyed = form.write();
         let call = || ctx.service().change_branding(admin, &keyed, change.clone());
         write(call).await.0
     };
+
     match Box::pin(saved).await {
         Ok(_) => Ok(redirect(&SetupStep::Brand.next_link(""), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
-            shown(&admin_ctx, Some((form, &problem))).await
+            step_page(&admin_ctx, Some((form, &problem))).await
         }
     }
 }

@@ -5,11 +5,15 @@ use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::{
     branding::image::ImageInfo,
-    spaces::layout::{Desk, DeskKind, Hall, MAX_DESKS_PER_HALL, MAX_PLAN_SIDE},
+    spaces::{
+        desk_kind::MAX_CAPACITY,
+        layout::{Desk, DeskKind, Hall, MAX_DESKS_PER_HALL, MAX_PLAN_SIDE},
+    },
     text::{Label, Name},
 };
 use mesto_service::{
     Failure, FieldError, Write,
+    bookings::channel::Channel,
     imports::file::{DeskRow, FileKind},
     limits::IMAGE_FILE_BYTES,
     spaces::layout::WholeSpace,
@@ -38,11 +42,12 @@ use crate::{
     spaces::{DeskState, Drawing, DrawnDesk, draw},
 };
 
+/// A form that was refused, and why.
 type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let hall = links::parameter(query.as_deref().unwrap_or(""), "hall");
-    shown(&admin_ctx, &space_in(query.as_deref()), hall, None).await
+    step_page(&admin_ctx, &space_in(query.as_deref()), hall, None).await
 }
 
 async fn whole_space(admin_ctx: &AdminContext, space: &str) -> Result<WholeSpace, Failure> {
@@ -52,7 +57,7 @@ async fn whole_space(admin_ctx: &AdminContext, space: &str) -> Result<WholeSpace
 }
 
 /// The step for a space, or else for the newest one. It draws the hall with the id `drawn`, or else the newest one.
-async fn shown(
+async fn step_page(
     admin_ctx: &AdminContext,
     space: &str,
     drawn: Option<String>,
@@ -61,19 +66,22 @@ async fn shown(
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let title = locale.t("setup-halls");
+
     let spaces = active_spaces(ctx).await?;
-    let named = spaces.iter().find(|it| it.details.slug.as_str() == space);
-    let Some(space) = named.or(spaces.iter().max_by_key(|it| it.id)) else {
+    let named = spaces.iter().find(|candidate| candidate.details.slug.as_str() == space);
+    let Some(space) = named.or(spaces.iter().max_by_key(|candidate| candidate.id)) else {
         let main = html! { (empty::no_spaces(ctx)) (SetupStep::Halls.skip_link(ctx, "")) };
         let page = page(admin_ctx, SetupStep::Halls, "", title, &main).await?;
         return Ok(page.show(ctx));
     };
+
     let slug = space.details.slug.as_str();
     let whole = whole_space(admin_ctx, slug).await?;
     let ids = whole.halls.iter().map(|(hall, _)| hall.id);
     let drawn = drawn.and_then(|id| id.parse().ok()).or(ids.max());
     let from_file = ImportTarget { kind: FileKind::Desks, space: slug.to_owned(), in_setup: true };
     let problem = sent.map(|(_, problem)| problem);
+
     let main = html! {
         p.lead { (locale.t("setup-halls-why")) }
         @if spaces.len() > 1 {
@@ -87,15 +95,17 @@ async fn shown(
                 }
             }
         }
+
         (error_summary(ctx, problem))
         @if !whole.halls.is_empty() {
             ul.made {
                 @for (hall, desks) in &whole.halls {
-                    (made(ctx, slug, hall, desks, Some(hall.id) == drawn))
+                    (hall_card(ctx, slug, hall, desks, Some(hall.id) == drawn))
                 }
             }
         }
         (new_form(ctx, &whole, sent.filter(|(form, _)| form.optional("hall").is_none())))
+
         p.links.onward {
             a href=(from_file.link()) { (locale.t("setup-halls-file")) }
             @if whole.halls.is_empty() {
@@ -108,29 +118,31 @@ async fn shown(
             }
         }
     };
+
     let page = page(admin_ctx, SetupStep::Halls, slug, title, &main).await?;
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page.status(status).show(ctx))
 }
 
+/// The capacity that the form suggests for a room.
 const USUAL_CAPACITY: u16 = 4;
 
 fn rooms_in(desks: &[Desk]) -> usize {
-    let rooms = desks.iter().filter(|desk| desk.kind() == DeskKind::Room);
-    rooms.count()
+    desks.iter().filter(|desk| desk.kind() == DeskKind::Room).count()
 }
 
-/// A hall that exists.
-fn made(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bool) -> Markup {
+/// Renders a hall that exists, with a form for its picture if it has none.
+fn hall_card(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bool) -> Markup {
     let locale = &ctx.locale;
     let plain = desks.iter().filter(|desk| desk.kind() == DeskKind::Desk);
     let counts = [("desks", plain.count().into()), ("rooms", rooms_in(desks).into())];
     let drawing = || Drawing {
         hall,
-        spots: desks.iter().map(free).collect(),
+        spots: desks.iter().map(drawn_as_free).collect(),
         label: locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]),
         live: false,
     };
+
     html! {
         li.card {
             div { h2 { (hall.name) } p.fine { (locale.t_with("setup-hall-counts", &counts)) } }
@@ -160,7 +172,7 @@ fn made(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bo
     }
 }
 
-fn free(desk: &Desk) -> DrawnDesk<'_> {
+fn drawn_as_free(desk: &Desk) -> DrawnDesk<'_> {
     DrawnDesk {
         desk,
         state: DeskState::Free,
@@ -189,18 +201,19 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Mar
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let is_first = whole.halls.is_empty();
-    let field = |name, label: &str, kind, otherwise: String, hint: Option<&str>| {
+    let field = |name, label: &str, kind, default: String, hint: Option<&str>| {
         let field = FormField {
             name,
             label: locale.t(label),
             kind,
-            value: sent.map_or(otherwise, |(form, _)| form.text(name)),
+            value: sent.map_or(default, |(form, _)| form.text(name)),
             hint: hint.map(|id| locale.t(id)),
             required: name == "name",
         };
         field.show(ctx, problem)
     };
     let number = [("number", (whole.halls.len() + 1).into())];
+
     html! {
         form.card.stack #new-hall method="post" action=(SetupStep::Halls.link(""))
             enctype="multipart/form-data"
@@ -245,47 +258,41 @@ fn rows_of(
     whole: &WholeSpace,
 ) -> Result<(String, Vec<DeskRow>), Failure> {
     let mut wrong = Vec::new();
-    let most = u16::try_from(MAX_DESKS_PER_HALL).expect("a hall has a few hundred desks");
-    let desks = number(form, "desk_count", 0..=most, &mut wrong).unwrap_or(0);
-    let rooms = number(form, "room_count", 0..=most - desks, &mut wrong).unwrap_or(0);
-    let capacity = number(
-        form,
-        "room_capacity",
-        1..=mesto_booking::spaces::desk_kind::MAX_CAPACITY,
-        &mut wrong,
-    );
-    if desks + rooms == 0 && wrong.is_empty() {
-        wrong.push(text::Expected::Number(1, most.into()).error("out_of_range").at("/desk_count"));
+    let count_max = u16::try_from(MAX_DESKS_PER_HALL).expect("a hall has a few hundred desks");
+    let desk_count = number(form, "desk_count", 0..=count_max, &mut wrong).unwrap_or(0);
+    let room_count =
+        number(form, "room_count", 0..=count_max - desk_count, &mut wrong).unwrap_or(0);
+    let capacity = number(form, "room_capacity", 1..=MAX_CAPACITY, &mut wrong);
+    if desk_count + room_count == 0 && wrong.is_empty() {
+        wrong.push(
+            text::Expected::Number(1, count_max.into()).error("out_of_range").at("/desk_count"),
+        );
     }
-    let name = text::parse::<Name>(&form.text("name")).map(String::from);
-    let name = name.map_err(|error| wrong.push(error.at("/name")));
-    let name = name.unwrap_or_default();
+
+    let name = text::parse::<Name>(&form.text("name"))
+        .map(String::from)
+        .map_err(|error| wrong.push(error.at("/name")))
+        .unwrap_or_default();
     let prefix = form.text("prefix");
     let label = |number| text::clean(&format!("{prefix}{number}"));
-    if let Err(error) = text::parse::<Label>(&label(desks)) {
+    if let Err(error) = text::parse::<Label>(&label(desk_count)) {
         wrong.push(error.at("/prefix"));
     }
     require_valid(wrong)?;
 
-    // Rooms are numbered through the whole space.
-    let halls = whole.halls.iter();
-    let same = halls.clone().map(|(hall, _)| (hall.name.as_str(), hall.id));
-    let same = text::named(&name, same);
-    let earlier = halls.take_while(|(hall, _)| !same.contains(&hall.id));
-    let first_room = 1 + earlier.map(|(_, desks)| rooms_in(desks)).sum::<usize>();
-    let room = |number: usize| {
-        let number = [("number", number.into())];
-        ctx.locale.t_with("setup-room-label", &number)
-    };
-    let desks = (1..=desks).map(|number| (label(number), DeskKind::Desk));
-    let rooms = (first_room..).take(rooms.into());
-    let rooms = rooms.map(|number| (room(number), DeskKind::Room));
+    let first_room = first_room_number(whole, &name);
+    let room_label =
+        |number: usize| ctx.locale.t_with("setup-room-label", &[("number", number.into())]);
+    let desks = (1..=desk_count).map(|number| (label(number), DeskKind::Desk));
+    let rooms =
+        (first_room..).take(room_count.into()).map(|number| (room_label(number), DeskKind::Room));
+
     let rows = desks.chain(rooms).map(|(label, kind)| DeskRow {
         hall: Some(name.clone()),
         label,
         zone: None,
         kind: Some(kind),
-        capacity: capacity.filter(|_| kind == DeskKind::Room),
+        capacity: if kind == DeskKind::Room { capacity } else { None },
         features: Vec::new(),
         at: None,
         is_active: None,
@@ -295,13 +302,24 @@ fn rows_of(
     Ok((name, rows))
 }
 
+/// The number of a hall's first room. Rooms are numbered through the whole space, so the rooms of
+/// the halls before this one count, or those of all halls if this one is new.
+fn first_room_number(whole: &WholeSpace, hall_name: &str) -> usize {
+    let names = whole.halls.iter().map(|(hall, _)| (hall.name.as_str(), hall.id));
+    let same_name = text::named(hall_name, names);
+    let earlier = whole.halls.iter().take_while(|(hall, _)| !same_name.contains(&hall.id));
+    1 + earlier.map(|(_, desks)| rooms_in(desks)).sum::<usize>()
+}
+
 /// Adds the hall of a form, and returns its name.
 async fn add_hall(admin_ctx: &AdminContext, form: &Form, space: &str) -> Result<String, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let (name, rows) = rows_of(ctx, form, &whole_space(admin_ctx, space).await?)?;
+
     let service = ctx.service();
     let call = || Box::pin(service.import_desks(admin, &ctx.context, space, rows.clone()));
     let report = write(call).await.0?.value;
+
     match report.problems.first() {
         None => Ok(name),
         Some(problem) => {
@@ -313,44 +331,43 @@ async fn add_hall(admin_ctx: &AdminContext, form: &Form, space: &str) -> Result<
 
 /// Enlarges a hall to the proportions of its picture, so that no desk stands beside the picture. With `spread`, the desks move
 /// apart to fill it.
-async fn take_shape(
+async fn fit_to_picture(
     admin_ctx: &AdminContext,
     (space, hall): (&str, &str),
     image: &ImageInfo,
     spread: bool,
 ) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let floor = read(|consistency| ctx.service().floor(admin, consistency, space, hall));
-    let floor = floor.await?.indexed.value;
+    let floor = read(|consistency| ctx.service().floor(admin, consistency, space, hall))
+        .await?
+        .indexed
+        .value;
+
     let scaled = |value: u16, by: u32, per: u32| {
         let scaled = u64::from(value) * u64::from(by) / u64::from(per);
-        u16::try_from(scaled).map_or(MAX_PLAN_SIDE, |it| it.min(MAX_PLAN_SIDE))
+        u16::try_from(scaled).map_or(MAX_PLAN_SIDE, |side| side.min(MAX_PLAN_SIDE))
     };
     let old = &floor.hall.plan;
     let width = scaled(old.height, image.width, image.height).max(old.width);
     let height = scaled(old.width, image.height, image.width).max(old.height);
-    let desks = floor.desks.iter().filter(|_| spread && floor.hall.zones.is_empty());
-    let desks = desks.map(|desk| {
+
+    // The drafts have no zone, so the desks of a hall with zones are left as they are.
+    let to_move = if spread && floor.hall.zones.is_empty() { floor.desks.as_slice() } else { &[] };
+    let desks = to_move.iter().map(|desk| {
         let mut draft = desk.to_draft().in_zone(None);
         draft.at.x = scaled(draft.at.x, width.into(), old.width.into());
         draft.at.y = scaled(draft.at.y, height.into(), old.height.into());
         draft
     });
     let mut draft = draft_of(&floor, desks.collect());
-    (draft.hall.plan.width, draft.hall.plan.height) = (width, height);
+    draft.hall.plan.width = width;
+    draft.hall.plan.height = height;
+
     let unkeyed = Write::unkeyed(&ctx.context);
     let version = Some(floor.hall.version);
     let place = (space, Some(hall));
-    let call = || {
-        ctx.service().put_floor(
-            admin,
-            &unkeyed,
-            mesto_service::bookings::channel::Channel::Api,
-            place,
-            draft.clone(),
-            version,
-        )
-    };
+    let call =
+        || ctx.service().put_floor(admin, &unkeyed, Channel::Api, place, draft.clone(), version);
     write(call).await.0.map(drop)
 }
 
@@ -360,7 +377,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
     let form = &upload.form;
     let service = ctx.service();
     let space = form.text("space");
-    // Continue saves a hall that was filled in and not added yet.
+
+    // The button "Continue" also saves a hall that was filled in and not added yet.
     let goes_on = form.optional("then").is_some();
     let is_blank = |name| form.text(name).trim().is_empty();
     let next_step = || Ok(redirect(&SetupStep::Halls.next_link(&space), Vec::new()));
@@ -368,21 +386,26 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
     {
         return next_step();
     }
+
     let saved = async {
         let hall = match form.optional("hall") {
             Some(hall) => hall,
             None => add_hall(&admin_ctx, form, &space).await?,
         };
+
         if let Some(file) = upload.file("image") {
-            let (keyed, place) = (form.write(), (space.as_str(), hall.as_str()));
+            let keyed = form.write();
+            let place = (space.as_str(), hall.as_str());
             let call = || service.put_hall_image(admin, &keyed, place, file.bytes.clone());
             let (_, image) = write(call).await.0?.value;
             let is_new = form.optional("hall").is_none();
-            take_shape(&admin_ctx, place, &image, is_new).await?;
+            fit_to_picture(&admin_ctx, place, &image, is_new).await?;
         }
-        let floor = read(|consistency| service.floor(admin, consistency, &space, &hall));
-        Ok(floor.await?.indexed.value.hall.id)
+
+        let floor = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
+        Ok(floor.indexed.value.hall.id)
     };
+
     match Box::pin(saved).await {
         Ok(_) if goes_on => next_step(),
         Ok(hall) => {
@@ -391,7 +414,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
-            shown(&admin_ctx, &space, None, Some((form, &problem))).await
+            step_page(&admin_ctx, &space, None, Some((form, &problem))).await
         }
     }
 }

@@ -50,7 +50,7 @@ impl SetupStep {
     const ALL: [Self; 6] =
         [Self::Brand, Self::Space, Self::Halls, Self::Members, Self::Bookings, Self::Access];
 
-    /// The end of its path, and the messages of its title and its summary.
+    /// The last segment of the step's path, and the messages of its title and its summary.
     const fn names(self) -> (&'static str, &'static str, &'static str) {
         match self {
             Self::Brand => ("brand", "setup-brand", "setup-brand-summary"),
@@ -62,7 +62,7 @@ impl SetupStep {
         }
     }
 
-    /// Its page. `space` is the slug of the space that is being set up, or blank.
+    /// The step's page. `space` is the slug of the space that is being set up, or blank.
     pub(super) fn link(self, space: &str) -> String {
         with_space(&format!("{PATH}/{}", self.names().0), space)
     }
@@ -87,6 +87,7 @@ fn space_in(query: Option<&str>) -> String {
     links::parameter(query.unwrap_or(""), "space").unwrap_or_default()
 }
 
+/// The state from which the guide tells which steps are done.
 struct SetupProgress {
     branding: Branding,
     totals: Totals,
@@ -118,14 +119,18 @@ impl SetupProgress {
         }
     }
 
-    /// The step after the last one that is done: those before it were skipped.
+    /// The step to suggest: the one after the last that is done, since those before it were skipped.
     fn next(&self) -> Option<SetupStep> {
-        let open = SetupStep::ALL.into_iter().rev();
-        let open = open.take_while(|step| !self.is_done(*step)).last();
-        // Nothing can be booked without these two.
-        let mut needed = [SetupStep::Space, SetupStep::Halls].into_iter();
-        let needed = needed.find(|step| !self.is_done(*step));
-        open.filter(|step| *step == SetupStep::Brand).or(needed).or(open)
+        let after_last_done =
+            SetupStep::ALL.into_iter().rev().take_while(|step| !self.is_done(*step)).last();
+        if after_last_done == Some(SetupStep::Brand) {
+            return after_last_done;
+        }
+
+        // Nothing can be booked without these two, so they are suggested even if they were skipped.
+        let needed =
+            [SetupStep::Space, SetupStep::Halls].into_iter().find(|step| !self.is_done(*step));
+        needed.or(after_last_done)
     }
 }
 
@@ -153,6 +158,7 @@ pub(super) async fn page(
 ) -> Result<Page, Failure> {
     let ctx = &admin_ctx.ctx;
     let progress = SetupProgress::read(admin_ctx).await?;
+
     let locale = &ctx.locale;
     let main = html! {
         div.guide {
@@ -190,6 +196,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
     let progress = SetupProgress::read(&admin_ctx).await?;
     let locale = &ctx.locale;
     let space = space_in(query.as_deref());
+
     let is_ready = progress.is_done(SetupStep::Halls);
     let (title, lead) = if is_ready {
         ("setup-ready", "setup-ready-why")
@@ -201,42 +208,27 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
         Some(SetupStep::Brand) => "setup-start",
         _ => "setup-continue",
     };
-    let plan = match space.as_str() {
+    let plan_path = match space.as_str() {
         "" => "/find".to_owned(),
         slug => format!("/spaces/{}", links::encoded(slug)),
     };
-    let mail_item = html! { li { a href=(mail::PATH) {
-        (badge(ctx, "@", ctx.service().has_mail_server()))
-        span { strong { (locale.t("mail-set-up")) } span.fine { (locale.t("mail-summary")) } }
-        (icon("right"))
-    } } };
+
     let main = html! {
         div.guide {
             h1 { (locale.t(title)) }
             p.lead { (locale.t(lead)) }
             p.actions {
                 @if is_ready {
-                    a.button.main href=(plan) { (icon("plan")) (locale.t("setup-see-plan")) }
+                    a.button.main href=(plan_path) { (icon("plan")) (locale.t("setup-see-plan")) }
                 }
                 @if let Some(next) = next {
                     a.button.main[!is_ready] href=(next.link(&space)) { (locale.t(start)) }
                 }
                 a.button href="/admin/spaces" { (locale.t("setup-leave")) }
             }
-            ol.checklist {
-                @for (step, number) in SetupStep::ALL.into_iter().zip(1..) {
-                    // Not a step: an operator may have done it, and its page is also the one for later changes. Invitations need it.
-                    @if step == SetupStep::Members { (mail_item) }
-                    li {
-                        @let (_, title, summary) = step.names();
-                        a href=(step.link(&space)) {
-                            (badge(ctx, number, progress.is_done(step)))
-                            span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
-                            (icon("right"))
-                        }
-                    }
-                }
-            }
+
+            (checklist(ctx, &progress, &space))
+
             @if is_ready {
                 h2 { (locale.t("setup-further")) }
                 div.cards.spaces {
@@ -250,7 +242,36 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
             }
         }
     };
+
     Ok(Page::new(locale.t("setup-guide"), NavItem::Admin, main).show(ctx))
+}
+
+/// Renders the steps with their summaries, and which of them are done.
+fn checklist(ctx: &PageContext, progress: &SetupProgress, space: &str) -> Markup {
+    let locale = &ctx.locale;
+    let mail_item = html! { li { a href=(mail::PATH) {
+        (badge(ctx, "@", ctx.service().has_mail_server()))
+        span { strong { (locale.t("mail-set-up")) } span.fine { (locale.t("mail-summary")) } }
+        (icon("right"))
+    } } };
+
+    html! {
+        ol.checklist {
+            @for (step, number) in SetupStep::ALL.into_iter().zip(1..) {
+                // Mail is not a step: an operator may have set it up, and its page also serves for
+                // later changes. It comes before the members, because their invitations need it.
+                @if step == SetupStep::Members { (mail_item) }
+                li {
+                    @let (_, title, summary) = step.names();
+                    a href=(step.link(space)) {
+                        (badge(ctx, number, progress.is_done(step)))
+                        span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
+                        (icon("right"))
+                    }
+                }
+            }
+        }
+    }
 }
 
 async fn import_step(admin_ctx: &AdminContext, kind: FileKind, query: Option<&str>) -> PageResult {

@@ -12,24 +12,29 @@ use crate::{
 };
 
 pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
-    shown(&admin_ctx, None).await
+    step_page(&admin_ctx, None).await
 }
 
-async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> PageResult {
+async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let spaces = active_spaces(ctx).await?;
-    let name = brand::name(admin_ctx).await?.filter(|_| spaces.is_empty());
+    let brand_name = brand::name(admin_ctx).await?;
+
+    // Only the first space is offered the brand's name.
+    let name = if spaces.is_empty() { brand_name } else { None };
     let suggested = new::Suggested {
         name: name.as_deref().unwrap_or(""),
-        time_zone: spaces.first().map(|it| it.details.time_zone.as_str()),
+        time_zone: spaces.first().map(|space| space.details.time_zone.as_str()),
     };
+
     let problem = sent.map(|(_, problem)| problem);
     let form = html! {
         (error_summary(ctx, problem))
         (new::fields(ctx, &suggested, sent))
         button.main { (locale.t("space-make")) }
     };
+
     let main = html! {
         p.lead { (locale.t("setup-space-why")) }
         @if spaces.is_empty() {
@@ -44,7 +49,8 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
                             a href={ "/admin/spaces/" (space.details.slug) } {
                                 (locale.t("space-settings"))
                             }
-                            a.button.main href=(SetupStep::Halls.link(space.details.slug.as_str())) {
+                            @let halls = SetupStep::Halls.link(space.details.slug.as_str());
+                            a.button.main href=(halls) {
                                 (locale.t("setup-continue"))
                             }
                         }
@@ -57,6 +63,7 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
             }
         }
     };
+
     let page = page(admin_ctx, SetupStep::Space, "", locale.t("setup-space"), &main).await?;
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page.scripts(&["new-space.js"]).status(status).show(ctx))
@@ -67,7 +74,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(slug) => Ok(redirect(&SetupStep::Halls.link(slug.as_str()), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-            shown(&admin_ctx, Some((&form, &problem))).await
+            step_page(&admin_ctx, Some((&form, &problem))).await
         }
     }
 }
