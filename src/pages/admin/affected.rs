@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// The page that asks first, and then sends the form again.
+/// The page that lists the affected bookings, with a button that sends `form` again as confirmed.
 pub(crate) fn warning(
     ctx: &PageContext,
     form: &Form,
@@ -28,6 +28,7 @@ pub(crate) fn warning(
             h1 { (locale.t("affected-title")) }
             p { (locale.t("affected-why")) }
             (list(&lines(ctx, affected)))
+
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
                 @for (name, value) in form.pairs() {
@@ -39,9 +40,11 @@ pub(crate) fn warning(
             }
         }
     };
+
     page(ctx, Section::Spaces, locale.t("affected-title"), &main).show(ctx)
 }
 
+/// Describes each affected booking and why it is affected, and says if there are more.
 pub(super) fn lines(ctx: &PageContext, affected: &AffectedBookings) -> Vec<String> {
     let lines = affected.bookings.iter().map(|(listed, why)| {
         let why = why.map_or("affected-renamed", unavailable_id);

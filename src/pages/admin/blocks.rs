@@ -36,7 +36,7 @@ use crate::{
         dates,
         form::Form,
         layout::redirect,
-        links::{encoded, with_query},
+        links::{encoded, parameter, with_query},
     },
 };
 
@@ -48,10 +48,11 @@ pub(crate) async fn list(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    listed(&staff_ctx, &space, query.as_deref().unwrap_or(""), None).await
+    list_page(&staff_ctx, &space, query.as_deref().unwrap_or(""), None).await
 }
 
-async fn listed(
+/// Renders the page. `sent` is a refused form and its problem.
+async fn list_page(
     staff_ctx: &StaffContext,
     space: &str,
     query: &str,
@@ -60,21 +61,21 @@ async fn listed(
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let service = ctx.service();
     let whole = read(|consistency| service.managed_space(staff, consistency, space)).await?;
-    let mut pairs = form_urlencoded::parse(query.as_bytes());
-    let after = pairs.find(|(name, _)| name == "after");
-    let after: Option<Cursor<BlockCursor>> = after.and_then(|(_, place)| place.parse().ok());
-    let after = after.map(|Cursor(place)| place);
+    let after = parameter(query, "after")
+        .and_then(|text| text.parse::<Cursor<BlockCursor>>().ok())
+        .map(|Cursor(position)| position);
     let blocks =
         read(|consistency| service.blocks_to_end(staff, consistency, space, after, PAGE)).await?;
+
     let locale = &ctx.locale;
     let whole = &whole.indexed.value.sorted_by_name();
     let shown = &blocks.indexed.value.items;
     let details = &whole.space.details;
     let title = locale.t("blocks");
-    let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         (success_banner(ctx, Some(query)))
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
+
         @if shown.is_empty() {
             p.lead { (locale.t("blocks-none")) " " (locale.t("empty-blocks")) }
         }
@@ -93,6 +94,7 @@ async fn listed(
                 }
             }
         }
+
         @if let Some(next) = blocks.indexed.value.next {
             p.actions {
                 a.button
@@ -105,9 +107,11 @@ async fn listed(
                 }
             }
         }
+
         (new_form(ctx, whole, sent))
     };
-    let status = problem.map(|problem| problem.code().status());
+
+    let status = sent.map(|(_, problem)| problem.code().status());
     let section = match staff_ctx.caller.role {
         Role::Admin => Section::Spaces,
         _ => Section::Bookings,
@@ -118,7 +122,7 @@ async fn listed(
         .show(ctx))
 }
 
-/// A space by its name; for administrators, the way to it.
+/// Renders a space's name, which for administrators is a link to the space's page.
 pub(super) fn place(staff_ctx: &StaffContext, details: &SpaceDetails) -> Markup {
     html! {
         @if staff_ctx.caller.role == Role::Admin {
@@ -140,6 +144,7 @@ fn row(ctx: &PageContext, whole: &WholeSpace, block: &Block) -> Markup {
         .collect();
     let labels = labels.join(", ");
     let slug = &whole.space.details.slug;
+
     html! {
         tr {
             th scope="row" { (labels) }
@@ -159,7 +164,7 @@ fn row(ctx: &PageContext, whole: &WholeSpace, block: &Block) -> Markup {
     }
 }
 
-/// A date and a time of day.
+/// Formats an instant as a local date and time of day.
 pub(super) fn moment(ctx: &PageContext, at: Instant, zone: &TimeZoneName) -> String {
     let locale = &ctx.locale;
     let date = locale.short_date(dates::local_date(at, zone));
@@ -175,46 +180,17 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
     let details = &whole.space.details;
     let now = Instant::from_ms(ctx.service().now_ms());
     let today = dates::local_date(now, &details.time_zone).to_string();
-    let chosen = sent.map_or(&[][..], |(form, _)| form.all("desks"));
+
     html! {
         form.card.stack method="post" action={ "/admin/spaces/" (details.slug) "/blocks" }
             data-send
         {
             (ctx.hidden_fields())
             h2 { (locale.t("block-new")) }
-            (error_summary_with(ctx, problem, &in_the_way(ctx, whole, problem)))
+            (error_summary_with(ctx, problem, &conflicts(ctx, whole, problem)))
+
             (period(ctx, &today, sent.map(|(form, _)| form), problem))
-            @if whole.halls.iter().map(|(_, desks)| desks.len()).sum::<usize>() > CHECKBOXES_MAX {
-                label.field {
-                    span { (locale.t("block-desks")) }
-                    select name="desks" multiple size="12" {
-                        @for (hall, desks) in &whole.halls {
-                            optgroup label=(hall.name) {
-                                @for desk in desks {
-                                    option value=(desk.id)
-                                        selected[chosen.contains(&desk.id.to_string())]
-                                    {
-                                        (desk.label)
-                                    }
-                                }
-                            }
-                        }
-                    }
-                }
-            } @else {
-                @for (hall, desks) in &whole.halls {
-                    fieldset.chips {
-                        legend { (hall.name) }
-                        @for desk in desks {
-                            label.chip {
-                                input type="checkbox" name="desks" value=(desk.id)
-                                    checked[chosen.contains(&desk.id.to_string())];
-                                span { (desk.label) }
-                            }
-                        }
-                    }
-                }
-            }
+            (desk_choice(ctx, whole, sent.map_or(&[][..], |(form, _)| form.all("desks"))))
             (FormField {
                 name: "reason",
                 label: locale.t("reason"),
@@ -224,6 +200,7 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
                 required: false,
             }
             .show(ctx, problem))
+
             label.check {
                 input type="checkbox" name="cancel" value="yes"
                     checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())];
@@ -234,49 +211,104 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
     }
 }
 
+/// Renders the choice of desks, by hall. `chosen` holds the ids of those that are selected.
+fn desk_choice(ctx: &PageContext, whole: &WholeSpace, chosen: &[String]) -> Markup {
+    let locale = &ctx.locale;
+    let desk_count: usize = whole.halls.iter().map(|(_, desks)| desks.len()).sum();
+
+    html! {
+        @if desk_count > CHECKBOXES_MAX {
+            label.field {
+                span { (locale.t("block-desks")) }
+                select name="desks" multiple size="12" {
+                    @for (hall, desks) in &whole.halls {
+                        optgroup label=(hall.name) {
+                            @for desk in desks {
+                                option value=(desk.id)
+                                    selected[chosen.contains(&desk.id.to_string())]
+                                {
+                                    (desk.label)
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        } @else {
+            @for (hall, desks) in &whole.halls {
+                fieldset.chips {
+                    legend { (hall.name) }
+                    @for desk in desks {
+                        label.chip {
+                            input type="checkbox" name="desks" value=(desk.id)
+                                checked[chosen.contains(&desk.id.to_string())];
+                            span { (desk.label) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
 /// Renders the bookings that conflict with a block. A running booking is never cancelled, so the block must begin later.
-fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
+fn conflicts(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let bookings = problem.and_then(|problem| problem.member("bookings")?.as_array());
+    let has_more = problem.and_then(|problem| problem.member("more")) == Some(&Value::Bool(true));
+
+    html! {
+        @if let Some(bookings) = bookings {
+            ul {
+                @for booking in bookings {
+                    @if let Some(item) = conflict(ctx, whole, booking, now) { (item) }
+                }
+                @if has_more { li { "…" } }
+            }
+        }
+    }
+}
+
+/// Renders one of a problem's `bookings` as a list item, or nothing if its times cannot be read.
+fn conflict(
+    ctx: &PageContext,
+    whole: &WholeSpace,
+    booking: &Value,
+    now: Instant,
+) -> Option<Markup> {
     let locale = &ctx.locale;
     let zone = &whole.space.details.time_zone;
-    let now = Instant::from_ms(ctx.service().now_ms());
-    let found = problem.and_then(|problem| problem.member("bookings")?.as_array());
-    let text = |found: &Value, name: &str| found[name].as_str().unwrap_or_default().to_owned();
+    let text = |name: &str| booking[name].as_str().unwrap_or_default().to_owned();
+    let at = |name| parse_instant(&text(name)).ok();
+    let interval = Interval::new(at("starts_at")?, at("ends_at")?).ok()?;
+
+    let ends = interval.ends();
+    let free_from = (interval.starts() <= now).then(|| {
+        if dates::local_date(ends, zone) == dates::local_date(now, zone) {
+            locale.time(ends, zone)
+        } else {
+            moment(ctx, ends, zone)
+        }
+    });
+
     let label = |id: &str| {
         let mut desks = whole.halls.iter().flat_map(|(_, desks)| desks);
         let desk = desks.find(|desk| desk.id.to_string() == id);
         desk.map_or_else(|| id.to_owned(), |desk| desk.label.to_string())
     };
-    let line = |found: &Value| {
-        let at = |name| parse_instant(&text(found, name)).ok();
-        let interval = Interval::new(at("starts_at")?, at("ends_at")?).ok()?;
-        let ends = interval.ends();
-        let free = (interval.starts() <= now).then(|| {
-            if dates::local_date(ends, zone) == dates::local_date(now, zone) {
-                locale.time(ends, zone)
-            } else {
-                moment(ctx, ends, zone)
+    Some(html! {
+        li {
+            a href={ "/bookings/" (text("booking")) } {
+                (label(&text("desk"))) ", " (locale.short_interval(interval, zone))
             }
-        });
-        Some(html! {
-            li {
-                a href={ "/bookings/" (text(found, "booking")) } {
-                    (label(&text(found, "desk"))) ", " (locale.short_interval(interval, zone))
-                }
-                @if let Some(free) = free {
-                    ". " (locale.t_with("block-from", &[("at", free.into())]))
-                }
+            @if let Some(free_from) = free_from {
+                ". " (locale.t_with("block-from", &[("at", free_from.into())]))
             }
-        })
-    };
-    let more = problem.and_then(|problem| problem.member("more")) == Some(&Value::Bool(true));
-    html! {
-        @if let Some(found) = found {
-            ul { @for line in found.iter().filter_map(line) { (line) } @if more { li { "…" } } }
         }
-    }
+    })
 }
 
-/// From when to when, by the clock of the space.
+/// Renders the fields of a period's start and end, in the space's local time.
 pub(super) fn period(
     ctx: &PageContext,
     today: &str,
@@ -284,20 +316,21 @@ pub(super) fn period(
     problem: Option<&Problem>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let line = |name, label: &str, kind, otherwise: &str| FormField {
+    let field = |name, label: &str, kind, default: &str| FormField {
         name,
         label: locale.t(label),
         kind,
-        value: sent.map_or_else(|| otherwise.to_owned(), |form| form.text(name)),
+        value: sent.map_or_else(|| default.to_owned(), |form| form.text(name)),
         hint: None,
         required: true,
     };
+
     html! {
         div.columns {
-            (line("starts_at", "from-day", "date", today).show(ctx, problem))
-            (line("starts_time", "from-time", "time", "00:00").show(ctx, problem))
-            (line("ends_at", "to-day", "date", today).show(ctx, problem))
-            (line("ends_time", "to-time", "time", "23:59").show(ctx, problem))
+            (field("starts_at", "from-day", "date", today).show(ctx, problem))
+            (field("starts_time", "from-time", "time", "00:00").show(ctx, problem))
+            (field("ends_at", "to-day", "date", today).show(ctx, problem))
+            (field("ends_time", "to-time", "time", "23:59").show(ctx, problem))
         }
     }
 }
@@ -310,8 +343,8 @@ pub(super) fn moment_of(form: &Form, name: &str, zone: &TimeZoneName) -> String 
         Some(minute) if name == "ends" && minute == 24 * 60 - 1 => Some(24 * 60),
         minute => minute,
     };
-    let at = date.parse().ok().zip(minute);
-    let at = at.and_then(|(date, minute)| at_clock(zone, date, minute));
+
+    let at = date.parse().ok().zip(minute).and_then(|(date, minute)| at_clock(zone, date, minute));
     at.map_or(date, |at| show_instant(at, zone))
 }
 
@@ -327,6 +360,7 @@ pub(crate) async fn create(
         let consistency = mesto_service::Consistency::Linearizable;
         let whole = service.managed_space(staff, consistency, &space).await?;
         let zone = &whole.value.space.details.time_zone;
+
         let request = BlockRequest {
             desks: form.all("desks").to_vec(),
             starts_at: moment_of(&form, "starts", zone),
@@ -335,10 +369,12 @@ pub(crate) async fn create(
             cancel_bookings: form.optional("cancel").is_some(),
         };
         let wanted = request.parse()?;
+
         let keyed = form.write();
         let call = || service.create_block(staff, &keyed, &space, wanted.clone());
         write(call).await.0
     };
+
     match made.await {
         Ok(_) => Ok(redirect(
             &format!("/admin/spaces/{}/blocks?done=blocked", encoded(&space)),
@@ -346,7 +382,7 @@ pub(crate) async fn create(
         )),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            listed(&staff_ctx, &space, "", Some((&form, &problem))).await
+            list_page(&staff_ctx, &space, "", Some((&form, &problem))).await
         }
     }
 }
@@ -359,6 +395,7 @@ pub(crate) async fn remove(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let block: BlockId = block.parse().map_err(|_| Failure::NotFound("block"))?;
+
     let keyed = form.write();
     let to = format!("/admin/spaces/{}/blocks?done=removed", encoded(&space));
     let service = ctx.service();

@@ -15,7 +15,7 @@ use crate::{
     shared::{calls::read, context::PageContext},
 };
 
-/// The sheet of one hall; of the first, if the URL names none.
+/// The codes of the hall that the URL names, or else of the first hall.
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
@@ -25,6 +25,7 @@ pub(crate) async fn show(
     let service = ctx.service();
     let read = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let whole = &read.indexed.value.sorted_by_name();
+
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let wanted = pairs.find(|(name, _)| name == "hall").map(|(_, id)| id);
     let is_wanted = |id: String| wanted.as_deref() == Some(id.as_str());
@@ -32,6 +33,7 @@ pub(crate) async fn show(
     // A space that is new has no hall yet, and so no codes.
     let hall = named.or(whole.halls.iter().min_by_key(|(hall, _)| hall.id));
     let desks = hall.map_or(&[][..], |(_, desks)| desks);
+
     // The state that was just read is this node's own, so the codes of its desks are there too.
     let local = Consistency::LOCAL;
     let mut sheet = Vec::with_capacity(desks.len());
@@ -40,6 +42,7 @@ pub(crate) async fn show(
         let path = DeskCodeBody::show(&desk, code).path;
         sheet.push((desk, qr_svg(&format!("{}{path}", ctx.origin()))));
     }
+
     let locale = &ctx.locale;
     let details = &whole.space.details;
     let title = locale.t("codes");
@@ -60,10 +63,12 @@ pub(crate) async fn show(
                 }
             }
         }
+
         p.hint { (locale.t("codes-why")) }
         @if sheet.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
         ul.codes-sheet { @for (desk, picture) in &sheet { (card(ctx, desk, picture)) } }
     };
+
     Ok(page(ctx, Section::Spaces, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
 }
 

@@ -22,7 +22,7 @@ use mesto_api::{
     problem::Problem,
     spaces::wire::{FloorDocument, HallBody},
 };
-use mesto_booking::ids::DeskId;
+use mesto_booking::{ids::DeskId, spaces::layout::Desk};
 use mesto_service::{
     Failure, Indexed,
     bookings::channel::Channel,
@@ -103,12 +103,14 @@ pub(crate) async fn show(
     let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
-    let floor = &found.indexed.value;
-    let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
     let archived = read(|consistency| service.archived_parts(admin, consistency, &space)).await?;
-    let archived = archived.indexed.value.desks.into_iter().filter(|it| it.hall == floor.hall.id);
-    let mut body = json!(body);
-    body["archived_labels"] = archived.map(|it| it.label.to_string()).collect();
+
+    let floor = &found.indexed.value;
+    let mut body = json!(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules));
+    let archived_desks =
+        archived.indexed.value.desks.into_iter().filter(|desk| desk.hall == floor.hall.id);
+    body["archived_labels"] = archived_desks.map(|desk| desk.label.to_string()).collect();
+
     let name = floor.hall.name.to_string();
     let path = hall_path(&space, &floor.hall.id.to_string());
     let main = html! {
@@ -123,35 +125,41 @@ pub(crate) async fn show(
             }
         }
     };
+
     Ok(page(ctx, Section::Spaces, name, &main)
         .scripts(if floor.hall.is_archived() { &[] } else { &["editor.js"] })
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }
 
-/// The editor of a hall that is to be.
+/// The editor of a new hall, which starts as four walls.
 pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
+
     let locale = &ctx.locale;
-    let halls = whole.indexed.value.halls.len();
-    let name = locale.t_with("hall-new-name", &[("number", (halls + 1).to_string().into())]);
+    let hall_count = whole.indexed.value.halls.len();
+    let name = locale.t_with("hall-new-name", &[("number", (hall_count + 1).to_string().into())]);
     let empty = json!({
         "id": null, "name": name, "version": 0, "zones": [], "desks": [],
         "plan": {
             "width": 1200, "height": 800, "labels": [],
             "walls": [
-                {"x1": 0, "y1": 0, "x2": 1200, "y2": 0}, {"x1": 1200, "y1": 0, "x2": 1200, "y2": 800},
-                {"x1": 1200, "y1": 800, "x2": 0, "y2": 800}, {"x1": 0, "y1": 800, "x2": 0, "y2": 0},
+                {"x1": 0, "y1": 0, "x2": 1200, "y2": 0},
+                {"x1": 1200, "y1": 0, "x2": 1200, "y2": 800},
+                {"x1": 1200, "y1": 800, "x2": 0, "y2": 800},
+                {"x1": 0, "y1": 800, "x2": 0, "y2": 0},
             ],
         },
     });
+
     let title = locale.t("hall-new");
     let main = html! {
         (head(ctx, &whole.indexed.value, None))
         (editor(ctx, &space, None, &empty))
     };
+
     Ok(page(ctx, Section::Spaces, title, &main)
         .scripts(&["editor.js"])
         .at_index(whole.indexed.index, whole.stale)
@@ -191,6 +199,7 @@ pub(crate) async fn create(
     put(&admin_ctx, (&space, None), &headers, &request).await
 }
 
+/// Saves a hall, or creates one if `place` names none, and answers the script in JSON.
 async fn put(
     admin_ctx: &AdminContext,
     place: (&str, Option<&str>),
@@ -202,15 +211,18 @@ async fn put(
         check_script_request(ctx, headers)?;
         let expected = IfMatch::of(headers).version()?;
         let draft = request.value.parse()?;
+
         let service = ctx.service();
         let channel = Channel::Form {
             is_confirmed: headers.contains_key("mesto-confirmed"),
             decimal_mark: ctx.locale.decimal_mark(),
         };
-        let put =
-            service.put_floor(&admin_ctx.admin, &request.write, channel, place, draft, expected);
-        Ok::<_, Problem>(put.await)
+        let admin = &admin_ctx.admin;
+        Ok::<_, Problem>(
+            service.put_floor(admin, &request.write, channel, place, draft, expected).await,
+        )
     };
+
     match saved.await {
         Ok(Ok(Indexed { value: floor, .. })) => {
             Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response()
@@ -230,15 +242,17 @@ async fn put(
 /// A problem in the reader's language, for a script to show.
 pub(super) fn problem_json(ctx: &PageContext, problem: &Problem) -> Response {
     let locale = &ctx.locale;
-    let wrong = problem
+    let field_errors = problem
         .errors()
         .iter()
         .map(|error| json!({"pointer": error.pointer, "said": errors::field(locale, error)}));
+
     let body = json!({
         "code": problem.code().as_str(), "title": errors::title(locale, problem),
         "why": errors::explanation(locale, problem), "retry": problem.code().retryable(),
-        "errors": wrong.collect::<Vec<_>>(),
+        "errors": field_errors.collect::<Vec<_>>(),
     });
+
     let mut response = (problem.code().status(), Json(body)).into_response();
     // For the request's log line.
     response.extensions_mut().insert(problem.code());
@@ -254,6 +268,7 @@ pub(crate) async fn switch(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let active = form.text("active") == "yes";
+
     let keyed = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
     let service = ctx.service();
@@ -302,17 +317,19 @@ fn editor(
     body: &serde_json::Value,
 ) -> Markup {
     let locale = &ctx.locale;
-    let save = match floor {
+    let save_path = match floor {
         Some(floor) => format!("{}/floor.json", hall_path(space, &floor.hall.id.to_string())),
         None => format!("/admin/spaces/{}/floor.json", encoded(space)),
     };
+
     let messages: serde_json::Map<_, _> = SCRIPT_MESSAGES
         .iter()
         .map(|id| (id.trim_start_matches("ed-").to_owned(), locale.t(id).into()))
         .collect();
+
     html! {
         noscript { p.banner { (locale.t("editor-noscript")) } }
-        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save)
+        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save_path)
             data-form=(ctx.csrf_token())
             data-image=[floor.and_then(|floor| hall_image_url(&floor.hall))]
             data-halls={ "/admin/spaces/" (encoded(space)) "/halls/" }
@@ -333,12 +350,6 @@ fn editor(
 /// Renders the desks as a table, which gives the plan's content without graphics or scripts.
 fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
     let locale = &ctx.locale;
-    let hall = floor.hall.id.to_string();
-    let zone_of = |desk: &mesto_booking::spaces::layout::Desk| {
-        let mut zones = floor.hall.zones.iter();
-        let zone = zones.find(|zone| Some(zone.id) == desk.zone);
-        zone.map(|zone| zone.name.to_string()).unwrap_or_default()
-    };
     html! {
         details.card #desks open[floor.desks.len() <= 12] {
             summary { (locale.t_with("editor-table", &[("count", floor.desks.len().into())])) }
@@ -356,57 +367,51 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
                     }
                     tbody {
                         @for desk in sorted_by_name(&floor.desks, |desk| desk.label.as_str()) {
-                            tr {
-                                th scope="row" {
-                                    a
-                                        href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/edit" }
-                                        title=(locale.t("editor-desk-edit"))
-                                    {
-                                        (desk.label)
-                                    }
-                                }
-                                td { (zone_of(desk)) }
-                                td {
-                                    (desk.at.x) ", " (desk.at.y)
-                                    @if desk.rotation_degrees > 0 {
-                                        ", " (desk.rotation_degrees) "°"
-                                    }
-                                }
-                                td { (traits(ctx, desk).join(", ")) }
-                                td { (locale.t(if desk.active { "desk-on" } else { "desk-off" })) }
-                                td {
-                                    form method="post"
-                                        action={ (hall_path(space, &hall)) "/desks/" (desk.id) }
-                                        data-send
-                                    {
-                                        (ctx.hidden_fields())
-                                        input type="hidden" name="active"
-                                            value=(if desk.active { "no" } else { "yes" });
-                                        button.small
-                                            aria-label={ (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) }
-                                        {
-                                            (locale.t(if desk.active {
-                                                "desk-switch-off"
-                                            } else {
-                                                "desk-switch-on"
-                                            }))
-                                        }
-                                    }
-                                }
-                                td {
-                                    a.button.small
-                                        href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/remove" }
-                                        aria-label={ (locale.t("remove-desk")) " " (desk.label) }
-                                    {
-                                        (locale.t("remove-desk"))
-                                    }
-                                }
-                            }
+                            (row(ctx, space, floor, desk))
                         }
                     }
                 }
             }
+
             (forms::below_table(ctx, space, floor))
+        }
+    }
+}
+
+fn row(ctx: &PageContext, space: &str, floor: &Floor, desk: &Desk) -> Markup {
+    let locale = &ctx.locale;
+    let path = format!("{}/desks/{}", hall_path(space, &floor.hall.id.to_string()), desk.id);
+    let zone = floor.hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);
+    let switch = locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" });
+
+    html! {
+        tr {
+            th scope="row" {
+                a href={ (path) "/edit" } title=(locale.t("editor-desk-edit")) { (desk.label) }
+            }
+            td { @if let Some(zone) = zone { (zone.name) } }
+            td {
+                (desk.at.x) ", " (desk.at.y)
+                @if desk.rotation_degrees > 0 { ", " (desk.rotation_degrees) "°" }
+            }
+            td { (traits(ctx, desk).join(", ")) }
+            td { (locale.t(if desk.active { "desk-on" } else { "desk-off" })) }
+
+            td {
+                form method="post" action=(path) data-send {
+                    (ctx.hidden_fields())
+                    input type="hidden" name="active"
+                        value=(if desk.active { "no" } else { "yes" });
+                    button.small aria-label={ (switch) " " (desk.label) } { (switch) }
+                }
+            }
+            td {
+                a.button.small href={ (path) "/remove" }
+                    aria-label={ (locale.t("remove-desk")) " " (desk.label) }
+                {
+                    (locale.t("remove-desk"))
+                }
+            }
         }
     }
 }

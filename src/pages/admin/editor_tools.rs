@@ -20,7 +20,7 @@ use crate::{
     spaces::feature_name,
 };
 
-/// Tools, undo and redo, zoom, save.
+/// Renders the toolbar: the tools, undo and redo, zoom, and save.
 pub(super) fn bar(locale: &Locale) -> Markup {
     let tool = |name: &str, key: &str, picture: &str| {
         html! {
@@ -32,7 +32,7 @@ pub(super) fn bar(locale: &Locale) -> Markup {
             }
         }
     };
-    let act = |name: &str, keys: &str, picture: &str| {
+    let action = |name: &str, keys: &str, picture: &str| {
         let label = locale.t(&format!("act-{name}"));
         html! {
             button type="button" data-act=(name) aria-label=(label)
@@ -42,14 +42,15 @@ pub(super) fn bar(locale: &Locale) -> Markup {
             }
         }
     };
+
     html! {
         div.tools role="toolbar" aria-label=(locale.t("editor-tools")) {
             div.group {
                 (tool("select", "V", "arrow")) (tool("desk", "D", "desk"))
                 (tool("wall", "W", "wall")) (tool("word", "T", "letter"))
             }
-            div.group { (act("undo", "Ctrl+Z", "undo")) (act("redo", "Ctrl+Y", "redo")) }
-            div.group { (act("smaller", "-", "minus")) (act("larger", "+", "plus")) }
+            div.group { (action("undo", "Ctrl+Z", "undo")) (action("redo", "Ctrl+Y", "redo")) }
+            div.group { (action("smaller", "-", "minus")) (action("larger", "+", "plus")) }
             label.check { input #several type="checkbox"; span { (locale.t("editor-several")) } }
             div.group.save {
                 span.fine #editor-state {}
@@ -92,24 +93,24 @@ pub(super) fn sheet(locale: &Locale) -> Markup {
     }
 }
 
-/// Renders the properties panel of the hall or the selection.
-pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
+/// Renders the properties panel of the hall or the selection. `suggested` are amenities to offer.
+pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> Markup {
     let locale = &ctx.locale;
     html! {
         aside.inspector aria-label=(locale.t("editor-panel")) {
-            (of_hall(locale, floor))
-            (of_desks(ctx, floor, known))
-            (of_wall(locale))
-            (of_word(locale))
+            (hall_panel(locale, floor))
+            (desk_panel(ctx, floor, suggested))
+            (wall_panel(locale))
+            (text_panel(locale))
         }
     }
 }
 
-fn number(id: &str, label: &str, least: u16, most: u16) -> Markup {
+fn number(id: &str, label: &str, min: u16, max: u16) -> Markup {
     html! {
         label.field {
             span { (label) }
-            input id=(id) type="number" inputmode="numeric" min=(least) max=(most) step="1";
+            input id=(id) type="number" inputmode="numeric" min=(min) max=(max) step="1";
         }
     }
 }
@@ -131,18 +132,21 @@ pub(super) fn slot_options(
 ) -> Vec<(String, String)> {
     let usual = [15, 30, 60, 120, 240, MAX_SLOT_MINUTES];
     let lengths: BTreeSet<u16> = usual.into_iter().chain(in_use).collect();
+
     let name = |minutes: u16| match minutes {
         MAX_SLOT_MINUTES => locale.t("editor-zone-slot-day"),
         _ => locale.t_with("editor-zone-slot-minutes", &[("count", minutes.into())]),
     };
-    let own = lengths.into_iter().map(|it| (it.to_string(), name(it)));
+
+    let own = lengths.into_iter().map(|minutes| (minutes.to_string(), name(minutes)));
     let of_space = (String::new(), locale.t("editor-zone-slot-space"));
     std::iter::once(of_space).chain(own).collect()
 }
 
-fn of_hall(locale: &Locale, floor: Option<&Floor>) -> Markup {
-    let rules = floor.into_iter().flat_map(|it| it.zone_rules.values());
+fn hall_panel(locale: &Locale, floor: Option<&Floor>) -> Markup {
+    let rules = floor.into_iter().flat_map(|floor| floor.zone_rules.values());
     let slots = slot_options(locale, rules.filter_map(ZoneRules::own_slot_minutes));
+
     html! {
         div data-of="hall" {
             h2 { (locale.t("editor-hall")) }
@@ -165,6 +169,7 @@ fn of_hall(locale: &Locale, floor: Option<&Floor>) -> Markup {
                     span { (locale.t("editor-snap")) }
                 }
             }
+
             h3 { (locale.t("editor-zones")) }
             ul.zones #zones {}
             template #zone-line {
@@ -180,6 +185,7 @@ fn of_hall(locale: &Locale, floor: Option<&Floor>) -> Markup {
                 }
             }
             (button("zone", &locale.t("editor-zone-add")))
+
             h3 { (locale.t("hall-image")) }
             p.hint { (locale.t("hall-image-why")) " " (image_limits(locale)) }
             label.field {
@@ -192,12 +198,15 @@ fn of_hall(locale: &Locale, floor: Option<&Floor>) -> Markup {
     }
 }
 
-fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
+fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> Markup {
     let locale = &ctx.locale;
-    let known = known.iter().filter_map(|name| name.parse::<Amenity>().ok());
-    let present = floor.into_iter().flat_map(|floor| &floor.desks);
-    let present = present.flat_map(|desk| desk.features.iter().cloned());
-    let features: BTreeSet<Amenity> = known.chain(present).collect();
+    let suggested = suggested.iter().filter_map(|name| name.parse::<Amenity>().ok());
+    let in_use = floor
+        .into_iter()
+        .flat_map(|floor| &floor.desks)
+        .flat_map(|desk| desk.features.iter().cloned());
+    let features: BTreeSet<Amenity> = suggested.chain(in_use).collect();
+
     html! {
         div data-of="desk" hidden {
             h2 #desk-title {}
@@ -211,6 +220,7 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
                     (number("desk-turn", &locale.t("editor-turn"), 0, 359))
                 }
             }
+
             fieldset.numbering #number-desks {
                 legend { (locale.t("editor-number")) }
                 div.pair {
@@ -221,6 +231,7 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
                     (button("number", &locale.t("editor-number-do")))
                 }
             }
+
             label.field { span { (locale.t("zone")) } select #desk-zone {} }
             div.pair {
                 label.field {
@@ -237,6 +248,7 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
                 (number("desk-width", &locale.t("editor-width"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
                 (number("desk-height", &locale.t("editor-height"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
             }
+
             fieldset.chips #amenities {
                 legend { (locale.t("with-features")) }
                 @for feature in &features {
@@ -253,6 +265,7 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
                 }
                 (button("amenity", &locale.t("editor-amenity-add")))
             }
+
             label.check { input #desk-active type="checkbox"; span { (locale.t("editor-active")) } }
             div.buttons {
                 (button("turn-left", &locale.t("act-turn-left")))
@@ -268,7 +281,7 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
     }
 }
 
-fn of_wall(locale: &Locale) -> Markup {
+fn wall_panel(locale: &Locale) -> Markup {
     html! {
         div data-of="wall" hidden {
             h2 { (locale.t("tool-wall")) }
@@ -279,7 +292,7 @@ fn of_wall(locale: &Locale) -> Markup {
     }
 }
 
-fn of_word(locale: &Locale) -> Markup {
+fn text_panel(locale: &Locale) -> Markup {
     html! {
         div data-of="word" hidden {
             h2 { (locale.t("tool-word")) }
@@ -299,6 +312,7 @@ pub(super) fn help(locale: &Locale) -> Markup {
                 p { (locale.t("editor-help-mouse")) }
                 p { (locale.t("editor-help-keys")) }
             }
+
             dl.keys {
                 @for (keys, id) in [
                     ("V D W T", "keys-tools"),

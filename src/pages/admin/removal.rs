@@ -3,9 +3,10 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::RemovalRequest};
-use mesto_booking::{Refusal, spaces::block::InTheWay};
+use mesto_booking::{Refusal, spaces::block::InTheWay, text::TimeZoneName};
 use mesto_service::{
     Failure,
+    bookings::booking_list::ListedBooking,
     spaces::{
         layout::WholeSpace,
         removal::{ArchivedParts, Located, TargetName},
@@ -14,6 +15,7 @@ use mesto_service::{
 use serde::Deserialize;
 
 use super::{
+    bookings::occupant_name,
     context::AdminContext,
     form_problem,
     inputs::{FormField, error_summary},
@@ -53,9 +55,9 @@ impl PathParams {
     /// The page of the space, or of the desk's hall.
     fn back(&self) -> String {
         let space = format!("/admin/spaces/{}", encoded(&self.space));
-        match self.hall.as_ref().filter(|_| self.desk.is_some()) {
-            Some(hall) => format!("{space}/halls/{}", encoded(hall)),
-            None => space,
+        match (&self.hall, &self.desk) {
+            (Some(hall), Some(_)) => format!("{space}/halls/{}", encoded(hall)),
+            _ => space,
         }
     }
 }
@@ -69,10 +71,11 @@ struct RefusedForm<'a> {
 }
 
 pub(crate) async fn form(admin_ctx: AdminContext, Path(names): Path<PathParams>) -> PageResult {
-    shown(&admin_ctx, &names, None).await
+    removal_page(&admin_ctx, &names, None).await
 }
 
-async fn shown(
+/// Renders the question. After a refusal, it lists the bookings ahead and offers to cancel them.
+async fn removal_page(
     admin_ctx: &AdminContext,
     names: &PathParams,
     sent: Option<RefusedForm<'_>>,
@@ -83,6 +86,7 @@ async fn shown(
     let target = names.target()?;
     let found = read(|consistency| service.locate(admin, consistency, target)).await?;
     let Located { space, hall, desk } = &found.indexed.value;
+
     let home = format!("/admin/spaces/{}", space.details.slug);
     let (id, name, path) = match (hall, desk) {
         (_, Some(desk)) => (
@@ -96,31 +100,17 @@ async fn shown(
         (None, None) => ("remove-space-title", space.details.name.to_string(), home),
     };
     let title = locale.t_with(id, &[("name", name.into())]);
-    let problem = sent.as_ref().map(|sent| &sent.problem);
+
     let desks = Vec::from_iter(desk);
     let owners = read(|consistency| service.owners(admin, consistency, &desks)).await?;
     let owner = owners.indexed.value.into_iter().flatten().next();
+
     let mut lines = Vec::new();
     for booking in sent.iter().flat_map(|sent| &sent.bookings) {
-        let label = service.desk_label(booking.desk).await?.unwrap_or_default();
-        let when = locale.short_interval(booking.interval, &space.details.time_zone);
-        let shown =
-            read(|consistency| service.booking(&admin_ctx.caller, consistency, booking.booking))
-                .await?
-                .indexed
-                .value;
-        let user = service.user_of_booking(&admin_ctx.caller, &shown.details.booking)?;
-        let name = super::bookings::occupant_name(
-            ctx,
-            &mesto_service::bookings::booking_list::ListedBooking { shown, user },
-        );
-        lines.push(html! {
-            li {
-                a href={ "/bookings/" (booking.booking) } { (label) ", " (when) }
-                " · " (name)
-            }
-        });
+        lines.push(booking_item(admin_ctx, booking, &space.details.time_zone).await?);
     }
+
+    let problem = sent.as_ref().map(|sent| &sent.problem);
     let main = html! {
         div.page-head { h1 { (title) } }
         form.card.stack method="post" action={ (path) "/remove" } data-send {
@@ -132,6 +122,7 @@ async fn shown(
                     (locale.t_with("remove-assigned", &[("name", owner.name().to_owned().into())]))
                 }
             }
+
             @if let Some(sent) = &sent {
                 @if !lines.is_empty() {
                     ul { @for line in lines { (line) } @if sent.more { li { "…" } } }
@@ -147,6 +138,7 @@ async fn shown(
                 }
                 .show(ctx, problem))
             }
+
             div.actions {
                 button.danger {
                     (locale.t(if sent.is_some() { "remove-and-cancel" } else { "remove-do" }))
@@ -155,10 +147,37 @@ async fn shown(
             }
         }
     };
+
     Ok(page(ctx, Section::Spaces, title, &main)
         .at_index(found.indexed.index, found.stale)
-        .status(problem.map(|it| it.code().status()).unwrap_or_default())
+        .status(problem.map(|problem| problem.code().status()).unwrap_or_default())
         .show(ctx))
+}
+
+/// Renders a booking that is in the way of a removal, with its occupant.
+async fn booking_item(
+    admin_ctx: &AdminContext,
+    booking: &InTheWay,
+    zone: &TimeZoneName,
+) -> Result<Markup, Failure> {
+    let AdminContext { ctx, caller, .. } = admin_ctx;
+    let service = ctx.service();
+    let label = service.desk_label(booking.desk).await?.unwrap_or_default();
+    let when = ctx.locale.short_interval(booking.interval, zone);
+
+    let shown = read(|consistency| service.booking(caller, consistency, booking.booking))
+        .await?
+        .indexed
+        .value;
+    let user = service.user_of_booking(caller, &shown.details.booking)?;
+    let name = occupant_name(ctx, &ListedBooking { shown, user });
+
+    Ok(html! {
+        li {
+            a href={ "/bookings/" (booking.booking) } { (label) ", " (when) }
+            " · " (name)
+        }
+    })
 }
 
 pub(crate) async fn remove(
@@ -171,8 +190,11 @@ pub(crate) async fn remove(
         cancel_bookings: form.optional("cancel_bookings").is_some(),
         notice: form.optional("notice"),
     };
+
     let removed = async {
-        let (target, options, keyed) = (names.target()?, request.parse()?, form.write());
+        let target = names.target()?;
+        let options = request.parse()?;
+        let keyed = form.write();
         write(|| ctx.service().remove(admin, &keyed, target, &options)).await.0
     };
     let failure = match removed.await {
@@ -186,6 +208,7 @@ pub(crate) async fn remove(
         }
         Err(failure) => failure,
     };
+
     let (bookings, more) = match &failure {
         Failure::Refused(refused) => match &refused.refusal {
             Refusal::BookingsAhead { bookings, more } => (bookings.clone(), *more),
@@ -195,7 +218,7 @@ pub(crate) async fn remove(
     };
     let problem = form_problem(failure, ctx, &form)?;
     let sent = RefusedForm { form: &form, problem, bookings, more };
-    shown(&admin_ctx, &names, Some(sent)).await
+    removal_page(&admin_ctx, &names, Some(sent)).await
 }
 
 pub(crate) async fn restore(
@@ -204,7 +227,8 @@ pub(crate) async fn restore(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (target, keyed) = (names.target()?, form.write());
+    let target = names.target()?;
+    let keyed = form.write();
     let to = format!("{}?done=restored", names.back());
     write_and_redirect(ctx, &form, to, || ctx.service().restore(admin, &keyed, target)).await
 }
@@ -234,6 +258,7 @@ pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedPar
         )
     });
     let archived: Vec<_> = halls.chain(desks).collect();
+
     html! {
         @if !archived.is_empty() {
             h2.after-card { (locale.t("archived-parts")) }

@@ -3,8 +3,7 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, wire::Fields};
-use mesto_booking::gate;
-use mesto_booking::spaces::room::RoomChange;
+use mesto_booking::{gate, spaces::room::RoomChange};
 use mesto_service::{Consistency, limits::IMAGE_FILE_BYTES, spaces::rooms::ShownRoom};
 
 use super::{branding::image_input, context::AdminContext, form_problem};
@@ -21,6 +20,7 @@ use crate::{
 const APPROVAL: &str = "approval";
 const PUBLIC_REQUESTS: &str = "public_requests";
 
+/// Renders the card of a room's settings. `sent` is a refused form and its problem.
 pub(crate) fn settings(
     ctx: &PageContext,
     room: &ShownRoom,
@@ -28,10 +28,36 @@ pub(crate) fn settings(
 ) -> Markup {
     let locale = &ctx.locale;
     let desk = &room.desk;
+    let hall_path =
+        super::editor::hall_path(room.space.details.slug.as_str(), &desk.hall.to_string());
+
+    html! {
+        section.card #settings {
+            h2 { (locale.t("admin-settings")) }
+            @if ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) { (details_form(ctx, room, sent)) }
+
+            form method="post" action="/admin/devices" {
+                (ctx.hidden_fields())
+                input type="hidden" name="name" value=(desk.label);
+                input type="hidden" name="place" value={ "display " (desk.space) " " (desk.id) };
+                button.small { (locale.t("room-pair")) }
+            }
+            p.links {
+                a href=(hall_path) { (locale.t("room-edit")) }
+                a href="/admin/devices" { (locale.t("devices")) }
+            }
+        }
+    }
+}
+
+fn details_form(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let desk = &room.desk;
     let rules = room.space.details.rules;
     let own = desk.room().cloned().unwrap_or_default();
     let problem = sent.map(|(_, problem)| problem);
     let stored = own.description.map(String::from).unwrap_or_default();
+
     // Each field has a hidden copy, so that only an edit changes anything.
     let switch = |name: &str, label: &str, is_on: bool| {
         html! {
@@ -43,75 +69,52 @@ pub(crate) fn settings(
             @if is_on { input type="hidden" name={ "was_" (name) } value="yes"; }
         }
     };
+
     html! {
-        section.card #settings {
-            h2 { (locale.t("admin-settings")) }
-            @if ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) {
-                form.stack method="post" action={ "/admin" (rooms::path(desk.id)) }
-                    enctype="multipart/form-data"
-                {
-                    (ctx.hidden_fields())
-                    (alert(ctx, problem))
-                    @for error in problem.iter().flat_map(|it| it.errors()) {
-                        p.wrong { (errors::field(locale, error)) }
+        form.stack method="post" action={ "/admin" (rooms::path(desk.id)) }
+            enctype="multipart/form-data"
+        {
+            (ctx.hidden_fields())
+            (alert(ctx, problem))
+            @for error in problem.iter().flat_map(|problem| problem.errors()) {
+                p.wrong { (errors::field(locale, error)) }
+            }
+
+            div {
+                (switch(APPROVAL, "rule-approval", rules.approval.is_some()))
+                (switch(PUBLIC_REQUESTS, "room-public-requests", rules.public_requests.is_some()))
+            }
+            @if room.is_open_to_requests {
+                label.field {
+                    span { (locale.t("room-public-link")) }
+                    input #public-link type="text" readonly
+                        value={ (ctx.origin()) (public::link(&room.space, desk.id)) };
+                }
+                @if !ctx.service().has_mail_server() {
+                    p.alert {
+                        (locale.t("room-public-no-mail")) " "
+                        a href="/admin/letters" { (locale.t("letters")) }
                     }
-                    div {
-                        (switch(APPROVAL, "rule-approval", rules.approval.is_some()))
-                        (switch(
-                            PUBLIC_REQUESTS,
-                            "room-public-requests",
-                            rules.public_requests.is_some(),
-                        ))
-                    }
-                    @if room.is_open_to_requests {
-                        label.field {
-                            span { (locale.t("room-public-link")) }
-                            input #public-link type="text" readonly
-                                value={ (ctx.origin()) (public::link(&room.space, desk.id)) };
-                        }
-                        @if !ctx.service().has_mail_server() {
-                            p.alert {
-                                (locale.t("room-public-no-mail")) " "
-                                a href="/admin/letters" { (locale.t("letters")) }
-                            }
-                        }
-                    } @else if rules.public_requests.is_some() && desk.active {
-                        p.alert { (locale.t("room-public-teams")) }
-                    }
-                    label.field {
-                        span { (locale.t("description")) }
-                        textarea name="description" rows="3" {
-                            (sent.map_or(stored.clone(), |(form, _)| form.text("description")))
-                        }
-                    }
-                    input type="hidden" name="was_description" value=(stored);
-                    (image_input(locale, "image", "room-photo"))
-                    @if own.photo.is_some() {
-                        label.check {
-                            input type="checkbox" name="remove_photo" value="yes";
-                            span { (locale.t("room-photo-remove")) }
-                        }
-                    }
-                    button.main { (locale.t("save")) }
+                }
+            } @else if rules.public_requests.is_some() && desk.active {
+                p.alert { (locale.t("room-public-teams")) }
+            }
+
+            label.field {
+                span { (locale.t("description")) }
+                textarea name="description" rows="3" {
+                    (sent.map_or(stored.clone(), |(form, _)| form.text("description")))
                 }
             }
-            form method="post" action="/admin/devices" {
-                (ctx.hidden_fields())
-                input type="hidden" name="name" value=(desk.label);
-                input type="hidden" name="place" value={ "display " (desk.space) " " (desk.id) };
-                button.small { (locale.t("room-pair")) }
-            }
-            p.links {
-                a
-                    href=(super::editor::hall_path(
-                        room.space.details.slug.as_str(),
-                        &desk.hall.to_string(),
-                    ))
-                {
-                    (locale.t("room-edit"))
+            input type="hidden" name="was_description" value=(stored);
+            (image_input(locale, "image", "room-photo"))
+            @if own.photo.is_some() {
+                label.check {
+                    input type="checkbox" name="remove_photo" value="yes";
+                    span { (locale.t("room-photo-remove")) }
                 }
-                a href="/admin/devices" { (locale.t("devices")) }
             }
+            button.main { (locale.t("save")) }
         }
     }
 }
@@ -124,33 +127,42 @@ pub(super) async fn save(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
     let id = rooms::room_id(&id)?;
+
     let saved = async {
-        let usual =
+        let inherited =
             ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await?.value.inherited;
-        // A room keeps no rule of its own that says what its zone does.
-        let rule = |name: &str, usual: bool| {
+
+        // `None` leaves a rule as it is. `Some(None)` removes the room's own rule, which would only repeat the inherited one.
+        let rule = |name: &str, is_inherited_on: bool| {
             let is_on = form.has(name);
-            (is_on != form.has(&format!("was_{name}"))).then_some((is_on != usual).then_some(is_on))
+            let is_edited = is_on != form.has(&format!("was_{name}"));
+            let own_rule = (is_on != is_inherited_on).then_some(is_on);
+            is_edited.then_some(own_rule)
         };
+
         let mut fields = Fields::new();
         let is_edited = !form.text("description").lines().eq(form.text("was_description").lines());
-        let description = is_edited
-            .then(|| form.optional("description").and_then(|it| fields.text("/description", &it)));
+        let description = is_edited.then(|| {
+            form.optional("description").and_then(|text| fields.text("/description", &text))
+        });
         let change = fields.finish(Some(RoomChange {
             description,
             photo: form.has("remove_photo").then_some(None),
-            approval: rule(APPROVAL, usual.approval.is_some()),
-            public_requests: rule(PUBLIC_REQUESTS, usual.public_requests.is_some()),
+            approval: rule(APPROVAL, inherited.approval.is_some()),
+            public_requests: rule(PUBLIC_REQUESTS, inherited.public_requests.is_some()),
         }))?;
-        let (keyed, photo) = (form.write(), upload.file("image").map(|it| it.bytes.clone()));
-        write(|| ctx.service().change_room(admin, &keyed, id, change.clone(), photo.clone()))
-            .await
-            .0
+
+        let keyed = form.write();
+        let photo = upload.file("image").map(|file| file.bytes.clone());
+        let call = || ctx.service().change_room(admin, &keyed, id, change.clone(), photo.clone());
+        write(call).await.0
     };
+
     match saved.await {
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-details")).at(ctx, &rooms::path(id), "")),
         Err(failure) => {
-            rooms::page(ctx, id, "", Some((form, &form_problem(failure, ctx, form)?))).await
+            let problem = form_problem(failure, ctx, form)?;
+            rooms::page(ctx, id, "", Some((form, &problem))).await
         }
     }
 }

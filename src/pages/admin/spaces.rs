@@ -19,14 +19,14 @@ use mesto_booking::{
     ids::SpaceId,
     spaces::{
         calendar::LocalDate,
-        layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
+        layout::{DeskKind, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
     },
     text::Slug,
 };
 use mesto_service::{
     Failure, FieldError, Staff,
     bookings::outside_hours::OutsideHours,
-    collation::sorted_by_name,
+    collation::{sorted_by_floor, sorted_by_name},
     exports::ExportKind,
     spaces::{floors::SpaceCounts, layout::WholeSpace},
 };
@@ -45,7 +45,7 @@ use crate::{
         context::PageContext,
         form::Form,
         layout::redirect,
-        links::{encoded, with_query},
+        links::{encoded, parameter, with_query},
     },
 };
 
@@ -55,13 +55,11 @@ const OUTSIDE_HOURS_DAYS: usize = 10;
 
 /// All spaces, and the form of a new one.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
-    let after = pairs.find(|(name, _)| name == "after");
-    let after = after.and_then(|(_, id)| id.parse().ok());
-    listed(&admin_ctx, query.as_deref(), after, None).await
+    let after = parameter(query.as_deref().unwrap_or(""), "after").and_then(|id| id.parse().ok());
+    list_page(&admin_ctx, query.as_deref(), after, None).await
 }
 
-async fn listed(
+async fn list_page(
     admin_ctx: &AdminContext,
     query: Option<&str>,
     after: Option<SpaceId>,
@@ -70,20 +68,23 @@ async fn listed(
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let read = read(|consistency| service.counted_spaces(admin, consistency, after, PAGE)).await?;
+
     let locale = &ctx.locale;
     let spaces =
         sorted_by_name(&read.indexed.value.items, |counts| counts.space.details.name.as_str());
     let problem = sent.map(|(_, problem)| problem);
     let suggested = new::Suggested {
         name: "",
-        time_zone: spaces.first().map(|it| it.space.details.time_zone.as_str()),
+        time_zone: spaces.first().map(|counts| counts.space.details.time_zone.as_str()),
     };
+
     let main = html! {
         (success_banner(ctx, query))
         div.page-head {
             h1 { (locale.t("admin-spaces")) }
             a.button.small href="/admin/setup" { (locale.t("setup-guide")) }
         }
+
         div.cards.spaces { @for counts in &spaces { (card(ctx, counts)) } }
         @if let Some(next) = read.indexed.value.next {
             p.actions {
@@ -92,6 +93,7 @@ async fn listed(
                 }
             }
         }
+
         details.card.new open[spaces.is_empty() || sent.is_some()] {
             summary { (locale.t("space-new")) }
             (error_summary(ctx, problem))
@@ -101,6 +103,7 @@ async fn listed(
             }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, locale.t("admin-spaces"), &main)
         .scripts(&["new-space.js"])
@@ -112,11 +115,11 @@ async fn listed(
 fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
     let locale = &ctx.locale;
     let details = &counts.space.details;
-    let with = [("halls", counts.halls.into()), ("desks", counts.desks.into())];
+    let arguments = [("halls", counts.halls.into()), ("desks", counts.desks.into())];
     html! {
         a.card.link href={ "/admin/spaces/" (details.slug) } {
             h2 { (details.name) }
-            p { (locale.t_with("space-counts", &with)) }
+            p { (locale.t_with("space-counts", &arguments)) }
             p.fine { (details.time_zone) }
             p {
                 @if counts.space.is_archived() {
@@ -139,7 +142,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(slug) => Ok(redirect(&format!("/admin/spaces/{slug}/new-hall"), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-            listed(&admin_ctx, None, None, Some((&form, &problem))).await
+            list_page(&admin_ctx, None, None, Some((&form, &problem))).await
         }
     }
 }
@@ -150,10 +153,11 @@ pub(crate) async fn show(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    shown(&admin_ctx, &space, query.as_deref(), None, None).await
+    space_page(&admin_ctx, &space, query.as_deref(), None, None).await
 }
 
-async fn shown(
+/// Renders a space's page. `warning` takes the place of the error summary of `sent`.
+async fn space_page(
     admin_ctx: &AdminContext,
     space: &str,
     query: Option<&str>,
@@ -162,13 +166,14 @@ async fn shown(
 ) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
-    let read = read(|consistency| service.exported_space(admin, consistency, space)).await?;
-    let whole = &read.indexed.value;
+    let found = read(|consistency| service.exported_space(admin, consistency, space)).await?;
+    let whole = &found.indexed.value;
     let staff = Staff::User(*caller);
-    let left = self::read(|consistency| service.outside_hours(&staff, consistency, space));
-    let left = left.await?.indexed.value;
-    let archived = self::read(|consistency| service.archived_parts(admin, consistency, space));
-    let archived = archived.await?.indexed.value;
+    let outside =
+        read(|consistency| service.outside_hours(&staff, consistency, space)).await?.indexed.value;
+    let archived =
+        read(|consistency| service.archived_parts(admin, consistency, space)).await?.indexed.value;
+
     let body = SpaceBody::show(whole);
     let name = whole.space.details.name.to_string();
     let problem = sent.map(|(_, problem)| problem);
@@ -188,11 +193,13 @@ async fn shown(
                 a href={ "/admin/spaces/" (slug) "/clear" } { (locale.t("clear")) }
             }
         }
+
         @if whole.space.is_archived() {
             (removal::banner(ctx, &format!("/admin/spaces/{slug}"), &name))
         }
-        (outside_hours(ctx, slug, &left))
+        (outside_hours(ctx, slug, &outside))
         (halls(ctx, whole))
+
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
             (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("revision", whole.space.schedule_revision))
@@ -201,21 +208,23 @@ async fn shown(
             (rules::space_fields(ctx, whole, sent))
             button.main { (locale.t("save")) }
         }
+
         (removal::section(ctx, whole, &archived))
     };
+
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, name, &main)
-        .at_index(read.indexed.index, read.stale)
+        .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
 
 /// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports them.
-fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup {
+fn outside_hours(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Markup {
     let locale = &ctx.locale;
-    let with = [("count", left.count().into())];
-    let id = if left.complete { "stranded" } else { "stranded-so-far" };
-    let of_day = |date: &LocalDate| {
+    let count = [("count", outside.count().into())];
+    let id = if outside.complete { "stranded" } else { "stranded-so-far" };
+    let day_link = |date: &LocalDate| {
         let date = date.to_string();
         let pairs = [
             ("space", slug.to_string()),
@@ -225,15 +234,16 @@ fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup 
         ];
         with_query("/admin/bookings", pairs)
     };
+
     html! {
-        @if !left.days.is_empty() {
+        @if !outside.days.is_empty() {
             div.verdict.bad role="status" {
-                strong { (locale.t_with(id, &with)) }
+                strong { (locale.t_with(id, &count)) }
                 p { (locale.t("stranded-why")) }
                 ul {
-                    @for (date, day) in left.days.iter().take(OUTSIDE_HOURS_DAYS) {
+                    @for (date, day) in outside.days.iter().take(OUTSIDE_HOURS_DAYS) {
                         li {
-                            a href=(of_day(date)) {
+                            a href=(day_link(date)) {
                                 (locale.short_date(*date)) ": "
                                 (locale
                                     .t_with("stranded-of-day", &[("count", day.bookings.into())]))
@@ -246,24 +256,28 @@ fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup 
                             }
                         }
                     }
-                    @if left.days.len() > OUTSIDE_HOURS_DAYS { li { "…" } }
+                    @if outside.days.len() > OUTSIDE_HOURS_DAYS { li { "…" } }
                 }
             }
         }
     }
 }
 
+/// Renders a space's halls and rooms, and the links that add more.
 fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
     let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
+    let rooms: Vec<_> = whole
+        .halls
+        .iter()
+        .flat_map(|(_, desks)| desks)
+        .filter(|desk| desk.kind() == DeskKind::Room && !desk.is_archived())
+        .collect();
+
     html! {
         h2 { (locale.t("halls")) }
         div.cards.spaces {
-            @for (hall, desks) in
-                mesto_service::collation::sorted_by_floor(&whole.halls, |(hall, _)| {
-                    hall.name.as_str()
-                })
-            {
+            @for (hall, desks) in sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str()) {
                 a.card.link href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } {
                     h3 { (hall.name) }
                     p { (locale.t_with("hall-counts", &[("desks", desks.len().into())])) }
@@ -279,9 +293,7 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
                 p.fine { (locale.t("hall-from-count-why")) }
             }
         }
-        @let rooms = Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(|it| {
-            it.kind() == mesto_booking::spaces::layout::DeskKind::Room && !it.is_archived()
-        }));
+
         @if !rooms.is_empty() {
             p.links {
                 (locale.t("membership-rooms")) ":"
@@ -290,6 +302,7 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
                 }
             }
         }
+
         (imports::file_links(ctx, ExportKind::Desks, &[("space", slug.to_string())]))
     }
 }
@@ -298,18 +311,20 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let draft = Draft::new(ctx, sent);
-    let line = |name: &str, label: String, kind: &'static str, now: String, hint: Option<&str>| {
-        let clash = draft.clash(name, &now, &now);
-        let line = FormField {
-            name,
-            label,
-            kind,
-            hint: clash.or_else(|| hint.map(|id| locale.t(id))),
-            value: draft.value(name, &now),
-            required: false,
+    let field =
+        |name: &str, label: String, kind: &'static str, current: String, hint: Option<&str>| {
+            let clash = draft.clash(name, &current, &current);
+            let field = FormField {
+                name,
+                label,
+                kind,
+                hint: clash.or_else(|| hint.map(|id| locale.t(id))),
+                value: draft.value(name, &current),
+                required: false,
+            };
+            html! { (field.show(ctx, problem)) (draft.shown(name, [current.as_str()])) }
         };
-        html! { (line.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
-    };
+
     let open = draft.ticked("open", "yes", body.summary.open);
     let visibility = match body.summary.visibility {
         VisibilityBody::Public => "public",
@@ -317,6 +332,7 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
     };
     let audiences = [("members", "space-members-only"), ("public", "space-public")]
         .map(|(value, id)| (value.to_owned(), locale.t(id)));
+
     html! {
         h2 { (locale.t("space-settings")) }
         label.check {
@@ -324,10 +340,11 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
             span { (locale.t("space-takes-bookings")) }
         }
         (draft.shown("open", body.summary.open.then_some("yes")))
+
         div.columns {
-            (line("name", locale.t("place-name"), "text", body.summary.name.clone(), None))
+            (field("name", locale.t("place-name"), "text", body.summary.name.clone(), None))
             @if ctx.service().is_enabled(gate::HAS_SPACE_ADDRESSES) {
-                (line(
+                (field(
                     "address",
                     locale.t("space-address"),
                     "text",
@@ -335,21 +352,21 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
                     None,
                 ))
             }
-            (line(
+            (field(
                 "slug",
                 locale.t("space-slug"),
                 "text",
                 body.summary.slug.clone(),
                 Some("space-slug-hint"),
             ))
-            (line(
+            (field(
                 "time_zone",
                 locale.t("space-time-zone"),
                 "text",
                 body.summary.time_zone.clone(),
                 Some("space-time-zone-hint"),
             ))
-            (line(
+            (field(
                 "slot_minutes",
                 locale.t("space-slot"),
                 "number",
@@ -358,12 +375,13 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
             ))
             (draft.choice("visibility", &locale.t("space-visibility"), audiences, visibility))
         }
+
         fieldset {
             legend { h3 { (locale.t("space-hours")) } }
             p.hint { (locale.t("space-hours-hint")) }
             div.columns.hours {
                 @for (number, day) in DAYS.iter().enumerate() {
-                    (line(
+                    (field(
                         &format!("opening_hours/{day}"),
                         locale.t(&format!("weekday-{}", number + 1)),
                         "text",
@@ -373,7 +391,8 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
                 }
             }
         }
-        (line(
+
+        (field(
             "closures",
             locale.t("space-closures"),
             "textarea",
@@ -383,7 +402,7 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
     }
 }
 
-/// `08:00–20:00, 21:00–23:00`.
+/// Formats a day's opening hours, as in `08:00–20:00, 21:00–23:00`.
 fn show_hours(day: Option<&DayHours>) -> String {
     let periods = day.into_iter().flat_map(|day| &day.0);
     let shown: Vec<String> =
@@ -408,6 +427,7 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
     let slot_minutes =
         number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong);
     let closures = closures::read(form, &mut wrong);
+
     let visibility = match form.text("visibility").as_str() {
         "" => None,
         "public" => Some(VisibilityBody::Public),
@@ -418,6 +438,7 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
         }
     };
     require_valid(wrong)?;
+
     Ok(SpaceChange {
         slug: Some(form.text("slug").trim().to_owned()),
         name: Some(form.text("name")),
@@ -438,33 +459,44 @@ pub(crate) async fn change(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let mut warning = None;
-    let changed = async {
-        let change = change_of(&form)?.parse()?;
-        warning = time_zone::warning(&admin_ctx, &space, &form).await?;
-        if warning.is_some() {
+    let (failure, warning) = match save(&admin_ctx, &space, &form).await {
+        Ok(SaveOutcome::Saved(slug)) => {
+            let slug = encoded(slug.as_str());
+            return Ok(redirect(&format!("/admin/spaces/{slug}?done=saved"), Vec::new()));
+        }
+        Ok(SaveOutcome::Unconfirmed(warning)) => {
             let why = "confirm the new time zone";
-            return Err(Failure::field("/time_zone", "unconfirmed", why));
+            (Failure::field("/time_zone", "unconfirmed", why), Some(warning))
         }
-        let revision = form.text("revision").parse().ok();
-        let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.change_space(admin, &keyed, form.channel(), &space, revision, |details| {
-                change.apply(details)
-            })
-        };
-        write(call).await.0
+        Err(failure) => (failure, None),
     };
-    match changed.await {
-        Ok(space) => {
-            let slug = encoded(space.value.space.details.slug.as_str());
-            Ok(redirect(&format!("/admin/spaces/{slug}?done=saved"), Vec::new()))
-        }
-        Err(failure) => {
-            let problem = form_problem(closures::by_line(failure, &form), ctx, &form)?;
-            shown(&admin_ctx, &space, None, Some((&form, &problem)), warning).await
-        }
+
+    let problem = form_problem(closures::by_line(failure, &form), &admin_ctx.ctx, &form)?;
+    space_page(&admin_ctx, &space, None, Some((&form, &problem)), warning).await
+}
+
+enum SaveOutcome {
+    /// The space is saved, and has this slug.
+    Saved(Slug),
+    /// Nothing is saved until this warning about the new time zone is confirmed.
+    Unconfirmed(Markup),
+}
+
+async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<SaveOutcome, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let change = change_of(form)?.parse()?;
+    if let Some(warning) = time_zone::warning(admin_ctx, space, form).await? {
+        return Ok(SaveOutcome::Unconfirmed(warning));
     }
+
+    let revision = form.text("revision").parse().ok();
+    let keyed = form.write();
+    let call = || {
+        let service = ctx.service();
+        service.change_space(admin, &keyed, form.channel(), space, revision, |details| {
+            change.apply(details)
+        })
+    };
+    let saved = write(call).await.0?.value;
+    Ok(SaveOutcome::Saved(saved.space.details.slug))
 }

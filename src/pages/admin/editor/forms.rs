@@ -14,6 +14,7 @@ use mesto_booking::{
             Size, ZoneDraft, ZoneRules,
         },
     },
+    text::Amenity,
 };
 use mesto_service::{Failure, FieldError, spaces::floors::Floor, text};
 
@@ -35,7 +36,7 @@ use crate::{
     },
 };
 
-/// Stands in a path for a desk that is to be added.
+/// Takes the place of the id in the path of a desk that is to be added.
 const NEW: &str = "new";
 
 /// The form of a desk.
@@ -57,9 +58,11 @@ pub(crate) async fn save_desk(
     let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
     let floor = &found.indexed.value;
+
     let saved = match parse_desk(&form, floor, find(floor, desk)?) {
         Ok(desk) => {
-            let (draft, keyed) = (draft_of(floor, vec![desk]), form.write());
+            let draft = draft_of(floor, vec![desk]);
+            let keyed = form.write();
             let version = form.text("version").parse().ok();
             let at = (space.as_str(), Some(hall.as_str()));
             let call =
@@ -68,6 +71,7 @@ pub(crate) async fn save_desk(
         }
         Err(failure) => Err(failure),
     };
+
     match saved {
         Ok(_) => Ok(redirect(&saved_path(space, hall), Vec::new())),
         Err(failure) => {
@@ -101,8 +105,9 @@ fn saved_path(space: &str, hall: &str) -> String {
     format!("{}?done=saved", hall_path(space, hall))
 }
 
+/// The text of an optional value, blank if there is none.
 fn text_of(value: Option<impl ToString>) -> String {
-    value.map(|it| it.to_string()).unwrap_or_default()
+    value.map(|value| value.to_string()).unwrap_or_default()
 }
 
 /// The desk that a path names; `None` for a new one.
@@ -130,20 +135,24 @@ pub(in crate::admin) fn draft_of(floor: &Floor, desks: Vec<FloorDesk>) -> FloorD
     FloorDraft { hall, desks }
 }
 
+/// Parses the form of a desk, with all its errors at once. `old` is the desk that it changes.
 fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDesk, Failure> {
     let plan = &floor.hall.plan;
     let mut wrong = Vec::new();
-    let label = text::parse_name(&form.text("label"));
-    let label = label.map_err(|error| wrong.push(error.at("/label"))).ok();
-    let kind = form.text("kind").parse::<DeskKind>();
+
+    let label =
+        text::parse_name(&form.text("label")).map_err(|error| wrong.push(error.at("/label"))).ok();
     let malformed = |error| FieldError::new("/kind", "malformed", format!("{error}"));
-    let kind = kind.map_err(|error| wrong.push(malformed(error))).ok();
+    let kind =
+        form.text("kind").parse::<DeskKind>().map_err(|error| wrong.push(malformed(error))).ok();
     let capacity = number(form, "capacity", 1..=MAX_CAPACITY, &mut wrong);
     let rotation = number(form, "rotation", 0..=359, &mut wrong);
+
+    // An invalid number reads as 0. It is never saved, because its error refuses the form.
     let mut required = |name: &str, range| {
-        let parsed = text::parse_number::<u16>(&form.text(name), range);
-        let noted = parsed.map_err(|error| wrong.push(error.at(&format!("/{name}"))));
-        noted.unwrap_or_default()
+        text::parse_number::<u16>(&form.text(name), range)
+            .map_err(|error| wrong.push(error.at(&format!("/{name}"))))
+            .unwrap_or_default()
     };
     let at = Point { x: required("x", 0..=plan.width), y: required("y", 0..=plan.height) };
     let has_size = form.optional("width").or(form.optional("height")).is_some();
@@ -151,31 +160,17 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
         width: required("width", MIN_DESK_SIDE..=MAX_PLAN_SIDE),
         height: required("height", MIN_DESK_SIDE..=MAX_PLAN_SIDE),
     });
-    let mut features = BTreeSet::new();
-    let typed = form.text("features");
-    for name in typed.split([',', ';']).filter(|it| !it.trim().is_empty()) {
-        let amenity = text::parse_amenity(name);
-        features.extend(amenity.map_err(|error| wrong.push(error.at("/features"))));
-    }
-    if features.len() > MAX_FEATURES {
-        let why = format!("a desk has at most {MAX_FEATURES} amenities");
-        wrong.push(FieldError::new("/features", "too_many", why));
-    }
-    let zone = form.optional("zone").map(|id| {
-        let mut zones = floor.hall.zones.iter().zip(0..);
-        let found = zones.find(|(zone, _)| zone.id.to_string() == id);
-        found.map(|(_, number)| number)
-    });
-    if zone == Some(None) {
-        let why = "the hall has no such zone";
-        wrong.push(FieldError::new("/zone", "unknown_zone", why));
-    }
-    let Some(label) = label.filter(|_| wrong.is_empty()) else {
-        return Err(Failure::Fields(wrong));
+
+    let features = parse_features(form, &mut wrong);
+    let zone = parse_zone(form, floor, &mut wrong);
+    let label = match label {
+        Some(label) if wrong.is_empty() => label,
+        _ => return Err(Failure::Fields(wrong)),
     };
+
     let mut desk = FloorDesk {
         id: old.map(|desk| desk.id),
-        zone: zone.flatten(),
+        zone,
         rotation_degrees: rotation.unwrap_or(0),
         features,
         active: old.is_none_or(|desk| desk.active),
@@ -185,6 +180,37 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
     desk.spec.capacity = Added(Some(capacity));
     desk.spec.size = Added(Some(size));
     Ok(desk)
+}
+
+/// Parses the amenities, which commas or semicolons separate.
+fn parse_features(form: &Form, wrong: &mut Vec<FieldError>) -> BTreeSet<Amenity> {
+    let mut features = BTreeSet::new();
+    let typed = form.text("features");
+    for name in typed.split([',', ';']).filter(|name| !name.trim().is_empty()) {
+        match text::parse_amenity(name) {
+            Ok(amenity) => {
+                features.insert(amenity);
+            }
+            Err(error) => wrong.push(error.at("/features")),
+        }
+    }
+
+    if features.len() > MAX_FEATURES {
+        let why = format!("a desk has at most {MAX_FEATURES} amenities");
+        wrong.push(FieldError::new("/features", "too_many", why));
+    }
+    features
+}
+
+/// Returns the position of the chosen zone among the hall's zones, if one is chosen.
+fn parse_zone(form: &Form, floor: &Floor, wrong: &mut Vec<FieldError>) -> Option<u8> {
+    let id = form.optional("zone")?;
+    let found = floor.hall.zones.iter().zip(0..).find(|(zone, _)| zone.id.to_string() == id);
+    if found.is_none() {
+        let why = "the hall has no such zone";
+        wrong.push(FieldError::new("/zone", "unknown_zone", why));
+    }
+    found.map(|(_, position)| position)
 }
 
 async fn desk_page(
@@ -198,88 +224,88 @@ async fn desk_page(
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
     let floor = &found.indexed.value;
     let desk = find(floor, name)?;
-    let draft = Draft::new(ctx, sent);
+
+    let title = desk.map_or_else(|| locale.t("editor-desk-new"), |desk| desk.label.to_string());
     let problem = sent.map(|(_, problem)| problem);
-    let line = |name: &str, label: String, now: String, hint: Option<&str>| {
-        let field = FormField {
-            name,
-            label,
-            kind: "text",
-            value: draft.value(name, &now),
-            hint: draft.clash(name, &now, &now).or(hint.map(|id| locale.t(id))),
-            required: matches!(name, "label" | "x" | "y"),
-        };
-        html! { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
-    };
-    let plan = &floor.hall.plan;
-    let middle = (plan.width / 2, plan.height / 2);
-    let (x, y) = desk.map_or(middle, |desk| (desk.at.x, desk.at.y));
-    let size = desk.and_then(|desk| desk.size.get());
-    let features = desk.iter().flat_map(|desk| &desk.features);
-    let features: Vec<String> = features.map(ToString::to_string).collect();
-    let zones = floor.hall.zones.iter();
-    let zones = zones.map(|zone| (zone.id.to_string(), zone.name.to_string()));
-    let zones = std::iter::once((String::new(), locale.t("ed-no-zone"))).chain(zones);
-    let title = desk.map_or_else(|| locale.t("editor-desk-new"), |it| it.label.to_string());
     let path = hall_path(space, hall);
     let main = html! {
         div.page-head { h1 { (title) " " small { a href=(path) { (floor.hall.name) } } } }
         form.card.stack method="post" action={ (path) "/desks/" (name) "/edit" } data-send {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
-            (draft.version("version", floor.hall.version))
-            div.columns {
-                (line("label", locale.t("editor-label"), text_of(desk.map(|it| &it.label)), None))
-                (draft.choice(
-                    "kind",
-                    &locale.t("desk-kind"),
-                    kind_options(locale),
-                    desk.map(Desk::kind).unwrap_or_default().name(),
-                ))
-                (draft.choice(
-                    "zone",
-                    &locale.t("zone"),
-                    zones,
-                    &text_of(desk.and_then(|it| it.zone)),
-                ))
-            }
-            div.columns {
-                (line("x", "x".to_owned(), x.to_string(), None))
-                (line("y", "y".to_owned(), y.to_string(), None))
-                (line(
-                    "rotation",
-                    locale.t("editor-turn"),
-                    text_of(desk.map(|it| it.rotation_degrees)),
-                    None,
-                ))
-            }
-            div.columns {
-                (line(
-                    "width",
-                    locale.t("editor-width"),
-                    text_of(size.map(|it| it.width)),
-                    Some("editor-size-usual"),
-                ))
-                (line("height", locale.t("editor-height"), text_of(size.map(|it| it.height)), None))
-                (line(
-                    "capacity",
-                    locale.t("editor-capacity"),
-                    text_of(desk.and_then(|it| it.capacity.get())),
-                    None,
-                ))
-            }
-            (line(
-                "features",
-                locale.t("with-features"),
-                features.join(", "),
-                Some("editor-amenities-hint"),
-            ))
+            (desk_fields(ctx, floor, desk, sent))
             button.main { (locale.t("save")) }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, title, &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
+}
+
+/// Renders the fields of a desk. A new desk starts in the middle of the plan.
+fn desk_fields(
+    ctx: &PageContext,
+    floor: &Floor,
+    desk: Option<&Desk>,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
+    let problem = sent.map(|(_, problem)| problem);
+    let field = |name: &str, label: String, current: String, hint: Option<&str>| {
+        let field = FormField {
+            name,
+            label,
+            kind: "text",
+            value: draft.value(name, &current),
+            hint: draft.clash(name, &current, &current).or(hint.map(|id| locale.t(id))),
+            required: matches!(name, "label" | "x" | "y"),
+        };
+        html! { (field.show(ctx, problem)) (draft.shown(name, [current.as_str()])) }
+    };
+
+    let plan = &floor.hall.plan;
+    let middle = (plan.width / 2, plan.height / 2);
+    let (x, y) = desk.map_or(middle, |desk| (desk.at.x, desk.at.y));
+    let size = desk.and_then(|desk| desk.size.get());
+    let label = text_of(desk.map(|desk| &desk.label));
+    let kind = desk.map(Desk::kind).unwrap_or_default();
+    let zone = text_of(desk.and_then(|desk| desk.zone));
+    let rotation = text_of(desk.map(|desk| desk.rotation_degrees));
+    let width = text_of(size.map(|size| size.width));
+    let height = text_of(size.map(|size| size.height));
+    let capacity = text_of(desk.and_then(|desk| desk.capacity.get()));
+    let features: Vec<String> =
+        desk.iter().flat_map(|desk| &desk.features).map(ToString::to_string).collect();
+
+    let zones = floor.hall.zones.iter().map(|zone| (zone.id.to_string(), zone.name.to_string()));
+    let zones = std::iter::once((String::new(), locale.t("ed-no-zone"))).chain(zones);
+
+    html! {
+        (draft.version("version", floor.hall.version))
+        div.columns {
+            (field("label", locale.t("editor-label"), label, None))
+            (draft.choice("kind", &locale.t("desk-kind"), kind_options(locale), kind.name()))
+            (draft.choice("zone", &locale.t("zone"), zones, &zone))
+        }
+        div.columns {
+            (field("x", "x".to_owned(), x.to_string(), None))
+            (field("y", "y".to_owned(), y.to_string(), None))
+            (field("rotation", locale.t("editor-turn"), rotation, None))
+        }
+        div.columns {
+            (field("width", locale.t("editor-width"), width, Some("editor-size-usual")))
+            (field("height", locale.t("editor-height"), height, None))
+            (field("capacity", locale.t("editor-capacity"), capacity, None))
+        }
+        (field(
+            "features",
+            locale.t("with-features"),
+            features.join(", "),
+            Some("editor-amenities-hint"),
+        ))
+    }
 }

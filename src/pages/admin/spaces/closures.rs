@@ -21,6 +21,7 @@ pub(super) fn show(closures: &[ClosureBody]) -> String {
         let after = one.date.parse().ok().and_then(|date: LocalDate| date.plus_days(1));
         one.reason == next.reason && after == next.date.parse().ok()
     };
+
     let lines = closures.chunk_by(follows).map(|run| {
         let dates = match run {
             [first, .., last] => format!("{} – {}", first.date, last.date),
@@ -39,16 +40,17 @@ pub(super) fn show(closures: &[ClosureBody]) -> String {
 pub(super) fn read(form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody> {
     let text = form.text("closures");
     let shown = form.text("first/closures");
-    let closures = lines(&text).enumerate().map(|(number, (_, line))| {
+
+    let mut closures = Vec::new();
+    for (number, (_, line)) in lines(&text).enumerate() {
         let closure = parse(line);
         let is_new = !lines(&shown).any(|(_, old)| old == line);
-        let reason = closure.reason.as_deref().filter(|_| is_new);
-        if let Some((code, why)) = reason.and_then(misread) {
+        if is_new && let Some((code, why)) = closure.reason.as_deref().and_then(misread) {
             wrong.push(FieldError::new(&format!("/closures/{number}"), code, why));
         }
-        closure
-    });
-    closures.collect()
+        closures.push(closure);
+    }
+    closures
 }
 
 /// Errors name a closure by its place in the list. This makes them name its line, since blank lines may come between.
@@ -68,8 +70,7 @@ pub(super) fn by_line(mut failure: Failure, form: &Form) -> Failure {
 
 /// The lines that are not blank, each with its number from 0.
 fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let lines = text.lines().map(str::trim).enumerate();
-    lines.filter(|(_, line)| !line.is_empty())
+    text.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty())
 }
 
 /// A line without a date is passed on unchanged, and is refused with the rest of the form.
@@ -77,8 +78,7 @@ fn parse(line: &str) -> ClosureBody {
     let line = &mesto_service::text::clean(line);
     let (date, rest) = leading_date(line).unwrap_or((line, ""));
     let until = after_range_mark(rest).and_then(leading_date);
-    let reason = until.map_or(rest, |(_, reason)| reason);
-    let reason = reason.trim_start_matches([':', ',', ' ']);
+    let reason = until.map_or(rest, |(_, reason)| reason).trim_start_matches([':', ',', ' ']);
     ClosureBody {
         date: date.to_owned(),
         until: until.map(|(until, _)| until.to_owned()),
@@ -102,10 +102,12 @@ fn after_range_mark(text: &str) -> Option<&str> {
 fn misread(reason: &str) -> Option<(&'static str, &'static str)> {
     let shape = shape(reason);
     let has = |parts: &[&str]| parts.iter().any(|part| shape.contains(part));
-    let goes_on = after_range_mark(reason).is_some_and(|rest| rest.starts_with(char::is_numeric));
+    let continues_range =
+        after_range_mark(reason).is_some_and(|rest| rest.starts_with(char::is_numeric));
+
     if has(&["0:0", "0 am ", "0 pm ", "0 a.m", "0 p.m"]) {
         Some(PART_OF_DAY)
-    } else if goes_on || ends_on_named_date(&shape) || has(&["0-0-0", "0.0.0", "0/0/0"]) {
+    } else if continues_range || ends_on_named_date(&shape) || has(&["0-0-0", "0.0.0", "0/0/0"]) {
         Some(("malformed", "write a range as two dates, YYYY-MM-DD"))
     } else if has(&["0-0", "0 h-0", "0 to 0", "0 до 0"]) {
         Some(PART_OF_DAY)
@@ -118,7 +120,8 @@ fn misread(reason: &str) -> Option<(&'static str, &'static str)> {
 fn ends_on_named_date(shape: &str) -> bool {
     let spaced = shape.replace('-', " - ");
     let filler = ["the", "of", "st", "nd", "rd", "th"];
-    let words = spaced.split_whitespace().filter(|it| !filler.contains(it));
+    let words = spaced.split_whitespace().filter(|word| !filler.contains(word));
+
     let is_month = |word: &str| MONTHS.split(' ').any(|month| word.starts_with(month));
     let is_date = |day: &str, month: &str| day.starts_with('0') && is_month(month);
     words.collect::<Vec<_>>().windows(3).any(|words| {
@@ -129,7 +132,8 @@ fn ends_on_named_date(shape: &str) -> bool {
 
 const PART_OF_DAY: (&str, &str) = ("part_of_day", "for a part of a day, block the desks");
 
-/// A text in which times and dates can be found by their look: `Party 2pm – 14.30` becomes `party 0 pm -0.0 `.
+/// Reduces a text to a shape in which times and dates are easy to find, with `0` for every number:
+/// `Party 2pm – 14.30` becomes `party 0 pm -0.0 `.
 fn shape(text: &str) -> String {
     let mut shape = String::new();
     for letter in text.to_lowercase().chars() {

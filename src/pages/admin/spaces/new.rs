@@ -63,14 +63,11 @@ pub(in crate::admin) fn fields(
 ) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let value = |name: &str, otherwise: &str| {
-        sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name))
-    };
     let name = FormField {
         name: "name",
         label: locale.t("place-name"),
         kind: "text",
-        value: value("name", suggested.name),
+        value: value_of(sent, "name", suggested.name),
         hint: None,
         required: true,
     };
@@ -78,35 +75,28 @@ pub(in crate::admin) fn fields(
         name: "slug",
         label: locale.t("space-slug"),
         kind: "text",
-        value: value("slug", ""),
+        value: value_of(sent, "slug", ""),
         hint: Some(locale.t("space-slug-suggested")),
         required: false,
     };
-    let time_zone = value("time_zone", suggested.time_zone.unwrap_or("UTC"));
-    let is_wrong_zone = problem.is_some_and(|problem| {
-        let mut errors = problem.errors().iter();
-        errors.any(|error| error.pointer == "/time_zone")
-    });
+
+    let time_zone = value_of(sent, "time_zone", suggested.time_zone.unwrap_or("UTC"));
+    let is_wrong_zone = problem
+        .is_some_and(|problem| problem.errors().iter().any(|error| error.pointer == "/time_zone"));
+
     let slots = SLOT_MINUTES.map(|minutes| {
         let length = locale.length(u64::from(minutes) * MINUTE_MS);
         (minutes.to_string(), length)
     });
     let whole_day = (MAX_SLOT_MINUTES.to_string(), locale.t("space-slot-day"));
-    let is_ticked = |number: usize| match sent {
-        Some((form, _)) => form.all("days").iter().any(|day| day == DAYS[number]),
-        None => number < WORKING_DAYS,
-    };
-    let times = |minutes: std::ops::RangeInclusive<u16>| {
-        let times = minutes.step_by(30);
-        let times = times.map(|minute| format!("{:02}:{:02}", minute / 60, minute % 60));
-        times.map(|time| (time.clone(), time))
-    };
+
     html! {
         (ctx.hidden_fields())
         div.columns data-spellings=(LATIN_SPELLINGS) {
             (name.show(ctx, problem))
             (slug.show(ctx, problem))
         }
+
         div.columns {
             div.line {
                 label.field {
@@ -123,14 +113,41 @@ pub(in crate::admin) fn fields(
                 "slot_minutes",
                 &locale.t("space-slot-shortest"),
                 slots.into_iter().chain([whole_day]),
-                &value("slot_minutes", "60"),
+                &value_of(sent, "slot_minutes", "60"),
             ))
         }
+
+        (hours_fields(ctx, sent))
+
+        p.fine { (locale.t("space-new-private")) }
+    }
+}
+
+/// The value that a refused form sent for a field, or else `default`.
+fn value_of(sent: Option<(&Form, &Problem)>, name: &str, default: &str) -> String {
+    sent.map_or_else(|| default.to_owned(), |(form, _)| form.text(name))
+}
+
+/// Renders the opening hours: always, or the same times on the ticked days.
+fn hours_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let is_ticked = |number: usize| match sent {
+        Some((form, _)) => form.all("days").iter().any(|day| day == DAYS[number]),
+        None => number < WORKING_DAYS,
+    };
+    let times = |minutes: std::ops::RangeInclusive<u16>| {
+        minutes.step_by(30).map(|minute| {
+            let time = format!("{:02}:{:02}", minute / 60, minute % 60);
+            (time.clone(), time)
+        })
+    };
+
+    html! {
         fieldset.stack.new-hours {
             legend { (locale.t("space-hours")) }
             label.check {
                 input type="checkbox" name="always_open" value="yes"
-                    checked[!value("always_open", "").is_empty()];
+                    checked[!value_of(sent, "always_open", "").is_empty()];
                 span { (locale.t("space-always-open")) }
             }
             div.chips {
@@ -146,17 +163,16 @@ pub(in crate::admin) fn fields(
                     "opens",
                     &locale.t("space-opens"),
                     times(0..=DAY_MINUTES - 30),
-                    &value("opens", OPENS),
+                    &value_of(sent, "opens", OPENS),
                 ))
                 (choice(
                     "closes",
                     &locale.t("space-closes"),
                     times(30..=DAY_MINUTES),
-                    &value("closes", CLOSES),
+                    &value_of(sent, "closes", CLOSES),
                 ))
             }
         }
-        p.fine { (locale.t("space-new-private")) }
     }
 }
 
@@ -171,12 +187,12 @@ fn hours_of(form: &Form, wrong: &mut Vec<FieldError>) -> HoursBody {
         // The released form has no hours.
         (DAYS[..WORKING_DAYS].to_vec(), format!("{OPENS}-{CLOSES}"))
     };
+
     if days.is_empty() {
         let why = "choose at least one day";
         wrong.push(FieldError::new("/opening_hours", "no_days", why));
     }
-    let days = days.into_iter();
-    days.map(|day| (day.to_owned(), DayHours::typed(&hours))).collect()
+    days.into_iter().map(|day| (day.to_owned(), DayHours::typed(&hours))).collect()
 }
 
 /// Creates the space of a submitted form, without a hall.
@@ -186,11 +202,13 @@ pub(in crate::admin) async fn create(
 ) -> Result<Slug, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
+
     let mut wrong = Vec::new();
     let slots = MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES;
     let slot_minutes = number(form, "slot_minutes", slots, &mut wrong);
     let opening_hours = hours_of(form, &mut wrong);
     require_valid(wrong)?;
+
     let slug = form.optional("slug").map(|slug| slug.trim().to_owned());
     // A cluster that is not upgraded yet has neither private spaces nor bookings of the running slot.
     let is_upgraded = service.is_enabled(gate::HAS_PRIVATE_SPACES);
@@ -207,7 +225,9 @@ pub(in crate::admin) async fn create(
         visibility: is_upgraded.then_some(VisibilityBody::Members),
         halls: Vec::new(),
     };
-    let (plan, keyed) = (document.parse()?, form.write());
+
+    let plan = document.parse()?;
+    let keyed = form.write();
     let call = || service.create_space(admin, &keyed, plan.clone());
     Ok(write(call).await.0?.value.space.details.slug)
 }

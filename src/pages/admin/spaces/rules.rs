@@ -2,7 +2,6 @@
 //!
 //! A field sends the number that the rule stores, such as a count of slots; only its words are in hours.
 
-use crate::admin::meetings::questions;
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
@@ -13,14 +12,17 @@ use mesto_api::{
 use mesto_booking::{
     instant::MINUTE_MS,
     spaces::{
-        layout::{MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_NOTICE_MINUTES, Rules},
+        layout::{MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_NOTICE_MINUTES, Rules, SpaceDetails},
         rules::{MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_MEMBER},
     },
 };
 use mesto_service::{FieldError, spaces::layout::WholeSpace};
 
 use crate::{
-    admin::inputs::{Draft, FormField, first, number},
+    admin::{
+        inputs::{Draft, FormField, first, number},
+        meetings::questions,
+    },
     shared::{context::PageContext, form::Form, locale::Locale},
 };
 
@@ -39,6 +41,7 @@ pub(super) enum RuleUnit {
     Slots,
 }
 
+/// A booking rule with a number, as the forms of a space and of a zone show it.
 pub(super) struct Rule {
     /// The end of its field's name.
     pub(super) name: &'static str,
@@ -51,7 +54,7 @@ pub(super) struct Rule {
 }
 
 const NOTICE: RuleUnit = RuleUnit::Minutes(&[0, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880]);
-const SOME: RuleUnit =
+const QUOTA: RuleUnit =
     RuleUnit::Count(&[0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 50, 60]);
 /// The lengths of a booking that are offered, in minutes, as far as they are whole slots.
 const LENGTHS: [u32; 19] = [
@@ -75,53 +78,53 @@ pub(super) const RULES: [Rule; 11] = [
         RuleUnit::Count(&[0, 1, 3, 7, 14, 21, 30, 60, 90, 180, 366]),
         None,
         "means-days-ahead",
-        |it| Some(it.days_ahead.into()),
+        |rules| Some(rules.days_ahead.into()),
     ),
-    rule("shortest_slots", RuleUnit::Slots, Some("rule-no-limit"), "means-shortest", |it| {
-        it.shortest_slots.map(u32::from)
+    rule("shortest_slots", RuleUnit::Slots, Some("rule-no-limit"), "means-shortest", |rules| {
+        rules.shortest_slots.map(u32::from)
     }),
-    rule("longest_slots", RuleUnit::Slots, Some("rule-no-limit"), "means-longest", |it| {
-        it.longest_slots.map(u32::from)
+    rule("longest_slots", RuleUnit::Slots, Some("rule-no-limit"), "means-longest", |rules| {
+        rules.longest_slots.map(u32::from)
     }),
-    rule("minimum_notice_minutes", NOTICE, None, "means-notice", |it| {
-        Some(it.minimum_notice_minutes)
+    rule("minimum_notice_minutes", NOTICE, None, "means-notice", |rules| {
+        Some(rules.minimum_notice_minutes)
     }),
-    rule("cancel_notice_minutes", NOTICE, None, "means-cancel-notice", |it| {
-        Some(it.cancel_notice_minutes)
+    rule("cancel_notice_minutes", NOTICE, None, "means-cancel-notice", |rules| {
+        Some(rules.cancel_notice_minutes)
     }),
     rule(
         "buffer_minutes",
         RuleUnit::Minutes(&[0, 5, 10, 15, 30, 60]),
         None,
         "means-buffer",
-        |it| Some(it.buffer_minutes.into()),
+        |rules| Some(rules.buffer_minutes.into()),
     ),
-    rule("open_bookings_per_user", SOME, Some("rule-no-limit"), "means-open-bookings", |it| {
-        it.open_bookings_per_user.map(u32::from)
+    rule("open_bookings_per_user", QUOTA, Some("rule-no-limit"), "means-open-bookings", |rules| {
+        rules.open_bookings_per_user.map(u32::from)
     }),
-    rule("hours_per_week", SOME, Some("rule-no-limit"), "means-weekly-hours", |it| {
-        it.hours_per_week.map(u32::from)
+    rule("hours_per_week", QUOTA, Some("rule-no-limit"), "means-weekly-hours", |rules| {
+        rules.hours_per_week.map(u32::from)
     }),
     rule(
         "guests_per_member",
         RuleUnit::Count(&[0, 1, 2, 3, 4, 5, 10]),
         None,
         "means-guests",
-        |it| Some(it.guests_per_member.unwrap_or(0).into()),
+        |rules| Some(rules.guests_per_member.unwrap_or(0).into()),
     ),
     rule(
         "check_in/release_minutes_after",
         RuleUnit::Minutes(&[5, 10, 15, 20, 30, 45, 60, 120]),
         Some("rule-no-check-in"),
         "means-check-in",
-        |it| it.check_in.map(|it| it.release_minutes_after.into()),
+        |rules| rules.check_in.map(|check_in| check_in.release_minutes_after.into()),
     ),
     rule(
         "check_in/opens_minutes_before",
         RuleUnit::Minutes(&[0, 5, 10, 15, 30, 60, 120]),
         Some("rule-usual"),
         "means-check-in-opens",
-        |it| it.check_in.map(|it| it.opens_minutes_before.into()),
+        |rules| rules.check_in.map(|check_in| check_in.opens_minutes_before.into()),
     ),
 ];
 
@@ -134,6 +137,7 @@ impl Rule {
         locale.t(&format!("rule-{}", self.name.replace(['_', '/'], "-")))
     }
 
+    /// Puts a value into words, with minutes and slots as a length of time.
     pub(super) fn word(&self, locale: &Locale, slot_minutes: u16, value: Option<u32>) -> String {
         let length = |minutes: u64| locale.length(minutes * MINUTE_MS);
         match (self.unit, value) {
@@ -157,12 +161,13 @@ impl Rule {
             RuleUnit::Count(values) | RuleUnit::Minutes(values) => values.iter().copied().collect(),
             RuleUnit::Slots => LENGTHS
                 .iter()
-                .filter(|it| it.is_multiple_of(slot))
-                .map(|it| it / slot)
+                .filter(|minutes| minutes.is_multiple_of(slot))
+                .map(|minutes| minutes / slot)
                 .chain(1..=3)
                 .collect(),
         };
         values.extend(also);
+
         let option = |value: u32| (value.to_string(), self.word(locale, slot_minutes, Some(value)));
         values.into_iter().map(option).collect()
     }
@@ -173,12 +178,13 @@ pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Mark
     let sentence = |rule: &Rule| {
         let value = (rule.value)(rules)
             .filter(|value| *value > 0 || matches!(rule.unit, RuleUnit::Count(_)))?;
-        let with = [
+        let arguments = [
             ("count", value.into()),
             ("time", rule.word(locale, slot_minutes, Some(value)).into()),
         ];
-        Some(locale.t_with(rule.meaning, &with))
+        Some(locale.t_with(rule.meaning, &arguments))
     };
+
     html! {
         ul.rules-meaning {
             @for sentence in RULES.iter().filter_map(sentence) { li { (sentence) } }
@@ -186,6 +192,7 @@ pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Mark
     }
 }
 
+/// Renders the fields of a space's rules, and links to those of its zones.
 pub(super) fn space_fields(
     ctx: &PageContext,
     whole: &WholeSpace,
@@ -196,46 +203,21 @@ pub(super) fn space_fields(
     let draft = Draft::new(ctx, sent);
     let rules = &details.rules;
     let slot_minutes = details.slot_minutes;
-    let field = |rule: &Rule| {
-        let name = rule.field();
-        let value = (rule.value)(rules);
-        let now = value.map(|it| it.to_string()).unwrap_or_default();
-        if let RuleUnit::Count(_) = rule.unit {
-            let hint = draft.clash(&name, &now, &now);
-            let field = FormField {
-                name: &name,
-                label: rule.label(locale),
-                kind: "number",
-                value: draft.value(&name, &now),
-                hint,
-                required: false,
-            };
-            return html! {
-                (field.show(ctx, sent.map(|(_, problem)| problem)))
-                (draft.shown(&name, [now.as_str()]))
-            };
-        }
-        let off = rule.off.map(|id| (String::new(), locale.t(id)));
-        let also = value.into_iter().chain(draft.value(&name, &now).parse().ok());
-        draft.choice(
-            &name,
-            &rule.label(locale),
-            off.into_iter().chain(rule.options(locale, slot_minutes, also)),
-            &now,
-        )
-    };
     let switches = [
         (RUNNING_SLOT, "rule-book-running-slot", rules.book_running_slot.get() == Some(true)),
         (CHARGE_NO_SHOWS, "rule-charge-no-shows", rules.charge_no_shows.is_some()),
         (APPROVAL, "rule-approval", rules.approval.is_some()),
         (PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.is_some()),
     ];
+    let halls_path = format!("/admin/spaces/{}/halls", details.slug);
     let zones =
         whole.halls.iter().flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));
+
     html! {
         fieldset #rules {
             legend { h3 { (locale.t("space-rules")) } }
             (meaning(locale, rules, slot_minutes))
+
             @for (name, label, is_on) in switches {
                 label.check {
                     input type="checkbox" name=(name) value="yes"
@@ -244,15 +226,14 @@ pub(super) fn space_fields(
                 }
                 (draft.shown(name, is_on.then_some("yes")))
             }
-            div.columns { @for rule in &RULES { (field(rule)) } }
+
+            div.columns { @for rule in &RULES { (rule_field(ctx, rule, details, sent)) } }
             (questions::fields(ctx, details.questions(), sent, &html! {}))
             @if zones.clone().next().is_some() {
                 h3.zones-title { (locale.t("zone-rules")) }
                 p.links {
                     @for (hall, zone) in zones {
-                        a
-                            href={ "/admin/spaces/" (details.slug) "/halls/" (hall.id) "/zones/" (zone.id) }
-                        {
+                        a href={ (halls_path) "/" (hall.id) "/zones/" (zone.id) } {
                             (zone.name) ", " (hall.name)
                         }
                     }
@@ -262,20 +243,60 @@ pub(super) fn space_fields(
     }
 }
 
+/// Renders one rule of a space: a count as a number field, and a length of time as a choice.
+fn rule_field(
+    ctx: &PageContext,
+    rule: &Rule,
+    details: &SpaceDetails,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
+    let name = rule.field();
+    let value = (rule.value)(&details.rules);
+    let current = value.map(|value| value.to_string()).unwrap_or_default();
+
+    if let RuleUnit::Count(_) = rule.unit {
+        let hint = draft.clash(&name, &current, &current);
+        let field = FormField {
+            name: &name,
+            label: rule.label(locale),
+            kind: "number",
+            value: draft.value(&name, &current),
+            hint,
+            required: false,
+        };
+        return html! {
+            (field.show(ctx, sent.map(|(_, problem)| problem)))
+            (draft.shown(&name, [current.as_str()]))
+        };
+    }
+
+    // The stored value and the one that was sent are offered even if they are unusual.
+    let also = value.into_iter().chain(draft.value(&name, &current).parse().ok());
+    let off = rule.off.map(|id| (String::new(), locale.t(id)));
+    let options = off.into_iter().chain(rule.options(locale, details.slot_minutes, also));
+    draft.choice(&name, &rule.label(locale), options, &current)
+}
+
+/// Parses a space's rules from its form, and adds their errors to `wrong`.
 pub(super) fn of_space(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
     const OPENS: &str = "rules/check_in/opens_minutes_before";
     const RELEASE: &str = "rules/check_in/release_minutes_after";
+
     // Clearing the release time turns check-in off. If there never was one, the other field would be lost.
     let is_blank = |name: &str| form.optional(name).is_none();
     if !is_blank(OPENS) && is_blank(RELEASE) && is_blank(&first(RELEASE)) {
         let why = "check-in needs a release time too";
         wrong.push(FieldError::new(&format!("/{OPENS}"), "needs_release", why));
     }
+
     let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, wrong).unwrap_or_default();
     let minimum_notice_minutes = notice("rules/minimum_notice_minutes");
     let cancel_notice_minutes = notice("rules/cancel_notice_minutes");
     let mut limit = |name, range| number(form, name, range, wrong);
     let opens = limit(OPENS, 0..=MAX_CHECK_IN_MINUTES);
+
     RulesBody {
         minimum_notice_minutes,
         // An empty field means no limit. Zero would keep everyone from booking the next day.

@@ -30,11 +30,12 @@ pub(super) async fn warning(
     let whole =
         read(|consistency| service.exported_space(&admin_ctx.admin, consistency, space)).await?;
     let old = &whole.indexed.value.space.details.time_zone;
-    let new = mesto_service::text::parse(&form.text("time_zone")).ok();
-    let new = new.as_ref().and_then(known_zone);
+    let new =
+        mesto_service::text::parse(&form.text("time_zone")).ok().as_ref().and_then(known_zone);
     let Some(new) = new.filter(|new| new != old && new.as_str() != form.text(CONFIRMED)) else {
         return Ok(None);
     };
+
     let staff = Staff::User(admin_ctx.caller);
     let mut bookings = Vec::new();
     // Upcoming bookings make the better example, but past ones move too.
@@ -51,30 +52,33 @@ pub(super) async fn warning(
             limit: EXAMPLES_MAX,
             approval: None,
         };
-        let found = read(|consistency| service.list_bookings(&staff, consistency, &wanted));
-        bookings.extend(found.await?.indexed.value.0);
+        let found = read(|consistency| service.list_bookings(&staff, consistency, &wanted)).await?;
+        bookings.extend(found.indexed.value.0);
     }
+    if bookings.is_empty() {
+        return Ok(None);
+    }
+
     let mut examples = bookings.iter().map(|listed| {
         let interval = listed.shown.details.booking.interval;
         [old, &new].map(|zone| locale.short_interval(interval, zone))
     });
     let example = examples.find(|[before, after]| before != after);
-    Ok((!bookings.is_empty()).then(|| {
-        html! {
-            div.alert role="alert" {
-                strong { (locale.t_with("time-zone-change", &[("zone", new.to_string().into())])) }
-                p { (locale.t("time-zone-change-why")) }
-                @if let Some([before, after]) = example {
-                    p {
-                        (locale.t_with(
-                            "time-zone-change-example",
-                            &[("before", before.into()), ("after", after.into())],
-                        ))
-                    }
+
+    Ok(Some(html! {
+        div.alert role="alert" {
+            strong { (locale.t_with("time-zone-change", &[("zone", new.to_string().into())])) }
+            p { (locale.t("time-zone-change-why")) }
+            @if let Some([before, after]) = example {
+                p {
+                    (locale.t_with(
+                        "time-zone-change-example",
+                        &[("before", before.into()), ("after", after.into())],
+                    ))
                 }
-                input type="hidden" name=(CONFIRMED) value=(new);
-                p { button.small { (locale.t("time-zone-change-confirm")) } }
             }
+            input type="hidden" name=(CONFIRMED) value=(new);
+            p { button.small { (locale.t("time-zone-change-confirm")) } }
         }
     }))
 }

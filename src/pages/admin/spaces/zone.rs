@@ -1,21 +1,22 @@
 //! A zone's own booking rules. Each is that of the space until it is set here.
 
-use crate::admin::meetings::questions;
 use axum::extract::{Path, RawQuery};
-use maud::html;
-use mesto_api::problem::Problem;
+use maud::{Markup, html};
 use mesto_api::{
     meetings::wire::question::parse_questions,
+    problem::Problem,
     spaces::wire::{parse_hours, show_hours},
     wire::Fields,
 };
 use mesto_booking::{
     format::Added,
-    spaces::layout::{CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, ZoneRules},
+    spaces::layout::{
+        CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails, ZoneRules,
+    },
 };
 use mesto_service::{Failure, FieldError};
 
-use super::rules::{APPROVAL, OPENS_MINUTES, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, meaning};
+use super::rules::{APPROVAL, OPENS_MINUTES, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Rule, meaning};
 use crate::{
     PageResult,
     admin::{
@@ -25,9 +26,11 @@ use crate::{
         form_problem,
         inputs::{DAYS, Draft, FormField, error_summary, number, require_valid},
         layout::{Section, page, success_banner},
+        meetings::questions,
     },
     shared::{
         calls::{read, write},
+        context::PageContext,
         form::Form,
         layout::redirect,
     },
@@ -40,6 +43,7 @@ const OWN_QUESTIONS: &str = "own_questions";
 /// The choice between the space's opening hours, which is blank, and the zone's own.
 const OWN_HOURS: &str = "own_hours";
 
+/// The space, hall and zone in the path.
 type ZonePath = (String, String, String);
 
 /// A zone's own value of the rule with this name: `None` if it has none, and `Some(None)` if it lifts the limit.
@@ -56,9 +60,9 @@ fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
         "hours_per_week" => own.hours_per_week.map(wide),
         "guests_per_member" => wide(own.guests_per_member.get()).map(Some),
         "check_in/release_minutes_after" => {
-            own.check_in.map(|it| wide(it.map(|it| it.release_minutes_after)))
+            own.check_in.map(|check_in| wide(check_in.map(|times| times.release_minutes_after)))
         }
-        _ => own.check_in.flatten().map(|it| Some(it.opens_minutes_before.into())),
+        _ => own.check_in.flatten().map(|times| Some(times.opens_minutes_before.into())),
     }
 }
 
@@ -67,10 +71,10 @@ pub(crate) async fn show(
     Path(names): Path<ZonePath>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    shown(&admin_ctx, &names, query.as_deref(), None).await
+    zone_page(&admin_ctx, &names, query.as_deref(), None).await
 }
 
-async fn shown(
+async fn zone_page(
     admin_ctx: &AdminContext,
     (space, hall, zone): &ZonePath,
     query: Option<&str>,
@@ -79,13 +83,14 @@ async fn shown(
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
+
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
     let floor = &found.indexed.value;
     let zone = floor
         .hall
         .zones
         .iter()
-        .find(|it| it.id.to_string() == *zone)
+        .find(|candidate| candidate.id.to_string() == *zone)
         .ok_or(Failure::NotFound("zone"))?;
     let space = read(|consistency| service.exported_space(admin, consistency, space))
         .await?
@@ -93,100 +98,151 @@ async fn shown(
         .value
         .space
         .clone();
+
     let own = floor.zone_rules.get(&zone.id).cloned().unwrap_or_default();
-    let usual = &space.details;
-    let here = space.clone().for_zone(Some(&own)).details;
-    let draft = Draft::new(ctx, sent);
-    let inherited =
-        |word: String| (String::new(), locale.t_with("zone-as-space", &[("value", word.into())]));
-    let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
-    let switch = |name: &str, label: &str, as_space: bool, own: Option<bool>| {
-        let options = [
-            inherited(yes_or_no(as_space)),
-            ("yes".to_owned(), yes_or_no(true)),
-            (OFF.to_owned(), yes_or_no(false)),
-        ];
-        draft.choice(
-            name,
-            &locale.t(label),
-            options,
-            own.map_or("", |is_on| if is_on { "yes" } else { OFF }),
-        )
-    };
-    let has_questions = own.own_questions().is_some();
-    let own_questions = html! {
-        label.check {
-            input type="checkbox" name=(OWN_QUESTIONS) value="yes"
-                checked[draft.ticked(OWN_QUESTIONS, "yes", has_questions)];
-            span { (locale.t("questions-of-zone")) }
-        }
-        (draft.shown(OWN_QUESTIONS, has_questions.then_some("yes")))
-    };
-    let slot_minutes = own.own_slot_minutes();
+    let effective = space.clone().for_zone(Some(&own)).details;
+    let fields =
+        ZoneFields { ctx, sent, own: &own, of_space: &space.details, effective: &effective };
+
     let title = format!("{}: {}", locale.t("space-rules"), zone.name);
-    let home = format!("/admin/spaces/{}", usual.slug);
+    let home = format!("/admin/spaces/{}", space.details.slug);
     let main = html! {
         (success_banner(ctx, query))
         div.page-head {
             h1 {
                 (title) " "
-                small { a href={ (home) "#rules" } { (usual.name) } ", " (floor.hall.name) }
+                small { a href={ (home) "#rules" } { (space.details.name) } ", " (floor.hall.name) }
             }
         }
+
         form.card.stack method="post"
             action={ (home) "/halls/" (floor.hall.id) "/zones/" (zone.id) } data-send
         {
             (ctx.hidden_fields())
-            (draft.version("version", floor.hall.version))
+            (Draft::new(ctx, sent).version("version", floor.hall.version))
             (error_summary(ctx, sent.map(|(_, problem)| problem)))
-            (meaning(locale, &here.rules, here.slot_minutes))
+            (meaning(locale, &effective.rules, effective.slot_minutes))
+            (fields.rules())
+            (fields.opening_hours())
+            (fields.questions())
+            button.main { (locale.t("save")) }
+        }
+    };
+
+    let status = sent.map(|(_, problem)| problem.code().status());
+    Ok(page(ctx, Section::Spaces, title, &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+/// Renders the fields of a zone's form.
+struct ZoneFields<'a> {
+    ctx: &'a PageContext,
+    /// A form that was refused, and why.
+    sent: Option<(&'a Form, &'a Problem)>,
+    /// What the zone sets itself.
+    own: &'a ZoneRules,
+    /// What it inherits.
+    of_space: &'a SpaceDetails,
+    /// What holds in it: the space's details with the zone's own rules applied.
+    effective: &'a SpaceDetails,
+}
+
+impl ZoneFields<'_> {
+    fn draft(&self) -> Draft<'_> {
+        Draft::new(self.ctx, self.sent)
+    }
+
+    fn rules(&self) -> Markup {
+        let Self { ctx, own, of_space, .. } = *self;
+        let locale = &ctx.locale;
+        let slot_minutes = own.own_slot_minutes();
+
+        html! {
             div.columns {
-                (draft.choice(
+                (self.draft().choice(
                     "slot_minutes",
                     &locale.t("editor-zone-slot"),
                     slot_options(locale, slot_minutes),
-                    &slot_minutes.map(|it| it.to_string()).unwrap_or_default(),
+                    &slot_minutes.map(|minutes| minutes.to_string()).unwrap_or_default(),
                 ))
-                (switch(
+                (self.switch(
                     RUNNING_SLOT,
                     "rule-book-running-slot",
-                    usual.rules.book_running_slot.get() == Some(true),
+                    of_space.rules.book_running_slot.get() == Some(true),
                     own.own_running_slot(),
                 ))
-                (switch(
+                (self.switch(
                     APPROVAL,
                     "rule-approval",
-                    usual.rules.approval.is_some(),
+                    of_space.rules.approval.is_some(),
                     own.approval.flatten(),
                 ))
-                (switch(
+                (self.switch(
                     PUBLIC_REQUESTS,
                     "rule-public-requests",
-                    usual.rules.public_requests.is_some(),
+                    of_space.rules.public_requests.is_some(),
                     own.public_requests.flatten(),
                 ))
-                @for rule in &RULES {
-                    @let value = own_value(&own, rule.name);
-                    @let as_space = inherited(rule.word(
-                        locale,
-                        here.slot_minutes,
-                        (rule.value)(&usual.rules),
-                    ));
-                    @let off = rule
-                        .off
-                        .filter(|id| *id != "rule-usual")
-                        .map(|id| (OFF.to_owned(), locale.t(id)));
-                    @let options = [as_space].into_iter().chain(off).chain(rule.options(
-                        locale,
-                        here.slot_minutes,
-                        value.flatten(),
-                    ));
-                    @let now = value
-                        .map(|it| it.map_or(OFF.to_owned(), |it| it.to_string()))
-                        .unwrap_or_default();
-                    (draft.choice(&rule.field(), &rule.label(locale), options, &now))
-                }
+                @for rule in &RULES { (self.rule(rule)) }
             }
+        }
+    }
+
+    /// The blank option, which keeps the space's value. `word` is that value as it is displayed.
+    fn inherited_option(&self, word: String) -> (String, String) {
+        (String::new(), self.ctx.locale.t_with("zone-as-space", &[("value", word.into())]))
+    }
+
+    /// Renders a rule that is on, off, or as in the space.
+    fn switch(&self, name: &str, label: &str, as_space: bool, own: Option<bool>) -> Markup {
+        let locale = &self.ctx.locale;
+        let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
+        let options = [
+            self.inherited_option(yes_or_no(as_space)),
+            ("yes".to_owned(), yes_or_no(true)),
+            (OFF.to_owned(), yes_or_no(false)),
+        ];
+        let current = own.map_or("", |is_on| if is_on { "yes" } else { OFF });
+        self.draft().choice(name, &locale.t(label), options, current)
+    }
+
+    /// Renders a rule with a number: as in the space, without a limit, or one of the usual values.
+    fn rule(&self, rule: &Rule) -> Markup {
+        let locale = &self.ctx.locale;
+        let slot_minutes = self.effective.slot_minutes;
+        let value = own_value(self.own, rule.name);
+
+        let as_space = self.inherited_option(rule.word(
+            locale,
+            slot_minutes,
+            (rule.value)(&self.of_space.rules),
+        ));
+        // The opening time of a check-in cannot be lifted by itself, so it has no such option.
+        let off =
+            rule.off.filter(|id| *id != "rule-usual").map(|id| (OFF.to_owned(), locale.t(id)));
+        let options = [as_space].into_iter().chain(off).chain(rule.options(
+            locale,
+            slot_minutes,
+            value.flatten(),
+        ));
+
+        let current = match value {
+            None => String::new(),
+            Some(None) => OFF.to_owned(),
+            Some(Some(number)) => number.to_string(),
+        };
+        self.draft().choice(&rule.field(), &rule.label(locale), options, &current)
+    }
+
+    fn opening_hours(&self) -> Markup {
+        let Self { ctx, sent, own, effective, .. } = *self;
+        let locale = &ctx.locale;
+        let draft = self.draft();
+        let hours = show_hours(&effective.opening_hours);
+
+        html! {
             fieldset.own-hours {
                 legend { h3 { (locale.t("space-hours")) } }
                 (draft.choice(
@@ -198,59 +254,73 @@ async fn shown(
                     ],
                     if own.opening_hours.is_some() { "yes" } else { "" },
                 ))
+
                 div.columns.hours {
-                    @let hours = show_hours(&here.opening_hours);
                     @for (number, day) in DAYS.iter().enumerate() {
                         @let name = format!("opening_hours/{day}");
-                        @let now = super::show_hours(hours.get(*day));
+                        @let current = super::show_hours(hours.get(*day));
                         (FormField {
                             name: &name,
                             label: locale.t(&format!("weekday-{}", number + 1)),
                             kind: "text",
-                            value: draft.value(&name, &now),
-                            hint: draft.clash(&name, &now, &now),
+                            value: draft.value(&name, &current),
+                            hint: draft.clash(&name, &current, &current),
                             required: false,
                         }
                         .show(ctx, sent.map(|(_, problem)| problem)))
-                        (draft.shown(&name, [now.as_str()]))
+                        (draft.shown(&name, [current.as_str()]))
                     }
                 }
             }
-            (questions::fields(
-                ctx,
-                own.own_questions().map_or(&[], Vec::as_slice),
-                sent,
-                &own_questions,
-            ))
-            button.main { (locale.t("save")) }
         }
-    };
-    let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Spaces, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    }
+
+    fn questions(&self) -> Markup {
+        let Self { ctx, sent, own, .. } = *self;
+        let locale = &ctx.locale;
+        let draft = self.draft();
+        let has_questions = own.own_questions().is_some();
+        let own_questions = html! {
+            label.check {
+                input type="checkbox" name=(OWN_QUESTIONS) value="yes"
+                    checked[draft.ticked(OWN_QUESTIONS, "yes", has_questions)];
+                span { (locale.t("questions-of-zone")) }
+            }
+            (draft.shown(OWN_QUESTIONS, has_questions.then_some("yes")))
+        };
+
+        questions::fields(ctx, own.own_questions().map_or(&[], Vec::as_slice), sent, &own_questions)
+    }
 }
 
 /// Sets the rules of a form. The floor plan editor's form has only the slot length, and leaves the others as they are.
-fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(), Failure> {
+fn apply(
+    form: &Form,
+    rules: &mut ZoneRules,
+    space_check_in: Option<CheckIn>,
+) -> Result<(), Failure> {
     let mut wrong: Vec<FieldError> = Vec::new();
     rules.slot_minutes =
         Added(Some(number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong)));
     if form.all(RUNNING_SLOT).is_empty() {
         return require_valid(wrong);
     }
-    let switch = |name| Some(form.optional(name).map(|it| it != OFF));
+
+    let switch = |name| Some(form.optional(name).map(|value| value != OFF));
     rules.book_running_slot = Added(switch(RUNNING_SLOT));
-    (rules.approval, rules.public_requests) =
-        (Added(switch(APPROVAL)), Added(switch(PUBLIC_REQUESTS)));
+    rules.approval = Added(switch(APPROVAL));
+    rules.public_requests = Added(switch(PUBLIC_REQUESTS));
+
     if form.has(OWN_HOURS) {
         let mut fields = Fields::new();
-        let own = form
-            .optional(OWN_HOURS)
-            .and_then(|_| parse_hours(&mut fields, "/opening_hours", &super::hours_of(form)));
+        let own = if form.optional(OWN_HOURS).is_some() {
+            parse_hours(&mut fields, "/opening_hours", &super::hours_of(form))
+        } else {
+            None
+        };
         rules.opening_hours = fields.finish(Some(own))?;
     }
+
     if let Some(typed) = questions::of_form(form) {
         let mut fields = Fields::new();
         let own = parse_questions(&mut fields, "/rules/questions", &typed);
@@ -259,13 +329,28 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
             || rules.own_questions().is_none() && !own.is_empty();
         rules.questions = Added(Some(fields.finish(Some(is_own.then_some(own)))?));
     }
-    let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, &mut wrong);
+
+    apply_numbers(form, rules, &mut wrong);
+    rules.check_in = parse_check_in(form, space_check_in, &mut wrong);
+    require_valid(wrong)
+}
+
+/// Parses a zone's limit: `None` keeps the space's, and `Some(None)` lifts it.
+fn parse_limit(form: &Form, name: &str, wrong: &mut Vec<FieldError>) -> Option<Option<u16>> {
+    let field = format!("rules/{name}");
+    if form.text(&field) == OFF {
+        return Some(None);
+    }
+    number(form, &field, 0..=u16::MAX, wrong).map(Some)
+}
+
+/// Sets the notice periods and the limits of a form.
+fn apply_numbers(form: &Form, rules: &mut ZoneRules, wrong: &mut Vec<FieldError>) {
+    let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, wrong);
     rules.minimum_notice_minutes = notice("rules/minimum_notice_minutes");
     rules.cancel_notice_minutes = notice("rules/cancel_notice_minutes");
-    let mut limit = |name: &str| match format!("rules/{name}") {
-        field if form.text(&field) == OFF => Some(None),
-        field => number(form, &field, 0..=u16::MAX, &mut wrong).map(Some),
-    };
+
+    let mut limit = |name| parse_limit(form, name, wrong);
     rules.days_ahead = limit("days_ahead").flatten();
     rules.buffer_minutes = limit("buffer_minutes").flatten();
     rules.guests_per_member = Added(limit("guests_per_member").flatten());
@@ -273,21 +358,32 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
     rules.longest_slots = limit("longest_slots");
     rules.open_bookings_per_user = limit("open_bookings_per_user");
     rules.hours_per_week = limit("hours_per_week");
+}
+
+/// Parses a zone's check-in: `None` keeps the space's, and `Some(None)` turns it off.
+fn parse_check_in(
+    form: &Form,
+    of_space: Option<CheckIn>,
+    wrong: &mut Vec<FieldError>,
+) -> Option<Option<CheckIn>> {
+    let opens = parse_limit(form, "check_in/opens_minutes_before", wrong).flatten();
+    let mut release = parse_limit(form, "check_in/release_minutes_after", wrong);
+
     // A zone has both times of a check-in or neither, so one that is left blank is copied from the space.
-    let opens = limit("check_in/opens_minutes_before").flatten();
-    let release = limit("check_in/release_minutes_after")
-        .or(opens.and(space).map(|it| Some(it.release_minutes_after)));
+    if opens.is_some() && release.is_none() {
+        release = of_space.map(|times| Some(times.release_minutes_after));
+    }
     if opens.is_some() && release.is_none() {
         let field = "/rules/check_in/opens_minutes_before";
         let why = "check-in needs a release time too";
         wrong.push(FieldError::new(field, "needs_release", why));
     }
+
     let opens_minutes_before =
-        opens.or(space.map(|it| it.opens_minutes_before)).unwrap_or(OPENS_MINUTES);
-    rules.check_in = release.map(|it| {
-        it.map(|release_minutes_after| CheckIn { opens_minutes_before, release_minutes_after })
-    });
-    require_valid(wrong)
+        opens.or(of_space.map(|value| value.opens_minutes_before)).unwrap_or(OPENS_MINUTES);
+    release.map(|minutes| {
+        minutes.map(|release_minutes_after| CheckIn { opens_minutes_before, release_minutes_after })
+    })
 }
 
 pub(crate) async fn save(
@@ -305,25 +401,27 @@ pub(crate) async fn save(
             .await?
             .indexed
             .value;
+
         let mut draft = draft_of(&floor, Vec::new());
         let own = draft
             .hall
             .zones
             .iter_mut()
-            .find(|own| own.id.is_some_and(|id| id.to_string() == *zone));
-        apply(
-            &form,
-            &mut own.ok_or(Failure::NotFound("zone"))?.rules,
-            whole.space.details.rules.check_in,
-        )?;
-        let (keyed, at) = (form.write(), (space.as_str(), Some(hall.as_str())));
+            .find(|own| own.id.is_some_and(|id| id.to_string() == *zone))
+            .ok_or(Failure::NotFound("zone"))?;
+        apply(&form, &mut own.rules, whole.space.details.rules.check_in)?;
+
+        let keyed = form.write();
+        let place = (space.as_str(), Some(hall.as_str()));
         let version = Some(form.text("version").parse().unwrap_or(floor.hall.version));
-        write(|| service.put_floor(admin, &keyed, form.channel(), at, draft.clone(), version))
-            .await
-            .0
+        let call =
+            || service.put_floor(admin, &keyed, form.channel(), place, draft.clone(), version);
+        write(call).await.0
     };
+
     match saved.await {
         Ok(_) => {
+            // The floor plan editor's form, which lacks this field, returns to its hall.
             let page = if form.all(RUNNING_SLOT).is_empty() {
                 form.path().split("/zones/").next()
             } else {
@@ -333,7 +431,7 @@ pub(crate) async fn save(
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            shown(&admin_ctx, &names, None, Some((&form, &problem))).await
+            zone_page(&admin_ctx, &names, None, Some((&form, &problem))).await
         }
     }
 }
