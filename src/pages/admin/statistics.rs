@@ -30,9 +30,10 @@ use crate::{
 const MONTHS_SHOWN: u32 = 6;
 /// The most desks in the table.
 const DESKS_SHOWN: usize = 15;
-/// The width of a bar with the room around it, and the height of the tallest, in units of the drawing.
-const STEP: usize = 48;
-const TALL: u64 = 150;
+/// The width of a bar with the room around it, in units of the drawing.
+const BAR_STEP: usize = 48;
+/// The height of the tallest bar, in units of the drawing.
+const BAR_HEIGHT: u64 = 150;
 
 /// A bar of a chart: its label, the text below the label, its height and its formatted value.
 struct Bar {
@@ -43,7 +44,7 @@ struct Bar {
 }
 
 /// Parses the months that a URL requests. Invalid input falls back to the last half year.
-fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
+fn parse_query(query: &str, this_month: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
     let mut from = None;
     let mut to = None;
     let mut table = Table::Desks;
@@ -58,20 +59,22 @@ fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
             _ => {}
         }
     }
-    let most = u32::try_from(ANALYTICS_MONTHS_MAX).unwrap_or(u32::MAX);
+
+    let months_max = u32::try_from(ANALYTICS_MONTHS_MAX).unwrap_or(u32::MAX);
     let back =
         |month: Month, months: u32| Month::from_number(month.number().saturating_sub(months));
-    let to = to.unwrap_or(this);
+    let to = to.unwrap_or(this_month);
     let asked: Month = from.unwrap_or_else(|| back(to, MONTHS_SHOWN - 1));
-    let from = asked.min(to).max(back(to, most - 1));
+    let from = asked.min(to).max(back(to, months_max - 1));
     if from != asked {
         ignored.note("month-from", &asked.to_string());
     }
+
     let wanted = AnalyticsQuery { from, to, hall: None, zone: None, kind };
     (wanted, table, ignored)
 }
 
-/// The month that it is in a space.
+/// The current month in a space's time zone.
 async fn this_month(admin_ctx: &AdminContext, space: &str) -> Result<Month, Failure> {
     let service = admin_ctx.ctx.service();
     let whole =
@@ -85,8 +88,8 @@ async fn this_month(admin_ctx: &AdminContext, space: &str) -> Result<Month, Fail
 pub(crate) async fn of_first_space(admin_ctx: AdminContext) -> PageResult {
     let spaces = crate::shared::calls::all_spaces(&admin_ctx.ctx).await?.indexed.value;
     let first = spaces.iter().find(|space| !space.is_archived());
-    let to = first.map_or("/admin/spaces".to_owned(), |it| {
-        format!("/admin/spaces/{}/statistics", it.details.slug)
+    let to = first.map_or("/admin/spaces".to_owned(), |space| {
+        format!("/admin/spaces/{}/statistics", space.details.slug)
     });
     Err(crate::PageError::Redirect(to))
 }
@@ -98,17 +101,19 @@ pub(crate) async fn show(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (wanted, _, ignored) =
-        wanted(query.as_deref().unwrap_or(""), this_month(&admin_ctx, &space).await?);
+        parse_query(query.as_deref().unwrap_or(""), this_month(&admin_ctx, &space).await?);
     let service = ctx.service();
     let mut read =
         read(|consistency| service.analytics(admin, consistency, &space, &wanted)).await?;
     read.indexed.value.sort_by_name();
     let analytics = &read.indexed.value;
+
     let locale = &ctx.locale;
     let title = locale.t("statistics");
     let spaces = crate::shared::calls::all_spaces(ctx).await?.indexed.value;
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);
+
     let main = html! {
         div.page-head {
             h1 {
@@ -119,6 +124,7 @@ pub(crate) async fn show(
                 format!("/admin/spaces/{slug}/statistics")
             }))
         }
+
         form.filter method="get" action=(path) {
             label.field {
                 span { (locale.t("month-from")) }
@@ -144,43 +150,42 @@ pub(crate) async fn show(
             }
             button { (locale.t("show")) }
         }
+
         (ignored.show(locale))
         (totals(locale, &analytics.total))
         (charts(locale, analytics, &path))
         p.hint { (locale.t("statistics-how")) }
     };
+
     Ok(page(ctx, Section::Statistics, title, &main)
         .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }
 
-/// A share with one digit, as the reader writes it.
+/// Formats a share in permille as a percentage with one decimal, or as a dash if there is none.
 fn percent(locale: &Locale, share: Option<u64>) -> String {
-    share.map_or_else(
-        || "–".to_owned(),
-        |permille| {
-            let whole = permille / 10;
-            let tenths = permille % 10;
-            let whole = whole.to_string();
-            let tenths = tenths.to_string();
-            locale.t_with("percent", &[("whole", whole.into()), ("tenths", tenths.into())])
-        },
-    )
+    let Some(permille) = share else {
+        return "–".to_owned();
+    };
+    let whole = (permille / 10).to_string();
+    let tenths = (permille % 10).to_string();
+    locale.t_with("percent", &[("whole", whole.into()), ("tenths", tenths.into())])
 }
 
 /// Returns the label below a month's bar, with the year where a year begins.
-fn month_name(locale: &Locale, month: Month, first: bool) -> (String, Option<String>) {
+fn month_name(locale: &Locale, month: Month, is_first: bool) -> (String, Option<String>) {
     let text = month.to_string();
     let (year, number) = text.split_once('-').unwrap_or((&text, "1"));
     let number = number.trim_start_matches('0');
-    let under = (first || number == "1").then(|| year.to_owned());
-    // Some months are called otherwise where no day goes before them.
+    let under = (is_first || number == "1").then(|| year.to_owned());
+
+    // In some languages, a month has another form when no day stands before it.
     let alone = i18n::translate_if_known(locale.language, &format!("month-{number}-alone"));
     let name = alone.unwrap_or_else(|| locale.t(&format!("month-{number}-short")));
     (name, under)
 }
 
-/// A bar for a share. It is as tall as the share is to a millionth, so that a little is not nothing.
+/// A bar for a share. Its height is in millionths and at least one, so that a small share is not taken for none.
 fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     let rounded = permille(part, whole);
     let formatted = match rounded {
@@ -207,20 +212,19 @@ fn totals(locale: &Locale, total: &Utilisation) -> Markup {
 
 fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
     let share = |name: String, part: u64, whole: u64| share(locale, name, part, whole);
-    let months = analytics.months.iter().enumerate();
-    let months = months.map(|(number, (month, usage))| {
+    let months = analytics.months.iter().enumerate().map(|(number, (month, usage))| {
         let (name, under) = month_name(locale, *month, number == 0);
         let bar = share(name, usage.counts.minutes, usage.open.all);
         Bar { under, ..bar }
     });
+
     let total = &analytics.total;
     let weekdays = (0..7).map(|day| {
         let name = locale.t(&format!("weekday-{}-short", day + 1));
         share(name, total.counts.by_weekday[day], total.open.by_weekday[day])
     });
-    let hours =
-        (0..24).filter(|hour| total.open.by_hour[*hour] > 0 || total.counts.by_hour[*hour] > 0);
-    let hours = hours
+    let hours = (0..24)
+        .filter(|hour| total.open.by_hour[*hour] > 0 || total.counts.by_hour[*hour] > 0)
         .map(|hour| share(format!("{hour}"), total.counts.by_hour[hour], total.open.by_hour[hour]));
     let leads = total.counts.leads.iter().enumerate().map(|(number, count)| Bar {
         name: lead(locale, number),
@@ -228,6 +232,7 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
         value: u64::from(*count),
         formatted: count.to_string(),
     });
+
     let zones = analytics.zones.iter().map(|zone| {
         let name = match &zone.zone {
             Some((_, name)) => format!("{}, {name}", zone.hall_name),
@@ -235,6 +240,7 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
         };
         share(name, zone.usage.counts.minutes, zone.usage.open.all)
     });
+
     let link = |table: &str| {
         let pairs = [
             ("from", analytics.from.to_string()),
@@ -244,6 +250,7 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
         let kind = analytics.kind.map(|kind| ("kind", kind.name().to_owned()));
         links::with_query(&format!("{path}.csv"), pairs.into_iter().chain(kind))
     };
+
     html! {
         div.cards.charts {
             (chart(locale, "stat-by-month", &months.collect::<Vec<_>>(), &link("months")))
@@ -251,8 +258,8 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
             (chart(locale, "stat-by-hour", &hours.collect::<Vec<_>>(), &link("hours")))
             (chart(locale, "stat-by-lead", &leads.collect::<Vec<_>>(), &link("lead_times")))
         }
-        (listed(locale, "stat-by-zone", &zones.collect::<Vec<_>>(), &link("zones")))
-        (listed(
+        (horizontal_chart(locale, "stat-by-zone", &zones.collect::<Vec<_>>(), &link("zones")))
+        (horizontal_chart(
             locale,
             "stat-by-desk",
             &desks(locale, analytics).collect::<Vec<_>>(),
@@ -287,32 +294,36 @@ fn lead(locale: &Locale, number: usize) -> String {
 
 /// Renders a bar chart, and the same data as a table.
 fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
-    let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
-    let width = STEP * bars.len().max(10);
     if bars.iter().all(|bar| bar.value == 0) {
         return html! { section.card { h2 { (locale.t(id)) } p.fine { (locale.t("stat-none")) } } };
     }
+
+    let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
+    let width = BAR_STEP * bars.len().max(10);
+    let baseline = BAR_HEIGHT + 20;
+
     html! {
         figure.card.chart {
             figcaption { h2 { (locale.t(id)) } }
             div.bars tabindex="0" {
-                svg width=(width) viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img"
+                svg width=(width) viewBox=(format!("0 0 {width} {}", baseline + 36)) role="img"
                     aria-label={ (locale.t(id)) ". " (locale.t("stat-table-below")) }
                 {
-                    line x1="0" x2=(width) y1=(TALL + 20) y2=(TALL + 20) {}
+                    line x1="0" x2=(width) y1=(baseline) y2=(baseline) {}
                     @for (number, bar) in bars.iter().enumerate() {
-                        @let tall = bar.value * TALL / tallest;
-                        @let middle = number * STEP + STEP / 2;
-                        rect x=(middle - 15) y=(TALL + 20 - tall) width="30" height=(tall) rx="4" {}
-                        // A number on each empty place would be all that one sees.
+                        @let height = bar.value * BAR_HEIGHT / tallest;
+                        @let top = baseline - height;
+                        @let middle = number * BAR_STEP + BAR_STEP / 2;
+                        rect x=(middle - 15) y=(top) width="30" height=(height) rx="4" {}
+                        // Empty bars have no number, or their zeros would drown the others.
                         @if bar.value > 0 {
-                            text x=(middle) y=(TALL + 14 - tall) {
+                            text x=(middle) y=(top - 6) {
                                 (bar.formatted.trim_end_matches(['%', '\u{a0}']))
                             }
                         }
-                        text x=(middle) y=(TALL + 37) { (bar.name) }
+                        text x=(middle) y=(baseline + 17) { (bar.name) }
                         @if let Some(under) = &bar.under {
-                            text.year x=(middle) y=(TALL + 52) { (under) }
+                            text.year x=(middle) y=(baseline + 32) { (under) }
                         }
                     }
                 }
@@ -323,8 +334,8 @@ fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     }
 }
 
-/// Bars that lie, one a row, since there may be many with long names.
-fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
+/// Renders horizontal bars, one a row, since there may be many with long names.
+fn horizontal_chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     html! {
         section.card.lying {
             h2 { (locale.t(id)) }
@@ -340,6 +351,7 @@ fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
 
 fn rows(locale: &Locale, id: &str, bars: &[Bar]) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
+
     html! {
         table.list {
             caption.vh { (locale.t(id)) }
@@ -371,13 +383,15 @@ pub(crate) async fn file(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (wanted, table, _) =
-        wanted(query.as_deref().unwrap_or(""), this_month(&admin_ctx, &space).await?);
+        parse_query(query.as_deref().unwrap_or(""), this_month(&admin_ctx, &space).await?);
     let service = ctx.service();
     let mut indexed = service.analytics(admin, Consistency::Linearizable, &space, &wanted).await?;
     indexed.value.sort_by_name();
+
     let separator = ctx.locale.csv_separator();
     let slug = &indexed.value.space.details.slug;
     let name = format!("{slug}-{}-{}-{}.csv", table.name(), wanted.from, wanted.to);
+
     let mut response =
         csv(&indexed.value, table, Dialect::Spreadsheet { separator }).into_response();
     let headers = response.headers_mut();
@@ -402,7 +416,7 @@ mod tests {
     fn invalid_months_default_to_the_last_half_year() {
         let this = month("2026-03");
         let asked = |query: &str| {
-            let (wanted, ..) = wanted(query, this);
+            let (wanted, ..) = parse_query(query, this);
             (wanted.from.to_string(), wanted.to.to_string())
         };
         let both = |from: &str, to: &str| (from.to_owned(), to.to_owned());
@@ -410,7 +424,7 @@ mod tests {
         assert_eq!(asked("from=x&to=y"), both("2025-10", "2026-03"));
         assert_eq!(asked("from=2026-02&to=2026-02"), both("2026-02", "2026-02"));
         assert_eq!(asked("from=2026-05&to=2026-02"), both("2026-02", "2026-02"));
-        let (long, ..) = wanted("from=1999-01&to=2026-02", this);
+        let (long, ..) = parse_query("from=1999-01&to=2026-02", this);
         assert_eq!(long.to.number() - long.from.number(), 23, "no more than the service takes");
     }
 

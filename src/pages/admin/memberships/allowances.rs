@@ -8,22 +8,26 @@ use mesto_api::{
 use mesto_booking::{
     memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit},
     spaces::desk_kind::DeskKind::{self, Desk, Parking, Room},
+    statistics::Month,
 };
 use mesto_service::FieldError;
 
-use crate::memberships::{allowances::describe, month_name, new_terms};
 use crate::{
     admin::inputs::{Draft, FormField, number},
-    memberships::allowances,
+    memberships::{
+        allowances::{self, describe},
+        month_name, new_terms,
+    },
     shared::{context::PageContext, form::Form},
 };
-use mesto_booking::statistics::Month;
 
+/// The combinations of kinds that an allowance can be for. The empty one means all kinds.
 const CHOICES: [&[DeskKind]; 7] =
     [&[Desk], &[Room], &[Parking], &[Desk, Room], &[Desk, Parking], &[Room, Parking], &[]];
 /// The value of the choice for all kinds.
 const ALL: &str = "all";
 
+/// The value of the select field for a set of kinds.
 fn kinds_value(kinds: DeskKinds) -> String {
     match Vec::from_iter(kinds.listed().map(DeskKind::name)) {
         names if names.is_empty() || names.len() == DeskKind::ALL.len() => ALL.to_owned(),
@@ -36,16 +40,23 @@ pub(in crate::admin) fn terms(
     ctx: &PageContext,
     sent: Option<(&Form, &Problem)>,
     prefix: &str,
-    (now, is_optional): (Option<&Allowance>, bool),
+    (current, is_optional): (Option<&Allowance>, bool),
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
+
     let none = is_optional.then(|| (String::new(), "–".to_owned()));
-    let choices = CHOICES.map(|kinds| kinds.iter().copied().collect());
-    let choices = choices.map(|kinds| (kinds_value(kinds), allowances::kinds(locale, kinds)));
+    let choices = CHOICES.map(|kinds| {
+        let kinds = kinds.iter().copied().collect();
+        (kinds_value(kinds), allowances::kinds(locale, kinds))
+    });
     let units = [Unit::Days, Unit::Hours]
-        .map(|it| (it.name().to_owned(), locale.t(&format!("allowance-unit-{}", it.name()))));
-    let amount = now.and_then(|it| it.amount).map(|it| it.to_string()).unwrap_or_default();
+        .map(|unit| (unit.name().to_owned(), locale.t(&format!("allowance-unit-{}", unit.name()))));
+
+    let amount = current
+        .and_then(|allowance| allowance.amount)
+        .map(|amount| amount.to_string())
+        .unwrap_or_default();
     let name = format!("{prefix}amount");
     let field = FormField {
         name: &name,
@@ -55,21 +66,22 @@ pub(in crate::admin) fn terms(
         hint: draft.clash(&name, &amount, &amount),
         required: false,
     };
+
     html! {
         (draft.choice(
             &format!("{prefix}kinds"),
             &locale.t("allowance-for"),
             none.into_iter().chain(choices),
-            &now.map(|it| kinds_value(it.kinds)).unwrap_or_default(),
+            &current.map(|allowance| kinds_value(allowance.kinds)).unwrap_or_default(),
         ))
         (field.show(ctx, sent.map(|(_, problem)| problem)))
         (draft.shown(&name, [amount.as_str()]))
-        div data-is-new[(now.is_none() || prefix.is_empty()) && sent.is_none()] {
+        div data-is-new[(current.is_none() || prefix.is_empty()) && sent.is_none()] {
             (draft.choice(
                 &format!("{prefix}unit"),
                 &locale.t("allowance-unit"),
                 units,
-                now.map_or(Unit::Days, |it| it.unit).name(),
+                current.map_or(Unit::Days, |allowance| allowance.unit).name(),
             ))
         }
     }
@@ -79,7 +91,7 @@ pub(in crate::admin) fn terms(
 pub(super) fn rows(
     ctx: &PageContext,
     sent: Option<(&Form, &Problem)>,
-    now: &[Allowance],
+    current: &[Allowance],
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
@@ -89,9 +101,9 @@ pub(super) fn rows(
             p.hint { (locale.t("allowances-hint")) }
             @for row in 0..DeskKind::ALL.len() {
                 @let name = format!("allowances/{row}/overage");
-                @let permits = now.get(row).is_some_and(|it| it.overage);
+                @let permits = current.get(row).is_some_and(|allowance| allowance.overage);
                 div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
-                    (terms(ctx, sent, &format!("allowances/{row}/"), (now.get(row), true)))
+                    (terms(ctx, sent, &format!("allowances/{row}/"), (current.get(row), true)))
                     label.check {
                         input type="checkbox" name=(name) value="yes"
                             checked[draft.ticked(&name, "yes", permits)];
@@ -121,6 +133,7 @@ pub(in crate::admin) fn parse(
         }
         return None;
     };
+
     Some(AllowanceTermsBody {
         unit: if form.text(&format!("{prefix}unit")) == Unit::Hours.name() {
             UnitBody::Hours
@@ -138,7 +151,10 @@ pub(super) fn parse_rows(
     form: &Form,
     wrong: &mut Vec<FieldError>,
 ) -> Option<Vec<AllowanceTermsBody>> {
-    form.all("allowances/0/kinds").first()?;
+    if form.all("allowances/0/kinds").is_empty() {
+        return None;
+    }
+
     let rows = 0..DeskKind::ALL.len();
     Some(rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong)).collect())
 }
@@ -152,7 +168,8 @@ pub(super) fn start(
     let locale = &ctx.locale;
     html! {
         @if let Some((month, allowances)) = pending {
-            @let words = Vec::from_iter(allowances.iter().map(|it| describe(locale, it)));
+            @let words =
+                Vec::from_iter(allowances.iter().map(|allowance| describe(locale, allowance)));
             @let until =
                 if words.is_empty() { locale.t("allowance-no-limit") } else { words.join(" · ") };
             p.banner #pending {

@@ -51,6 +51,7 @@ async fn list_page(
     let plans = read(|consistency| service.plans(admin, consistency)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let places = &places.indexed.value;
+
     let main = html! {
         (success_banner(ctx, query))
         div.page-head {
@@ -61,6 +62,7 @@ async fn list_page(
             (locale.t("membership-plans-why")) " "
             a href="/admin/settings#default-plan" { (locale.t("default-plan")) }
         }
+
         div.cards {
             @for plan in sorted_by_name(&plans.indexed.value, |plan| plan.name.as_str()) {
                 section.card {
@@ -72,12 +74,14 @@ async fn list_page(
                 }
             }
         }
+
         form.card.stack method="post" action="/admin/plans" data-send {
             h2 { (locale.t("membership-new")) }
             (fields(ctx, None, places, sent))
             button.main { (locale.t("membership-create")) }
         }
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Plans, locale.t("membership-plans"), &main)
         .at_index(plans.indexed.index, plans.stale)
@@ -89,6 +93,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, Path(plan): Path<String>) -> P
     plan_page(&admin_ctx, &plan, None, None).await
 }
 
+/// Renders a plan's page. `not_deleted` is why its deletion was refused.
 async fn plan_page(
     admin_ctx: &AdminContext,
     name: &str,
@@ -102,6 +107,7 @@ async fn plan_page(
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let plan = &found.indexed.value;
     let pending = service.allowances_until_next_month(Owner::Plan(plan.id))?;
+
     let main = html! {
         div.page-head { h1 { (plan.name) } }
         (error_summary(ctx, not_deleted))
@@ -111,12 +117,14 @@ async fn plan_page(
             (allowances::start(ctx, sent, pending))
             button.main { (locale.t("save")) }
         }
+
         form.card.stack method="post" action={ "/admin/plans/" (plan.id) "/delete" } data-send {
             (ctx.hidden_fields())
             p { (locale.t_with("membership-members", &[("count", plan.members.into())])) }
             button.danger { (locale.t("membership-delete")) }
         }
     };
+
     let problem = sent.map(|(_, problem)| problem).or(not_deleted);
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Plans, plan.name.to_string(), &main)
@@ -125,6 +133,7 @@ async fn plan_page(
         .show(ctx))
 }
 
+/// Renders the fields of a plan, or of a new one.
 fn fields(
     ctx: &PageContext,
     plan: Option<&MembershipPlan>,
@@ -134,34 +143,41 @@ fn fields(
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
-    let line = |name, label: &str, kind, now: String, hint: Option<String>| {
+
+    let field = |name, label: &str, kind, current: String, hint: Option<String>| {
         let field = FormField {
             name,
             label: locale.t(label),
             kind,
-            value: draft.value(name, &now),
+            value: draft.value(name, &current),
             required: hint.is_none(),
-            hint: draft.clash(name, &now, &now).or(hint),
+            hint: draft.clash(name, &current, &current).or(hint),
         };
-        html! { div { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) } }
+        html! { div { (field.show(ctx, problem)) (draft.shown(name, [current.as_str()])) } }
     };
+
     let name = plan.map(|plan| plan.name.to_string()).unwrap_or_default();
-    let hours = plan.and_then(|plan| plan.hours_per_month);
-    let hours = hours.map(|hours| hours.to_string()).unwrap_or_default();
+    let hours = plan
+        .and_then(|plan| plan.hours_per_month)
+        .map(|hours| hours.to_string())
+        .unwrap_or_default();
+
     let spaces =
         places.iter().map(|(space, _)| (space.id.to_string(), space.details.name.to_string()));
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
     let kinds = DeskKind::ALL.map(|kind| (kind.name().to_owned(), kind_name(locale, kind)));
+
     let charges_guests = plan.is_some_and(|plan| plan.charges_guests.is_some());
     let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
     let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
     let own_kinds = texts(plan.iter().flat_map(|plan| &plan.kinds).map(|kind| kind.name()));
+
     html! {
         (ctx.hidden_fields())
         (error_summary(ctx, problem))
         div.columns {
-            (line("name", "place-name", "text", name, None))
-            (line(
+            (field("name", "place-name", "text", name, None))
+            (field(
                 "hours_per_month",
                 "membership-hours",
                 "number",
@@ -169,6 +185,7 @@ fn fields(
                 Some(locale.t("membership-hours-hint")),
             ))
         }
+
         (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances)))
         label.check {
             input type="checkbox" name="charge_guests" value="yes"
@@ -176,6 +193,7 @@ fn fields(
             span { (locale.t("allowance-charge-guests")) }
         }
         (draft.shown("charge_guests", charges_guests.then_some("yes")))
+
         p.hint { (locale.t("membership-lists-hint")) }
         div.columns {
             (checkboxes(ctx, draft, ("spaces", "membership-spaces"), spaces.collect(), &own_spaces))
@@ -189,6 +207,8 @@ pub(super) fn texts(items: impl Iterator<Item = impl Display>) -> BTreeSet<Strin
     items.map(|item| item.to_string()).collect()
 }
 
+/// Renders a group of checkboxes. `options` are values with their labels, and `legend` is a
+/// message id.
 pub(super) fn checkboxes(
     ctx: &PageContext,
     draft: Draft<'_>,
@@ -202,6 +222,7 @@ pub(super) fn checkboxes(
             options.push((value.clone(), ctx.locale.t("membership-removed")));
         }
     }
+
     html! {
         @if !options.is_empty() {
             fieldset {
@@ -224,8 +245,9 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
     let hours = number(form, "hours_per_month", 0..=MAX_HOURS_PER_MONTH, &mut wrong);
     let allowances = allowances::parse_rows(form, &mut wrong);
     require_valid(wrong)?;
+
     let list = |name| Some(Some(form.all(name).to_vec()));
-    let request = MembershipPlanChange {
+    let change = MembershipPlanChange {
         name: Some(form.text("name")),
         spaces: list("spaces"),
         zones: list("zones"),
@@ -234,7 +256,8 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
         charge_guests: allowances.is_some().then(|| form.optional("charge_guests").is_some()),
         allowances: allowances.map(Some),
     };
-    let request = request.parse()?;
+    let request = change.parse()?;
+
     let keyed = form.write_terms();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();

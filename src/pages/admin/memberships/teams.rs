@@ -43,6 +43,7 @@ const PATH: &str = "/admin/teams";
 /// The most teams on one page of the list, and the most members on a team's page.
 const PAGE: usize = 100;
 
+/// A form that was refused, and why.
 type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -55,9 +56,12 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
     let locale = &ctx.locale;
     let found = read(|consistency| service.teams(admin, consistency)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
+
     let teams = sorted_by_name(&found.indexed.value, |team| team.name.as_str());
-    let offset = links::parameter(query, "offset").and_then(|it| it.parse::<u32>().ok());
-    let offset = offset.map_or(0, |it| it as usize);
+    let offset = links::parameter(query, "offset")
+        .and_then(|text| text.parse::<u32>().ok())
+        .map_or(0, |offset| offset as usize);
+
     let main = html! {
         (success_banner(ctx, Some(query)))
         div.page-head {
@@ -65,6 +69,7 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
             a.button.small href="/admin/statement?by=team" { (locale.t("statement")) }
         }
         p.lead { (locale.t("teams-why")) }
+
         @if !teams.is_empty() {
             div.scroll {
                 table.dense {
@@ -76,35 +81,37 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
                         }
                     }
                     tbody {
-                        @for team in teams.iter().skip(offset).take(PAGE) {
-                            tr {
-                                th scope="row" {
-                                    a.user-text href={ (PATH) "/" (team.id) } { (team.name) }
-                                }
-                                td { (team.members) }
-                                td {
-                                    (Vec::from_iter(
-                                        team.allowances.iter().map(|it| describe(locale, it)),
-                                    )
-                                    .join(" · "))
-                                }
-                            }
-                        }
+                        @for team in teams.iter().skip(offset).take(PAGE) { (team_row(ctx, team)) }
                     }
                 }
             }
             (pager(ctx, PATH, offset, PAGE, teams.len()))
         }
+
         form.card.stack method="post" action=(PATH) data-send {
             h2 { (locale.t("team-new")) }
             (fields(ctx, None, &places.indexed.value, sent))
             button.main { (locale.t("team-create")) }
         }
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
-    let page = page(ctx, Section::Teams, locale.t("teams"), &main)
-        .at_index(found.indexed.index, found.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page(ctx, Section::Teams, locale.t("teams"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+fn team_row(ctx: &PageContext, team: &Team) -> Markup {
+    let allowances: Vec<_> =
+        team.allowances.iter().map(|allowance| describe(&ctx.locale, allowance)).collect();
+    html! {
+        tr {
+            th scope="row" { a.user-text href={ (PATH) "/" (team.id) } { (team.name) } }
+            td { (team.members) }
+            td { (allowances.join(" · ")) }
+        }
+    }
 }
 
 pub(crate) async fn show(
@@ -129,21 +136,27 @@ async fn team_page(
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let team = &found.indexed.value;
     let pending = service.allowances_until_next_month(Owner::Team(team.id))?;
+
     let search = UserSearch { team: Some(team.id.to_string()), ..UserSearch::default() };
     let window = DirectoryRange { limit: PAGE, ..DirectoryRange::default() };
     let members =
         read(|consistency| service.directory(&staff, consistency, &search, window)).await?;
+
     let path = format!("{PATH}/{}", team.id);
-    let problem = sent.map(|(_, problem)| problem);
-    let own = sent.filter(|(form, _)| !form.all("name").is_empty());
     let typed = sent.map(|(form, _)| form.text("user")).unwrap_or_default();
+
+    // The page has several forms. Only the team's own has a name, and it shows its errors itself.
+    let problem = sent.map(|(_, problem)| problem);
+    let team_form = sent.filter(|(form, _)| !form.all("name").is_empty());
+
     let main = html! {
         (success_banner(ctx, query))
         div.page-head {
             h1.user-text { (team.name) }
             a.button.small href={ "/admin/statement?team=" (team.id) } { (locale.t("statement")) }
         }
-        (error_summary(ctx, problem.filter(|_| own.is_none())))
+        @if team_form.is_none() { (error_summary(ctx, problem)) }
+
         section.card #members {
             h2 { (locale.t_with("membership-members", &[("count", team.members.into())])) }
             @if team.members > 0 {
@@ -164,10 +177,11 @@ async fn team_page(
                 button { (locale.t("team-add")) }
             }
         }
+
         form.card.stack method="post" action=(path) data-send {
-            (Draft::new(ctx, own).version("version", team.version))
-            (fields(ctx, Some(team), &places.indexed.value, own))
-            (allowances::start(ctx, own, pending))
+            (Draft::new(ctx, team_form).version("version", team.version))
+            (fields(ctx, Some(team), &places.indexed.value, team_form))
+            (allowances::start(ctx, team_form, pending))
             button.main { (locale.t("save")) }
         }
         form.card.stack method="post" action={ (path) "/delete" } data-send {
@@ -175,16 +189,18 @@ async fn team_page(
             button.danger { (locale.t("team-delete")) }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
-    let page = page(ctx, Section::Teams, team.name.to_string(), &main)
-        .at_index(found.indexed.index, found.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page(ctx, Section::Teams, team.name.to_string(), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
 }
 
-/// Its buttons post to the member's own page, whose message has Undo.
+/// Renders a member of the team. The buttons post to the member's own page, whose notice has Undo.
 fn member_row(ctx: &PageContext, user: &User) -> Markup {
     let locale = &ctx.locale;
-    let is_manager = user.team.is_some_and(|it| it.is_manager);
+    let is_manager = user.team.is_some_and(|membership| membership.is_manager);
     let button = |name: &str, value: &str, label: &str| {
         html! {
             button.small name=(name) value=(value)
@@ -194,6 +210,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
             }
         }
     };
+
     html! {
         tr id=(user.id) {
             th scope="row" {
@@ -209,6 +226,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
                     }
                 }
             }
+
             td.do {
                 form method="post" action=(people::path(user)) data-send {
                     (ctx.hidden_fields())
@@ -233,6 +251,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
     }
 }
 
+/// Renders the fields of a team, or of a new one.
 fn fields(
     ctx: &PageContext,
     team: Option<&Team>,
@@ -242,21 +261,22 @@ fn fields(
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
-    let now = team.map(|team| team.name.to_string()).unwrap_or_default();
+    let current = team.map(|team| team.name.to_string()).unwrap_or_default();
     let name = FormField {
         name: "name",
         label: locale.t("place-name"),
         kind: "text",
-        value: draft.value("name", &now),
-        hint: draft.clash("name", &now, &now),
+        value: draft.value("name", &current),
+        hint: draft.clash("name", &current, &current),
         required: true,
     };
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
+
     html! {
         (ctx.hidden_fields())
         (error_summary(ctx, problem))
         (name.show(ctx, problem))
-        (draft.shown("name", [now.as_str()]))
+        (draft.shown("name", [current.as_str()]))
         (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances)))
         (checkboxes(
             ctx,
@@ -277,12 +297,14 @@ async fn save(
     let mut wrong = Vec::new();
     let allowances = allowances::parse_rows(form, &mut wrong).map(Some);
     require_valid(wrong)?;
-    let request = TeamPatch {
+
+    let patch = TeamPatch {
         name: Some(form.text("name")),
         allowances,
         zones: Some(Some(form.all("zones").to_vec())),
     };
-    let request = request.parse()?;
+    let request = patch.parse()?;
+
     let keyed = form.write_terms();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();
@@ -322,7 +344,8 @@ pub(crate) async fn change(
     Path(team): Path<String>,
     form: Form,
 ) -> PageResult {
-    finish(&admin_ctx, &team, &form, save(&admin_ctx, Some(&team), &form).await).await
+    let result = save(&admin_ctx, Some(&team), &form).await;
+    finish(&admin_ctx, &team, &form, result).await
 }
 
 pub(crate) async fn delete(
@@ -330,7 +353,8 @@ pub(crate) async fn delete(
     Path(team): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let keyed = form.write();
     let deleted = write(|| ctx.service().delete_team(admin, &keyed, &team)).await.0;
     let result = deleted.map(|_| redirect(&format!("{PATH}?done=removed"), Vec::new()));
     finish(&admin_ctx, &team, &form, result).await
@@ -343,9 +367,11 @@ pub(crate) async fn add_member(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let keyed = form.write_terms();
+
     let added = async {
         let found =
             read(|consistency| ctx.service().team(admin, consistency, &team)).await?.indexed.value;
+
         let address = picker::resolve(ctx, "user", &form.text("user")).await?;
         let change = UserChange {
             membership: MembershipRequest {
@@ -354,17 +380,20 @@ pub(crate) async fn add_member(
             },
             ..UserChange::default()
         };
+
         let old = match read(|consistency| ctx.service().user(admin, consistency, &address)).await {
+            Ok(user) => user.indexed.value,
             Err(Failure::NotFound("user")) => {
-                Err(Failure::field("/user", "unknown_user", "nobody has this address"))
+                return Err(Failure::field("/user", "unknown_user", "nobody has this address"));
             }
-            user => user,
+            Err(failure) => return Err(failure),
         };
-        let old = old?.indexed.value;
+
         let new =
             write(|| ctx.service().change_user(admin, &keyed, &address, change.clone())).await.0?;
         let notice = people::terms::notice(&admin_ctx, &old, &new.value, TermsField::Team).await?;
         Ok(notice.at(ctx, &format!("{PATH}/{}", found.id), "members"))
     };
+
     finish(&admin_ctx, &team, &form, added.await).await
 }

@@ -32,23 +32,29 @@ pub(crate) async fn show(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let locale = &ctx.locale;
     let month =
-        links::parameter(&query.unwrap_or_default(), "month").and_then(|it| it.parse().ok());
+        links::parameter(&query.unwrap_or_default(), "month").and_then(|text| text.parse().ok());
     let found =
         read(|consistency| ctx.service().member_statement(admin, consistency, &user, month))
             .await?;
+
     let member @ MemberBookings { user, statement, bookings, days } = &found.indexed.value;
     let month = statement.month;
     let path = format!("{PATH}/{}", user.id);
-    let parts =
-        bookings.iter().flat_map(|it| CountedBooking::from(&it.details.booking).days_in(month));
+    let parts = bookings
+        .iter()
+        .flat_map(|shown| CountedBooking::from(&shown.details.booking).days_in(month));
     let mut dates =
         Vec::from_iter(parts.map(|(date, _)| date).chain(days.iter().map(|day| day.date)));
     dates.sort_unstable();
     dates.dedup();
+
     let here = links::with_query(&path, [("month", month.to_string())]);
     let entry = statement.entries.first();
+
+    // A statement may still hold the name of a member who has no address any more.
     let kept_name =
-        entry.map(PayerStatement::name).filter(|it| user.email.is_none() && !it.is_empty());
+        entry.map(PayerStatement::name).filter(|name| user.email.is_none() && !name.is_empty());
+
     let main = html! {
         div.page-head {
             h1.user-text {
@@ -57,8 +63,9 @@ pub(crate) async fn show(
             (month_links(locale, &path, month))
         }
         (lines::card(locale, statement, entry))
+
         @if dates.is_empty() {
-            @if entry.is_none_or(|it| it.figures.used.is_empty()) {
+            @if entry.is_none_or(|payer| payer.figures.used.is_empty()) {
                 p.lead { (locale.t("usage-none")) }
             }
         } @else {
@@ -88,17 +95,21 @@ pub(crate) async fn show(
                 }
             }
         }
+
         p { a href={ (PATH) "?month=" (month) } { (locale.t("statement")) } }
     };
+
     Ok(page(ctx, Section::Statement, people::name(ctx, user), &main)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }
 
+/// Renders the parts of a member's bookings that fall on a date, each with its waiver or a link to
+/// one.
 fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back: &str) -> Markup {
     let locale = &ctx.locale;
     html! {
-        @for details in member.bookings.iter().map(|it| &it.details) {
+        @for details in member.bookings.iter().map(|shown| &shown.details) {
             @let booking = &details.booking;
             @for (_, part) in CountedBooking::from(booking)
                 .days_in(member.statement.month)
@@ -124,18 +135,20 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
     }
 }
 
-/// One day of an allowance pays for all its kinds, so they share a row.
+/// Renders a day's charges. One day of an allowance pays for all its kinds, so they share a row.
 fn charges(locale: &Locale, day: &DayCharges) -> Markup {
     let is_same_day = |a: &Charge, b: &Charge| {
         a.allowance.unit == Unit::Days && (a.allowance, a.cover) == (b.allowance, b.cover)
     };
-    let mut all = day.charges.clone();
-    all.sort_by_key(|it| (it.allowance, it.cover, it.kind));
+    let mut charges = day.charges.clone();
+    charges.sort_by_key(|charge| (charge.allowance, charge.cover, charge.kind));
+
     html! {
-        @for shared in all.chunk_by(is_same_day) {
+        @for shared in charges.chunk_by(is_same_day) {
             div {
                 @let Charge { allowance, cover, minutes, .. } = shared[0];
-                (Vec::from_iter(shared.iter().map(|it| kind_name(locale, it.kind))).join(" + "))
+                @let kinds = shared.iter().map(|charge| kind_name(locale, charge.kind));
+                (Vec::from_iter(kinds).join(" + "))
                 ": "
                 (quantity(
                     locale,

@@ -46,59 +46,133 @@ use crate::{
 
 const PAGE: usize = 100;
 
+/// The filters and the offset in the query string.
+struct Params {
+    month: Option<Month>,
+    team: Option<TeamId>,
+    /// `team` for the statement by team, and anything else for that by member.
+    by: String,
+    search: String,
+    offset: usize,
+    ignored: IgnoredParams,
+}
+
+impl Params {
+    fn parse(query: &str) -> Self {
+        let value = |name| links::parameter(query, name).unwrap_or_default();
+        let mut ignored = IgnoredParams::default();
+        Self {
+            month: ignored.known("usage-month", &value("month"), value("month").parse().ok()),
+            team: ignored.known("team", &value("team"), value("team").parse().ok()),
+            by: value("by"),
+            search: value("q").chars().take(PersonSearch::MAX_CHARS).collect(),
+            offset: value("offset").parse::<u32>().map_or(0, |offset| offset as usize),
+            ignored,
+        }
+    }
+
+    fn is_by_team(&self) -> bool {
+        self.by == "team"
+    }
+
+    /// The filters that have no field in the form, and are kept when it is sent.
+    fn hidden_filters(&self) -> [(&'static str, String); 2] {
+        [("by", self.by.clone()), ("team", self.team.map(|id| id.to_string()).unwrap_or_default())]
+    }
+
+    /// The link to a month with these filters.
+    fn link(&self, month: Month) -> String {
+        let pairs = [("month", month.to_string()), ("q", self.search.clone())];
+        links::with_given(PATH, pairs.into_iter().chain(self.hidden_filters()))
+    }
+}
+
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
-    let query = query.unwrap_or_default();
-    let value = |name| links::parameter(&query, name).unwrap_or_default();
-    let mut ignored = IgnoredParams::default();
-    let month = ignored.known("usage-month", &value("month"), value("month").parse().ok());
-    let team: Option<TeamId> = ignored.known("team", &value("team"), value("team").parse().ok());
-    let by_team = value("by") == "team";
-    let offset = value("offset").parse::<u32>().map_or(0, |it| it as usize);
-    let typed: String = value("q").chars().take(PersonSearch::MAX_CHARS).collect();
-    let found = read(|consistency| service.statement(admin, consistency, month)).await?;
+    let params = Params::parse(&query.unwrap_or_default());
+    let Params { team, offset, .. } = params;
+
+    let found = read(|consistency| service.statement(admin, consistency, params.month)).await?;
     let statement = &found.indexed.value;
-    let search = PersonSearch::new(&typed);
     let month = statement.month;
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
     let offers_names =
         settings.invoice_names_days.is_none() && service.is_enabled(gate::HAS_STATEMENTS);
-    let waiting = service.month_to_close(admin).await?.filter(|it| *it < month);
+    let waiting = service.month_to_close(admin).await?.filter(|open| *open < month);
 
-    let is_found = |it: &&PayerStatement| {
-        let is_of_team = |team| it.is_of_team(team) || it.figures.payer == Payer::Team(team);
-        search.matches(&[it.name(), it.email()]) && team.is_none_or(is_of_team)
+    let search = PersonSearch::new(&params.search);
+    let is_found = |entry: &&PayerStatement| {
+        let is_of_team = |team| entry.is_of_team(team) || entry.figures.payer == Payer::Team(team);
+        search.matches(&[entry.name(), entry.email()]) && team.is_none_or(is_of_team)
     };
-    let rows = if by_team {
+    let rows = if params.is_by_team() {
         sorted(statement.teams().filter(is_found))
     } else {
         sorted(statement.members().filter(is_found))
     };
-    let customers =
-        sorted(statement.customers().filter(is_found).filter(|it| !it.figures.used.is_empty()));
-    let filters =
-        [("by", value("by")), ("team", team.map(|it| it.to_string()).unwrap_or_default())];
-    let url = links::with_given(
-        PATH,
-        [("month", month.to_string()), ("q", typed.clone())].into_iter().chain(filters.clone()),
+    let customers = sorted(
+        statement.customers().filter(is_found).filter(|entry| !entry.figures.used.is_empty()),
     );
-    let named = statement.teams().find(|it| Some(it.figures.payer) == team.map(Payer::Team));
+
+    let url = params.link(month);
+    let chosen_team =
+        statement.teams().find(|entry| Some(entry.figures.payer) == team.map(Payer::Team));
     let title = format!("{}: {}", locale.t("statement"), month_name(locale, month));
     let main = html! {
         div.page-head {
             h1 {
                 (title)
-                @if let Some(team) = named { " " small.user-text { (team.name()) } }
+                @if let Some(team) = chosen_team { " " small.user-text { (team.name()) } }
                 " " (lines::closed_tag(locale, statement))
             }
             (month_links(locale, &url, month))
         }
+        (filters(locale, &params, month))
+
+        div #results {
+            (params.ignored.show(locale))
+            @if offers_names { (names_offer(ctx)) }
+            (status(ctx, statement, waiting))
+            (imports::file_links(ctx, ExportKind::Statement, &[("month", month.to_string())]))
+
+            @if let Some(team) = chosen_team {
+                div.banner {
+                    div { (lines::own(locale, &team.figures.lines)) }
+                    (lines::overage(locale, Overage::of(&team.figures.lines)))
+                }
+            }
+            @if offset == 0 {
+                (lines::corrections(locale, statement.entries.iter().filter(is_found), |entry| {
+                    payer(locale, month, entry)
+                }))
+            }
+
+            @if rows.is_empty() {
+                p.lead { (locale.t("empty-filtered")) }
+            } @else {
+                (table(locale, &title, (statement, team), &rows, offset))
+                (pager(ctx, &url, offset, PAGE, rows.len()))
+            }
+            @if offset == 0 && !params.is_by_team() && !customers.is_empty() {
+                (customer_table(locale, month, &customers))
+            }
+        }
+    };
+
+    Ok(page(ctx, Section::Statement, locale.t("statement"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .show(ctx))
+}
+
+fn filters(locale: &Locale, params: &Params, month: Month) -> Markup {
+    let by_team = params.is_by_team();
+    html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
             nav.tabs aria-label=(locale.t("statement")) {
                 a href=(path_of(month))
-                    aria-current=[(!by_team && team.is_none()).then_some("true")]
+                    aria-current=[(!by_team && params.team.is_none()).then_some("true")]
                 {
                     (locale.t("statement-by-member"))
                 }
@@ -106,64 +180,37 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                     (locale.t("statement-by-team"))
                 }
             }
+
             label.field.search {
                 span { (locale.t("picker-placeholder")) }
-                input type="search" name="q" value=(typed) autocomplete="off";
+                input type="search" name="q" value=(params.search) autocomplete="off";
             }
             label.field {
                 span { (locale.t("usage-month")) }
                 input type="month" name="month" value=(month) required pattern="[0-9]{4}-[0-9]{2}";
             }
-            @for (name, value) in filters.iter().filter(|(_, value)| !value.is_empty()) {
-                input type="hidden" name=(name) value=(value);
+            @for (name, value) in params.hidden_filters() {
+                @if !value.is_empty() { input type="hidden" name=(name) value=(value); }
             }
             button.show { (locale.t("show")) }
         }
-        div #results {
-            (ignored.show(locale))
-            @if offers_names { (names_offer(ctx)) }
-            (status(ctx, statement, waiting))
-            (imports::file_links(ctx, ExportKind::Statement, &[("month", month.to_string())]))
-            @if let Some(team) = named {
-                div.banner {
-                    div { (lines::own(locale, &team.figures.lines)) }
-                    (lines::overage(locale, Overage::of(&team.figures.lines)))
-                }
-            }
-            @if offset == 0 {
-                (lines::corrections(locale, statement.entries.iter().filter(is_found), |it| {
-                    payer(locale, month, it)
-                }))
-            }
-            @if rows.is_empty() {
-                p.lead { (locale.t("empty-filtered")) }
-            } @else {
-                (table(locale, &title, (statement, team), &rows, offset))
-                (pager(ctx, &url, offset, PAGE, rows.len()))
-            }
-            @if offset == 0 && !by_team && !customers.is_empty() {
-                (customer_table(locale, month, &customers))
-            }
-        }
-    };
-    Ok(page(ctx, Section::Statement, locale.t("statement"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .show(ctx))
+    }
 }
 
 fn path_of(month: Month) -> String {
     links::with_query(PATH, [("month", month.to_string())])
 }
 
-/// Those with overage first, and the rest by name.
+/// Sorts payers by name, with those who have overage first.
 fn sorted<'a>(entries: impl Iterator<Item = &'a PayerStatement>) -> Vec<&'a PayerStatement> {
     let mut all = Vec::from_iter(entries);
-    sort_by_name(&mut all, |it| it.name());
-    all.sort_by_key(|it| Overage::of(&it.figures.lines).is_none());
+    sort_by_name(&mut all, |entry| entry.name());
+    all.sort_by_key(|entry| Overage::of(&entry.figures.lines).is_none());
     all
 }
 
-/// Whether the month is closed, and the form that closes it.
+/// Renders whether the month is closed, and the form that closes it. `waiting` is an earlier month
+/// that is still to be closed.
 fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> Markup {
     let locale = &ctx.locale;
     let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
@@ -197,7 +244,7 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
     }
 }
 
-/// For an upgraded cluster, whose owner has not chosen yet.
+/// Renders the offer to keep names for invoices, in an upgraded cluster whose owner has not chosen yet.
 fn names_offer(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let days = [("days", USUAL_INVOICE_NAMES_DAYS.into())];
@@ -215,6 +262,7 @@ fn names_offer(ctx: &PageContext) -> Markup {
     }
 }
 
+/// Renders a payer's name, which for a team or a member is a link to their statement.
 fn payer(locale: &Locale, month: Month, entry: &PayerStatement) -> Markup {
     let name = lines::name_or_erased(locale, entry.name());
     html! {
@@ -235,6 +283,7 @@ fn table(
     rows: &[&PayerStatement],
     offset: usize,
 ) -> Markup {
+    // A team's row shows the number of its members, and what they have used together.
     let teams = statement.members_by_team();
     let nobody = (0, Used::default());
     let of_team = |entry: &PayerStatement| match entry.figures.payer {
@@ -245,16 +294,24 @@ fn table(
         of_team(entry).map_or(&entry.figures.used, |(_, used)| used).clone()
     };
     let mut total = Used::default();
-    rows.iter().for_each(|it| total.absorb(&used(it)));
-    let is_shown =
-        |it: &&Line| !matches!((it.item, team), (Item::TeamShare(own), Some(team)) if own != team);
-    let counts = |it: &&Line| !matches!(it.item, Item::TeamShare(own) if Some(own) != team);
-    let overage = Overage::of(rows.iter().flat_map(|it| &it.figures.lines).filter(counts));
+    for entry in rows {
+        total.absorb(&used(entry));
+    }
+
+    let is_shown = |line: &&Line| match (line.item, team) {
+        (Item::TeamShare(own), Some(team)) => own == team,
+        _ => true,
+    };
+    let is_counted = |line: &&Line| !matches!(line.item, Item::TeamShare(own) if Some(own) != team);
+    let overage =
+        Overage::of(rows.iter().flat_map(|entry| &entry.figures.lines).filter(is_counted));
+
     let headings = if of_team(rows[0]).is_some() {
         ["team", "team-members"]
     } else {
         ["role-member", "statement-terms"]
     };
+
     html! {
         div.scroll tabindex="0" role="region" aria-label=(title) {
             table.dense.statement {
@@ -269,6 +326,7 @@ fn table(
                         }
                     }
                 }
+
                 tbody {
                     tr.total {
                         th scope="row" { (locale.t("statement-total")) " (" (rows.len()) ")" }
@@ -295,7 +353,7 @@ fn table(
                             td {
                                 (lines::overage(
                                     locale,
-                                    Overage::of(figures.lines.iter().filter(counts)),
+                                    Overage::of(figures.lines.iter().filter(is_counted)),
                                 ))
                             }
                             td { (lines::own(locale, figures.lines.iter().filter(is_shown))) }
@@ -342,19 +400,24 @@ pub(crate) async fn close(
     Path(month): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let keyed = form.write();
     let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
-    let closed = write(|| ctx.service().close_month(admin, &keyed, month)).await.0;
-    closed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    let text = ctx
-        .locale
-        .t_with("statement-was-closed", &[("month", month_name(&ctx.locale, month).into())]);
+    write(|| ctx.service().close_month(admin, &keyed, month))
+        .await
+        .0
+        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
+    let locale = &ctx.locale;
+    let text =
+        locale.t_with("statement-was-closed", &[("month", month_name(locale, month).into())]);
     Ok(Notice::new(text).at(ctx, &path_of(month), ""))
 }
 
 /// Takes the answer to [`names_offer`].
 pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+
     let change = SettingsChange {
         retention: RetentionChange {
             invoice_names_days: Added(form.text("invoice_names_days").parse().ok()),
@@ -362,7 +425,9 @@ pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResul
         },
         ..SettingsChange::default()
     };
-    let saved = write(|| ctx.service().change_settings(admin, &keyed, change.clone())).await.0;
-    saved.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
+    let keyed = form.write();
+    let call = || ctx.service().change_settings(admin, &keyed, change.clone());
+    write(call).await.0.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH, ""))
 }

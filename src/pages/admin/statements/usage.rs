@@ -30,6 +30,7 @@ use crate::{
 
 const PAGE: usize = 100;
 
+/// The filters and the offset in the query string.
 #[derive(Default)]
 struct Params {
     month: Option<Month>,
@@ -63,19 +64,27 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let locale = &ctx.locale;
     let params = Params::parse(query.as_deref());
     let space = params.space.as_deref();
+
     let found = read(|consistency| service.usage(admin, consistency, params.month, space)).await?;
     let usage = &found.indexed.value;
     let spaces = all_spaces(ctx).await?.indexed.value;
-    let spaces = spaces.iter().map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
-    let spaces = [(String::new(), locale.t("membership-all"))].into_iter().chain(spaces);
+
+    let named =
+        spaces.iter().map(|space| (space.details.slug.to_string(), space.details.name.to_string()));
+    let space_options = [(String::new(), locale.t("membership-all"))].into_iter().chain(named);
     let space = space.unwrap_or("");
     let pairs = [("month", usage.statement.month.to_string()), ("space", space.to_owned())];
     let title = format!("{}: {}", locale.t("usage"), month_name(locale, usage.statement.month));
+
     let search = PersonSearch::new(&params.q);
-    let members = usage.members.iter();
-    let members: Vec<_> = members.filter(|it| search.matches(&[it.name(), it.email()])).collect();
+    let members: Vec<_> = usage
+        .members
+        .iter()
+        .filter(|member| search.matches(&[member.name(), member.email()]))
+        .collect();
     let url =
         links::with_given("/admin/usage", pairs.iter().cloned().chain([("q", params.q.clone())]));
+
     let main = html! {
         div.page-head {
             h1 { (title) }
@@ -84,19 +93,21 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             }
         }
         (imports::file_links(ctx, ExportKind::Usage, &pairs))
+
         form.filter method="get" action="/admin/usage" {
             label.field {
                 span { (locale.t("usage-month")) }
                 input type="month" name="month" value=(usage.statement.month) required
                     pattern="[0-9]{4}-[0-9]{2}";
             }
-            (choice("space", &locale.t("space"), spaces, space))
+            (choice("space", &locale.t("space"), space_options, space))
             label.field {
                 span { (locale.t("picker-placeholder")) }
                 input type="search" name="q" value=(params.q) autocomplete="off";
             }
             button { (locale.t("show")) }
         }
+
         (params.ignored.show(locale))
         @if usage.members.is_empty() {
             p.lead { (locale.t("usage-none")) " " (locale.t("empty-usage")) }
@@ -127,6 +138,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
         p.hint { (locale.t("usage-hint")) }
     };
+
     Ok(page(ctx, Section::Usage, locale.t("usage"), &main)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
@@ -139,6 +151,7 @@ fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
         _ => locale.length(minutes * MINUTE_MS),
     };
     let used = &member.used;
+
     html! {
         tr {
             th scope="row" {
@@ -167,10 +180,12 @@ fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
     }
 }
 
+/// The usage as a CSV file.
 pub(crate) async fn file(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let Params { month, space, .. } = Params::parse(query.as_deref());
-    let usage = ctx.service().usage(admin, Consistency::Linearizable, month, space.as_deref());
+    let usage =
+        ctx.service().usage(admin, Consistency::Linearizable, month, space.as_deref()).await?;
     let separator = ctx.locale.csv_separator();
-    Ok(download(&usage.await?, Dialect::Spreadsheet { separator }).into_response())
+    Ok(download(&usage, Dialect::Spreadsheet { separator }).into_response())
 }

@@ -1,6 +1,9 @@
 //! The form with which staff record a visit that was not booked.
 
-use axum::extract::{Path, RawQuery};
+use axum::{
+    extract::{Path, RawQuery},
+    response::Response,
+};
 use maud::html;
 use mesto_api::problem::Problem;
 use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
@@ -42,10 +45,11 @@ pub(crate) async fn form(
         Some(user) if name == "user" => picker::in_query(&user),
         value => value.unwrap_or_default(),
     };
-    show(&staff_ctx, &space, &value, None).await
+    visit_page(&staff_ctx, &space, &value, None).await
 }
 
-async fn show(
+/// Renders the form. `value` gives a field's value, from the query or from a refused form.
+async fn visit_page(
     staff_ctx: &StaffContext,
     space: &str,
     value: &(dyn Fn(&str) -> String + Sync),
@@ -54,14 +58,16 @@ async fn show(
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let read = read(|consistency| ctx.service().today(caller, consistency, space, None)).await?;
     let today = &read.indexed.value;
+
     let locale = &ctx.locale;
     let desks = today.halls.iter().flat_map(|(hall, desks)| {
-        desks
-            .iter()
-            .map(|it| (it.desk.id.to_string(), format!("{} · {}", it.desk.label, hall.name)))
+        desks.iter().map(|shown| {
+            (shown.desk.id.to_string(), format!("{} · {}", shown.desk.label, hall.name))
+        })
     });
-    let field = |name, label, kind, usual: String| {
-        let value = Some(value(name)).filter(|it| !it.is_empty()).unwrap_or(usual);
+
+    let field = |name, label, kind, default: String| {
+        let value = Some(value(name)).filter(|text| !text.is_empty()).unwrap_or(default);
         FormField { name, label: locale.t(label), kind, value, hint: None, required: true }
             .show(ctx, problem)
     };
@@ -76,6 +82,7 @@ async fn show(
         }
         .show(ctx, problem)
     };
+
     let title = locale.t("visit");
     let details = &today.space.details;
     let main = html! {
@@ -86,6 +93,7 @@ async fn show(
             (ctx.hidden_fields())
             p.hint { (locale.t("visit-why")) }
             (error_summary(ctx, problem))
+
             (Picker {
                 name: "user",
                 label: locale.t("who"),
@@ -100,6 +108,7 @@ async fn show(
                     (guest("guest/email", "guest-email", "email"))
                 }
             }
+
             (choice("desk", &locale.t("desk"), desks, &value("desk")))
             div.columns {
                 (field("date", "date", "date", today.date.to_string()))
@@ -109,6 +118,7 @@ async fn show(
             button.main { (locale.t("visit-record")) }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Bookings, title, &main).at_index(read.indexed.index, read.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
@@ -121,8 +131,7 @@ fn moment(
     date: LocalDate,
     zone: &TimeZoneName,
 ) -> Result<Instant, Failure> {
-    let found = local_time::instant_at(date, &form.text(name), zone);
-    found.ok_or_else(|| {
+    local_time::instant_at(date, &form.text(name), zone).ok_or_else(|| {
         Failure::field(&format!("/{name}"), "malformed", "it must be a time of day, such as 09:30")
     })
 }
@@ -132,54 +141,53 @@ pub(crate) async fn record(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
-    let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let recorded = async {
-        let today = ctx.service().today(caller, Consistency::LOCAL, &space, None).await?.value;
-        let zone = &today.space.details.time_zone;
-        let date = form.text("date").parse();
-        let date: LocalDate = date.map_err(|_| {
-            Failure::field("/date", "malformed", "it must be a date, such as 2027-03-01")
-        })?;
-        let starts_at = moment(&form, "starts_at", date, zone)?;
-        let mut ends_at = moment(&form, "ends_at", date, zone)?;
-        // The field has no 24:00.
-        if form.text("ends_at").starts_with("00:00") {
-            ends_at = moment(&form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
-        }
-        let has_guest = form.optional(GUEST_NAME).is_some();
-        let user = match form.optional("user") {
-            None if has_guest => ctx.service().no_host(),
-            _ => Some(
-                crate::shared::picker::booked_for(
-                    &staff_ctx.ctx,
-                    &staff_ctx.staff,
-                    &space,
-                    "user",
-                    &form.text("user"),
-                )
-                .await?,
-            ),
-        };
-        let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
-        let wanted = NewBooking { user, desk, starts_at, ends_at: Some(ends_at) };
-        let details = NewDetails {
-            info: has_guest.then(|| info_of(&form)).transpose()?.unwrap_or_default(),
-            answers: form.answers(),
-            exception: Some(StaffException::Visit),
-        };
-        let keyed = form.write();
-        let booked = write(|| ctx.service().book(caller, &keyed, form.channel(), wanted, &details))
-            .await
-            .0?;
-        let day =
-            links::with_query(today::PATH, [("space", space.clone()), ("date", date.to_string())]);
-        Ok(undo::notice(&staff_ctx, StaffAction::Book, booked.value)?.at(ctx, &day, ""))
-    };
-    match recorded.await {
+    match book_visit(&staff_ctx, &space, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(super::at_field(failure), ctx, &form)?;
-            show(&staff_ctx, &space, &|name| form.text(name), Some(&problem)).await
+            let problem = form_problem(super::at_field(failure), &staff_ctx.ctx, &form)?;
+            visit_page(&staff_ctx, &space, &|name| form.text(name), Some(&problem)).await
         }
     }
+}
+
+/// Books the visit of a form, and redirects to its day with a notice that offers Undo.
+async fn book_visit(
+    staff_ctx: &StaffContext,
+    space: &str,
+    form: &Form,
+) -> Result<Response, Failure> {
+    let StaffContext { ctx, caller, staff } = staff_ctx;
+    let today = ctx.service().today(caller, Consistency::LOCAL, space, None).await?.value;
+    let zone = &today.space.details.time_zone;
+
+    let date: LocalDate = form.text("date").parse().map_err(|_| {
+        Failure::field("/date", "malformed", "it must be a date, such as 2027-03-01")
+    })?;
+    let starts_at = moment(form, "starts_at", date, zone)?;
+    let mut ends_at = moment(form, "ends_at", date, zone)?;
+    // The field has no 24:00, so 00:00 means the end of the day.
+    if form.text("ends_at").starts_with("00:00") {
+        ends_at = moment(form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
+    }
+
+    let has_guest = form.optional(GUEST_NAME).is_some();
+    let user = match form.optional("user") {
+        None if has_guest => ctx.service().no_host(),
+        _ => Some(picker::booked_for(ctx, staff, space, "user", &form.text("user")).await?),
+    };
+    let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
+    let wanted = NewBooking { user, desk, starts_at, ends_at: Some(ends_at) };
+    let details = NewDetails {
+        info: has_guest.then(|| info_of(form)).transpose()?.unwrap_or_default(),
+        answers: form.answers(),
+        exception: Some(StaffException::Visit),
+    };
+
+    let keyed = form.write();
+    let call = || ctx.service().book(caller, &keyed, form.channel(), wanted, &details);
+    let booked = write(call).await.0?;
+
+    let day =
+        links::with_query(today::PATH, [("space", space.to_owned()), ("date", date.to_string())]);
+    Ok(undo::notice(staff_ctx, StaffAction::Book, booked.value)?.at(ctx, &day, ""))
 }

@@ -3,8 +3,7 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
-use mesto_booking::gate;
-use mesto_booking::query::BookingDetails;
+use mesto_booking::{gate, query::BookingDetails};
 use mesto_service::bookings::booking_list::ListedBooking;
 
 use crate::{
@@ -32,17 +31,17 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
     let booking = &details.booking;
     let word = ctx.locale.t("waive");
     let has_payer = !booking.is_anonymous() || booking.is_guest();
-    let may = ctx.caller().is_some_and(|it| it.manages(booking.space))
+    let may_waive = ctx.caller().is_some_and(|caller| caller.manages(booking.space))
         && ctx.service().is_enabled(gate::HAS_STATEMENTS);
     let href = links::with_query(
         &format!("/admin/bookings/{}/waive", booking.id),
         [("back", back.to_owned())],
     );
+
     html! {
-        @if may && has_payer && booking.cancelled_at.is_none() && !booking.is_pending() {
-            a href=(href)
-                aria-label={ (word) ": " (details.desk_label) ", " (ctx.interval(booking.interval, &details.time_zone)) }
-            {
+        @if may_waive && has_payer && booking.cancelled_at.is_none() && !booking.is_pending() {
+            @let when = ctx.interval(booking.interval, &details.time_zone);
+            a href=(href) aria-label={ (word) ": " (details.desk_label) ", " (when) } {
                 (word) "…"
             }
         }
@@ -53,7 +52,8 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
 pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let locale = &ctx.locale;
     let booking = &details.booking;
-    let is_staff = ctx.caller().is_some_and(|it| it.manages(booking.space));
+    let is_staff = ctx.caller().is_some_and(|caller| caller.manages(booking.space));
+
     html! {
         @if booking.is_waived() {
             p #waived {
@@ -80,10 +80,10 @@ pub(crate) async fn ask(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let back = links::parameter(&query.unwrap_or_default(), "back");
-    question(&staff_ctx, &id, &back.unwrap_or_default(), None).await
+    confirmation_page(&staff_ctx, &id, &back.unwrap_or_default(), None).await
 }
 
-async fn question(
+async fn confirmation_page(
     staff_ctx: &StaffContext,
     id: &str,
     back: &str,
@@ -97,6 +97,7 @@ async fn question(
     let user = service.whose(caller, &read.indexed.value.details.booking)?;
     let listed = ListedBooking { shown: read.indexed.value, user };
     let details = &listed.shown.details;
+
     let problem = sent.map(|(_, problem)| problem);
     let reason = FormField {
         name: "reason",
@@ -106,6 +107,7 @@ async fn question(
         hint: Some(locale.t("waive-reason-hint")),
         required: true,
     };
+
     let main = html! {
         section.narrow {
             h1 { (locale.t("waive-question")) }
@@ -118,6 +120,7 @@ async fn question(
                 dt { (locale.t("when")) }
                 dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
+
             (error_summary(ctx, problem))
             form.stack method="post" action={ "/admin/bookings/" (id) "/waive" } data-send {
                 (ctx.hidden_fields())
@@ -128,6 +131,7 @@ async fn question(
             p { a href=(return_page(back)) { (locale.t("back")) } }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Bookings, locale.t("waive-question"), &main)
         .at_index(read.indexed.index, read.stale);
@@ -140,23 +144,24 @@ pub(crate) async fn submit(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let (booking, keyed, back) = (booking_id(&id)?, form.write(), form.text("back"));
+    let booking = booking_id(&id)?;
+    let keyed = form.write();
+    let back = form.text("back");
+
     let waived = async {
         let reason = WaiveRequest { reason: form.text("reason") }.parse()?;
         write(|| ctx.service().waive(staff, &keyed, booking, reason.clone())).await.0
     };
+
     match waived.await {
         Ok(waived) => {
             let notice = undo::message(&staff_ctx, "notice-waived", waived.value)?;
-            Ok(notice.undo(format!("/admin/bookings/{booking}/waive/delete"), []).at(
-                ctx,
-                return_page(&back),
-                "",
-            ))
+            let undo_path = format!("/admin/bookings/{booking}/waive/delete");
+            Ok(notice.undo(undo_path, []).at(ctx, return_page(&back), ""))
         }
         Err(failure) => {
             let problem = form_problem(super::at_field(failure), ctx, &form)?;
-            question(&staff_ctx, &id, &back, Some((&form, &problem))).await
+            confirmation_page(&staff_ctx, &id, &back, Some((&form, &problem))).await
         }
     }
 }
@@ -167,12 +172,11 @@ pub(crate) async fn remove(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let (booking, keyed) = (booking_id(&id)?, form.write());
-    let removed = write(|| ctx.service().remove_waiver(staff, &keyed, booking)).await.0;
-    let removed = removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?.back(
-        ctx,
-        &format!("/bookings/{booking}"),
-        "",
-    ))
+    let booking = booking_id(&id)?;
+    let keyed = form.write();
+    let call = || ctx.service().remove_waiver(staff, &keyed, booking);
+    let removed = write(call).await.0.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
+    let notice = undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?;
+    Ok(notice.back(ctx, &format!("/bookings/{booking}"), ""))
 }
