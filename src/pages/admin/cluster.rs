@@ -30,7 +30,7 @@ use crate::{
     shared::{context::PageContext, form::Form},
 };
 
-/// How many entries a node may be behind before that is worth a word.
+/// How many entries a node may be behind before the page warns of it.
 const LAG_WARNING_ENTRIES: u64 = 1_000;
 
 /// A state that this page shows at once, beside the doctor's findings, which are about lasting problems.
@@ -42,7 +42,7 @@ enum ClusterCondition {
     NoMajority { up: usize, needed: usize },
     /// A node is far behind.
     Behind { node: u64, lag: u64 },
-    /// Two nodes have come equally far to different states, which must never be.
+    /// Two nodes have applied the same entries but have different states, which must never happen.
     Diverged { one: u64, other: u64 },
     /// Nodes run a newer build, and the format has not been raised.
     Upgrade(Upgrade),
@@ -60,7 +60,7 @@ impl ClusterCondition {
             Self::Diverged { .. } => "diverged",
             _ => return false,
         };
-        diagnosis.findings.iter().any(|it| it.kind == kind)
+        diagnosis.findings.iter().any(|finding| finding.kind == kind)
     }
 
     /// Returns the message id and its arguments. The explanation has the same id with `-why` appended.
@@ -84,37 +84,40 @@ fn judge(view: &ClusterView) -> Vec<ClusterCondition> {
     if view.cluster.is_none() {
         return Vec::new();
     }
+
+    let mut verdicts = Vec::new();
+    for (number, one) in view.nodes.iter().enumerate() {
+        for other in &view.nodes[number + 1..] {
+            if have_diverged(one, other) {
+                verdicts.push(ClusterCondition::Diverged { one: one.id, other: other.id });
+            }
+        }
+    }
+
     let voters: Vec<&NodeView> = view.nodes.iter().filter(|node| node.voter).collect();
     let up = voters.iter().filter(|node| node.up).count();
     let needed = voters.len() / 2 + 1;
-    let mut verdicts = Vec::new();
-    let pairs = view.nodes.iter().enumerate().flat_map(|(number, one)| {
-        let others = view.nodes[number + 1..].iter();
-        others.map(move |other| (one, other))
-    });
-    for (one, other) in pairs {
-        let same_place = one.applied.is_some() && one.applied == other.applied;
-        if same_place
-            && one.digest.is_some()
-            && other.digest.is_some()
-            && one.digest != other.digest
-        {
-            verdicts.push(ClusterCondition::Diverged { one: one.id, other: other.id });
-        }
-    }
     if up < needed {
         verdicts.push(ClusterCondition::NoMajority { up, needed });
     } else if view.leader.is_none() {
         verdicts.push(ClusterCondition::NoLeader);
     }
+
     for node in view.nodes.iter().filter(|node| node.up) {
         if let Some(lag) = node.lag.filter(|lag| *lag > LAG_WARNING_ENTRIES) {
             verdicts.push(ClusterCondition::Behind { node: node.id, lag });
         }
     }
+
     let highest = view.nodes.iter().map(|node| node.formats.map(|[_, highest]| highest));
     verdicts.extend(Upgrade::of(view.format, highest).map(ClusterCondition::Upgrade));
     verdicts
+}
+
+/// Whether two nodes report different digests at the same position of the log.
+fn have_diverged(one: &NodeView, other: &NodeView) -> bool {
+    let is_same_position = one.applied.is_some() && one.applied == other.applied;
+    is_same_position && one.digest.is_some() && other.digest.is_some() && one.digest != other.digest
 }
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -125,10 +128,11 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         (success_banner(ctx, query.as_deref()))
         div.page-head { h1 { (locale.t("admin-cluster")) } p.fine #cluster-live role="status" {} }
         (health(ctx, &view, &ctx.service().diagnosis(&admin_ctx.admin)))
-        (now(ctx, &view))
+        (status(ctx, &view))
         (charts(ctx))
         (actions(ctx, &view))
     };
+
     Ok(page(ctx, Section::Cluster, locale.t("admin-cluster"), &main)
         .scripts(&["cluster.js"])
         .show(ctx))
@@ -140,9 +144,10 @@ fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Marku
     let locale = &ctx.locale;
     let mut verdicts = judge(view);
     verdicts.retain(|verdict| !verdict.is_in(diagnosis));
-    let has = |severity| diagnosis.findings.iter().any(|it| it.severity == severity);
+    let has = |severity| diagnosis.findings.iter().any(|finding| finding.severity == severity);
     let is_healthy = !has(Severity::Problem) && !verdicts.iter().any(ClusterCondition::is_bad);
     let tolerated = diagnosis.failures_tolerated;
+
     html! {
         ul.verdicts #cluster-problems data-polled {
             @if is_healthy {
@@ -164,6 +169,7 @@ fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Marku
                 }
             }
         }
+
         div #cluster-summary data-polled { (findings::summary(ctx, diagnosis)) }
         div #cluster-advice data-polled {
             @if has(Severity::Advice) {
@@ -174,97 +180,93 @@ fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Marku
     }
 }
 
-/// The figures of this moment, which the script polls.
-fn now(ctx: &PageContext, view: &ClusterView) -> Markup {
-    let locale = &ctx.locale;
-    let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
-    let or_none =
-        |value: Option<u64>| value.map_or_else(|| "–".to_owned(), |value| value.to_string());
+/// Renders the current figures and the nodes, which the script polls.
+fn status(ctx: &PageContext, view: &ClusterView) -> Markup {
     html! {
-        div #cluster-now data-leader=(or_none(view.leader)) data-term=(view.term)
+        div #cluster-now data-leader=(or_dash(view.leader)) data-term=(view.term)
             data-node=(view.node)
         {
-            dl.facts.strip {
-                (fact(
-                    "cluster-leader",
-                    view.leader.map_or_else(
-                        || "–".to_owned(),
-                        |leader| {
-                            locale.t_with("cluster-node", &[("node", leader.to_string().into())])
-                        },
-                    ),
-                ))
-                (fact("cluster-term", view.term.to_string()))
-                (fact("cluster-format", view.format.to_string()))
-                (fact("cluster-commit", view.commit.to_string()))
-                (fact("cluster-snapshot", or_none(view.snapshot)))
-                (fact(
-                    "cluster-log",
-                    (view.last_log - view.purged.unwrap_or(0).min(view.last_log)).to_string(),
-                ))
-                (fact(
-                    "cluster-age",
-                    view.staleness_ms.map_or_else(
-                        || "–".to_owned(),
-                        |age| format!("{age}\u{a0}{}", locale.t("unit-ms")),
-                    ),
-                ))
-            }
-            div.scroll {
-                table.list.nodes {
-                    caption {
-                        (locale
-                            .t_with("cluster-seen-by", &[("node", view.node.to_string().into())]))
-                    }
-                    thead {
-                        tr {
-                            th scope="col" { (locale.t("cluster-name")) }
-                            th scope="col" { (locale.t("state")) }
-                            th scope="col" { (locale.t("cluster-address")) }
-                            th scope="col" { (locale.t("cluster-applied")) }
-                            th scope="col" { (locale.t("cluster-lag")) }
-                            th scope="col" { (locale.t("cluster-digest")) }
-                            th scope="col" { (locale.t("cluster-version")) }
-                        }
-                    }
-                    tbody {
-                        @for node in &view.nodes {
-                            tr data-id=(node.id) data-lag=[node.lag] {
-                                th scope="row" {
-                                    (locale.t_with(
-                                        "cluster-node",
-                                        &[("node", node.id.to_string().into())],
-                                    ))
-                                }
-                                td { span.tag.free[node.up] { (state(ctx, node)) } }
-                                td { code { (node.http) } }
-                                td data-word=(locale.t("cluster-applied")) {
-                                    (or_none(node.applied))
-                                }
-                                td data-word=(locale.t("cluster-lag")) { (or_none(node.lag)) }
-                                td data-word=(locale.t("cluster-digest")) {
-                                    code {
-                                        (node.digest.as_deref().map_or("–", |digest| {
-                                            digest.get(..12).unwrap_or(digest)
-                                        }))
-                                    }
-                                }
-                                td data-word=(locale.t("cluster-version")) {
-                                    (node.version.as_deref().unwrap_or("–"))
-                                }
-                            }
-                        }
-                    }
-                }
-            }
+            (facts(ctx, view))
+            div.scroll { (node_table(ctx, view)) }
         }
     }
+}
+
+fn facts(ctx: &PageContext, view: &ClusterView) -> Markup {
+    let locale = &ctx.locale;
+    let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
+    let leader = view.leader.map_or_else(|| "–".to_owned(), |leader| node_name(ctx, leader));
+    let log_entries = view.last_log - view.purged.unwrap_or(0).min(view.last_log);
+    let age = view
+        .staleness_ms
+        .map_or_else(|| "–".to_owned(), |age| format!("{age}\u{a0}{}", locale.t("unit-ms")));
+
+    html! {
+        dl.facts.strip {
+            (fact("cluster-leader", leader))
+            (fact("cluster-term", view.term.to_string()))
+            (fact("cluster-format", view.format.to_string()))
+            (fact("cluster-commit", view.commit.to_string()))
+            (fact("cluster-snapshot", or_dash(view.snapshot)))
+            (fact("cluster-log", log_entries.to_string()))
+            (fact("cluster-age", age))
+        }
+    }
+}
+
+fn node_table(ctx: &PageContext, view: &ClusterView) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        table.list.nodes {
+            caption {
+                (locale.t_with("cluster-seen-by", &[("node", view.node.to_string().into())]))
+            }
+            thead {
+                tr {
+                    th scope="col" { (locale.t("cluster-name")) }
+                    th scope="col" { (locale.t("state")) }
+                    th scope="col" { (locale.t("cluster-address")) }
+                    th scope="col" { (locale.t("cluster-applied")) }
+                    th scope="col" { (locale.t("cluster-lag")) }
+                    th scope="col" { (locale.t("cluster-digest")) }
+                    th scope="col" { (locale.t("cluster-version")) }
+                }
+            }
+            tbody { @for node in &view.nodes { (node_row(ctx, node)) } }
+        }
+    }
+}
+
+fn node_row(ctx: &PageContext, node: &NodeView) -> Markup {
+    let locale = &ctx.locale;
+    let digest = node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest));
+
+    html! {
+        tr data-id=(node.id) data-lag=[node.lag] {
+            th scope="row" { (node_name(ctx, node.id)) }
+            td { span.tag.free[node.up] { (state(ctx, node)) } }
+            td { code { (node.http) } }
+            td data-word=(locale.t("cluster-applied")) { (or_dash(node.applied)) }
+            td data-word=(locale.t("cluster-lag")) { (or_dash(node.lag)) }
+            td data-word=(locale.t("cluster-digest")) { code { (digest) } }
+            td data-word=(locale.t("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
+        }
+    }
+}
+
+fn node_name(ctx: &PageContext, id: u64) -> String {
+    ctx.locale.t_with("cluster-node", &[("node", id.to_string().into())])
+}
+
+fn or_dash(number: Option<u64>) -> String {
+    number.map_or_else(|| "–".to_owned(), |number| number.to_string())
 }
 
 fn state(ctx: &PageContext, node: &NodeView) -> String {
     if node.read_only && node.up && node.state == "learner" {
         return ctx.locale.t("node-read-only");
     }
+
     let known = ["leader", "follower", "candidate", "learner", "stopped"];
     let name = known.into_iter().find(|name| node.up && *name == node.state);
     ctx.locale.t(&format!("node-{}", name.unwrap_or("unknown")))
@@ -287,6 +289,7 @@ fn charts(ctx: &PageContext) -> Markup {
             }
         }
     };
+
     html! {
         section.sparks #sparks hidden data-elected=(locale.t("cluster-elected"))
             data-lost=(locale.t("cluster-lost")) data-live=(locale.t("js-live"))
@@ -308,6 +311,8 @@ fn charts(ctx: &PageContext) -> Markup {
 /// Renders the operator's actions.
 fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
+    let successors = view.nodes.iter().filter(|node| node.voter && Some(node.id) != view.leader);
+
     html! {
         section.card.deeds {
             h2 { (locale.t("cluster-do")) }
@@ -317,23 +322,15 @@ fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
                     span { (locale.t("cluster-transfer-to")) }
                     select name="to" {
                         option value="" { (locale.t("cluster-transfer-any")) }
-                        @for node in view
-                            .nodes
-                            .iter()
-                            .filter(|node| node.voter && Some(node.id) != view.leader)
-                        {
-                            option value=(node.id) {
-                                (locale.t_with(
-                                    "cluster-node",
-                                    &[("node", node.id.to_string().into())],
-                                ))
-                            }
+                        @for node in successors {
+                            option value=(node.id) { (node_name(ctx, node.id)) }
                         }
                     }
                 }
                 button.main { (locale.t("cluster-transfer")) }
             }
             p.hint { (locale.t("cluster-transfer-why")) }
+
             form.actions method="post" action="/admin/cluster/snapshot" {
                 (ctx.hidden_fields())
                 button { (locale.t("cluster-take-snapshot")) }

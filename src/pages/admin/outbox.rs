@@ -30,10 +30,10 @@ const PAGE: usize = 50;
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
-    let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
-    let after = pairs.find(|(name, _)| name == "after");
-    let after: Option<EmailId> = after.and_then(|(_, id)| id.parse().ok());
+    let after: Option<EmailId> =
+        links::parameter(query.as_deref().unwrap_or(""), "after").and_then(|id| id.parse().ok());
     let read = read(|consistency| service.mail_state(admin, consistency, after, PAGE)).await?;
+
     let state = &read.indexed.value;
     let body = OutboxBody::show(state);
     let locale = &ctx.locale;
@@ -45,6 +45,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
         (mail::not_set_up(ctx))
         @if let Some(outage) = state.status.outage { (outage_banner(ctx, outage)) }
+
         p { (locale.t("outbox-why")) }
         dl.strip {
             div { dt { (locale.t("outbox-waiting")) } dd { (body.waiting) } }
@@ -62,6 +63,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                 div { dt { (locale.t("outbox-tokens-failed")) } dd { (body.token_emails_failed) } }
             }
         }
+
         @if state.failed.items.is_empty() {
             @if body.token_emails_waiting == 0 { p.lead { (locale.t("outbox-none")) } }
         }
@@ -81,6 +83,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                 }
             }
         }
+
         @if let Some(next) = state.failed.next {
             p.actions {
                 a.button href=(links::with_query("/admin/letters", [("after", next.to_string())])) {
@@ -89,6 +92,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             }
         }
     };
+
     Ok(page(ctx, Section::Emails, locale.t("letters"), &main)
         .at_index(read.indexed.index, read.stale)
         .show(ctx))
@@ -127,6 +131,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
         }
         MailFailure::Malformed => locale.t("trouble-malformed"),
     };
+
     let button = |action: &str| {
         let word = locale.t(&format!("outbox-{action}"));
         html! {
@@ -136,6 +141,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
             }
         }
     };
+
     html! {
         tr {
             th scope="row" {
@@ -161,7 +167,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     }
 }
 
-/// Tries one again at once, or gives it up.
+/// Retries a failed email at once, or drops it.
 pub(crate) async fn decide(
     admin_ctx: AdminContext,
     Path((email, action)): Path<(String, String)>,
@@ -174,6 +180,7 @@ pub(crate) async fn decide(
         "drop" => (false, "dropped"),
         _ => return Err(Failure::NotFound("page").into()),
     };
+
     let keyed = form.write();
     let service = ctx.service();
     let call = || service.decide_email(admin, &keyed, id, retry);

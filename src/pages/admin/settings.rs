@@ -8,12 +8,15 @@ use mesto_api::{
     },
     problem::Problem,
 };
-use mesto_booking::memberships::plan::MembershipPlan;
-use mesto_booking::settings::{
-    ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, INVOICE_NAMES_DAYS,
-    Settings,
+use mesto_booking::{
+    Instant,
+    memberships::plan::MembershipPlan,
+    settings::{
+        ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS,
+        INVOICE_NAMES_DAYS, Settings,
+    },
+    statistics::Month,
 };
-use mesto_booking::{Instant, statistics::Month};
 use mesto_service::Failure;
 
 use super::{
@@ -43,10 +46,10 @@ pub(super) const POLICIES: [(&str, PolicyBody); 3] = [
 ];
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    shown(&admin_ctx, query.as_deref(), None).await
+    settings_page(&admin_ctx, query.as_deref(), None).await
 }
 
-async fn shown(
+async fn settings_page(
     admin_ctx: &AdminContext,
     query: Option<&str>,
     sent: Option<(&Form, &Problem)>,
@@ -55,6 +58,7 @@ async fn shown(
     let service = ctx.service();
     let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
     let read = read(|consistency| service.settings(admin, consistency)).await?;
+
     let locale = &ctx.locale;
     let main = html! {
         (success_banner(ctx, query))
@@ -65,6 +69,7 @@ async fn shown(
         (mail::not_set_up(ctx))
         (settings_form(ctx, &read.indexed.value, &plans, sent))
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Settings, locale.t("admin-settings"), &main)
         .at_index(read.indexed.index, read.stale)
@@ -74,60 +79,48 @@ async fn shown(
 
 fn settings_form(
     ctx: &PageContext,
-    now: &Settings,
+    current: &Settings,
     plans: &[MembershipPlan],
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let body = SettingsBody::show(now);
-    let language = Language::from(now.language);
+    let body = SettingsBody::show(current);
     let draft = Draft::new(ctx, sent);
-    let policy = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy);
-    let policy = policy.map_or("", |(name, _)| name);
-    let verify = draft.ticked("verify_email", "yes", body.verify_email);
-    let refuse = draft.ticked("refuse_common_passwords", "yes", body.refuse_common_passwords);
-    let policies = POLICIES.iter().map(|(name, _)| {
-        let word = locale.t(&format!("registration-{name}"));
-        ((*name).to_owned(), word)
-    });
+    let language = Language::from(current.language);
     let languages =
         Language::all().map(|language| (language.tag().to_owned(), language.name().to_owned()));
-    let named = body.registration.domains.join("\n");
-    let domains = FormField {
-        name: "registration/domains",
-        label: locale.t("registration-which"),
-        kind: "textarea",
-        hint: draft
-            .clash("registration/domains", &named, &named)
-            .or_else(|| Some(locale.t("registration-which-hint"))),
-        value: draft.value("registration/domains", &named),
-        required: false,
+
+    let checkbox = |name: &str, label: &str, is_on: bool| {
+        html! {
+            label.check {
+                input type="checkbox" name=(name) value="yes"
+                    checked[draft.ticked(name, "yes", is_on)];
+                span { (locale.t(label)) }
+            }
+            (draft.shown(name, is_on.then_some("yes")))
+        }
     };
-    let days = |name, label, hint, now: Option<u16>| {
-        let now = now.map(|days| days.to_string()).unwrap_or_default();
+    let days = |name, label, hint, stored: Option<u16>| {
+        let text = stored.map(|days| days.to_string()).unwrap_or_default();
         let field = FormField {
             name,
             label: locale.t(label),
             kind: "number",
-            hint: draft.clash(name, &now, &now).or_else(|| Some(locale.t(hint))),
-            value: draft.value(name, &now),
+            hint: draft.clash(name, &text, &text).or_else(|| Some(locale.t(hint))),
+            value: draft.value(name, &text),
             required: false,
         };
-        html! { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
+        html! { (field.show(ctx, problem)) (draft.shown(name, [text.as_str()])) }
     };
+
     html! {
         form.card.stack.settings method="post" action="/admin/settings" data-send {
             (ctx.hidden_fields())
             (draft.version("version", body.version))
             (error_summary(ctx, problem))
-            (draft.choice("policy", &locale.t("registration"), policies, policy))
-            (domains.show(ctx, problem))
-            (draft.shown("registration/domains", [named.as_str()]))
-            p.fine {
-                (locale.t("registration-invited")) " "
-                a href="/admin/invites" { (locale.t("invites")) }
-            }
+
+            (registration_fields(ctx, &body.registration, sent))
             div #default-plan {
                 (draft.choice(
                     "default_plan",
@@ -137,38 +130,22 @@ fn settings_form(
                 ))
                 p.hint { (locale.t("default-plan-hint")) }
                 (new_terms::choice(ctx, sent.map(|(form, _)| form)))
-                @if let Some((last, _)) = now.former_default_plan.filter(|(last, _)| {
-                    *last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))
-                }) {
-                    p.hint {
-                        (locale.t_with(
-                            "terms-hold-from",
-                            &[("month", month_name(locale, last.next()).into())],
-                        ))
-                    }
-                }
+                (default_plan_start(ctx, current))
             }
-            label.check {
-                input type="checkbox" name="verify_email" value="yes" checked[verify];
-                span { (locale.t("settings-verify")) }
-            }
-            (draft.shown("verify_email", body.verify_email.then_some("yes")))
-            label.check {
-                input type="checkbox" name="refuse_common_passwords" value="yes" checked[refuse];
-                span { (locale.t("settings-common-passwords")) }
-            }
-            (draft.shown("refuse_common_passwords", body.refuse_common_passwords.then_some("yes")))
-            label.check {
-                input type="checkbox" name="front_desk_sees_members" value="yes"
-                    checked[draft.ticked(
-                        "front_desk_sees_members",
-                        "yes",
-                        body.front_desk_sees_members,
-                    )];
-                span { (locale.t("settings-front-desk")) }
-            }
-            (draft.shown("front_desk_sees_members", body.front_desk_sees_members.then_some("yes")))
+
+            (checkbox("verify_email", "settings-verify", body.verify_email))
+            (checkbox(
+                "refuse_common_passwords",
+                "settings-common-passwords",
+                body.refuse_common_passwords,
+            ))
+            (checkbox(
+                "front_desk_sees_members",
+                "settings-front-desk",
+                body.front_desk_sees_members,
+            ))
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
+
             (days(
                 "guest_retention_days",
                 "settings-guest-days",
@@ -185,10 +162,66 @@ fn settings_form(
                 "invoice_names_days",
                 "settings-invoice-names",
                 "settings-invoice-names-hint",
-                now.invoice_names_days.get(),
+                current.invoice_names_days.get(),
             ))
+
             button.main { (locale.t("save")) }
         }
+    }
+}
+
+/// Renders the registration policy and its domains.
+fn registration_fields(
+    ctx: &PageContext,
+    registration: &RegistrationBody,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let problem = sent.map(|(_, problem)| problem);
+    let draft = Draft::new(ctx, sent);
+
+    let policy = POLICIES
+        .iter()
+        .find(|(_, policy)| *policy == registration.policy)
+        .map_or("", |(name, _)| name);
+    let policies = POLICIES.iter().map(|(name, _)| {
+        let word = locale.t(&format!("registration-{name}"));
+        ((*name).to_owned(), word)
+    });
+
+    let named = registration.domains.join("\n");
+    let domains = FormField {
+        name: "registration/domains",
+        label: locale.t("registration-which"),
+        kind: "textarea",
+        hint: draft
+            .clash("registration/domains", &named, &named)
+            .or_else(|| Some(locale.t("registration-which-hint"))),
+        value: draft.value("registration/domains", &named),
+        required: false,
+    };
+
+    html! {
+        (draft.choice("policy", &locale.t("registration"), policies, policy))
+        (domains.show(ctx, problem))
+        (draft.shown("registration/domains", [named.as_str()]))
+        p.fine {
+            (locale.t("registration-invited")) " "
+            a href="/admin/invites" { (locale.t("invites")) }
+        }
+    }
+}
+
+/// Says from which month the default plan holds, as long as the former one is in effect.
+fn default_plan_start(ctx: &PageContext, settings: &Settings) -> Markup {
+    let locale = &ctx.locale;
+    if let Some((last, _)) = settings.former_default_plan.get()
+        && last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))
+    {
+        let month = month_name(locale, last.next());
+        html! { p.hint { (locale.t_with("terms-hold-from", &[("month", month.into())])) } }
+    } else {
+        html! {}
     }
 }
 
@@ -204,40 +237,41 @@ pub(super) fn default_plans(
 /// Changes the settings, if they still have the version that the form showed.
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let changed =
-        match patch_of(&form).and_then(|patch| patch.parse(form.text("version").parse().ok())) {
-            Ok(change) => {
-                let keyed = form.write_terms();
-                let service = ctx.service();
-                let call = || service.change_settings(admin, &keyed, change.clone());
-                write(call).await.0
-            }
-            Err(failure) => Err(failure),
-        };
-    match changed {
+    let changed = async {
+        let change = patch_of(&form)?.parse(form.text("version").parse().ok())?;
+        let keyed = form.write_terms();
+        let service = ctx.service();
+        let call = || service.change_settings(admin, &keyed, change.clone());
+        write(call).await.0
+    };
+
+    match changed.await {
         Ok(_) => Ok(redirect("/admin/settings?done=saved", Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            shown(&admin_ctx, None, Some((&form, &problem))).await
+            settings_page(&admin_ctx, None, Some((&form, &problem))).await
         }
     }
 }
 
-/// All of it, since the form shows all of it. Domains count with their policy only.
+/// The patch of every setting that the form has. The domains count only under their own policy.
 pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     let sent = form.text("policy");
     let policy = POLICIES.iter().find(|(name, _)| *name == sent);
     let registration = policy.map(|(_, policy)| {
-        let domains = form.text("registration/domains");
-        let domains = domains.split(|c: char| c.is_whitespace() || c == ',' || c == ';');
-        let domains = domains.filter(|name| !name.is_empty() && *policy == PolicyBody::Domains);
+        let typed = form.text("registration/domains");
+        let domains = typed
+            .split(|c: char| c.is_whitespace() || c == ',' || c == ';')
+            .filter(|name| !name.is_empty() && *policy == PolicyBody::Domains);
         RegistrationBody { policy: *policy, domains: domains.map(str::to_owned).collect() }
     });
+
     // A form from before a setting has neither its box nor its first value, and must not turn it off.
     let switch = |name| {
         let is_ticked = form.optional(name).is_some();
         (is_ticked || form.optional(&first(name)).is_some()).then_some(is_ticked)
     };
+
     let mut wrong = Vec::new();
     let mut days = |name, range| {
         let is_in_form = !form.all(name).is_empty();
@@ -248,6 +282,7 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     let names_days = days("invoice_names_days", INVOICE_NAMES_DAYS);
     let had_names_days = form.optional(&first("invoice_names_days")).is_some();
     require_valid(wrong)?;
+
     Ok(SettingsPatch {
         invoice_names_days: names_days.and_then(|days| days.or(had_names_days.then_some(0))),
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),

@@ -10,11 +10,10 @@ use mesto_api::{
 };
 use mesto_booking::{
     Instant,
-    ids::{SpaceId, WebhookId},
+    ids::{MessageId, SpaceId, WebhookId},
     instant::HOUR_MS,
     text::TimeZoneName,
-    webhooks::MAX_OVERLAP_MS,
-    webhooks::{DeliveryFailure, EventKinds, SigningSecret, Webhook, WebhookState},
+    webhooks::{DeliveryFailure, EventKinds, MAX_OVERLAP_MS, SigningSecret, Webhook, WebhookState},
 };
 use mesto_service::{
     Failure, limits::WEBHOOK_OVERLAP_HOURS_DEFAULT, webhooks::admin::WebhookChange,
@@ -38,7 +37,7 @@ use crate::{
     },
 };
 
-/// More than a cluster can have.
+/// More webhooks than a cluster can have, so the list needs no second page.
 const PAGE: usize = 100;
 const HOME: &str = "/admin/webhooks";
 
@@ -68,8 +67,8 @@ impl WebhookHealth {
         }
     }
 
-    /// The message that names it, and the look of its tag.
-    const fn shown(self) -> (&'static str, &'static str) {
+    /// The id of the message that names it, and the classes of its tag.
+    const fn appearance(self) -> (&'static str, &'static str) {
         match self {
             Self::Untried => ("webhook-untried", "tag"),
             Self::Healthy => ("webhook-well", "tag free"),
@@ -92,12 +91,12 @@ impl<'a> FormResult<'a> {
         Self { secret: Some(secret), sent: None }
     }
 
-    fn wrong(form: &'a Form, problem: &'a Problem) -> Self {
+    fn refused(form: &'a Form, problem: &'a Problem) -> Self {
         Self { secret: None, sent: Some((form, problem)) }
     }
 
     /// Returns the submitted form and its problem, if the form was posted to this path.
-    fn by(self, path: &str) -> Option<(&'a Form, &'a Problem)> {
+    fn posted_to(self, path: &str) -> Option<(&'a Form, &'a Problem)> {
         self.sent.filter(|(form, _)| form.path() == path)
     }
 
@@ -118,10 +117,10 @@ async fn spaces(ctx: &PageContext) -> Result<Spaces, PageError> {
 
 /// The list, and the form of a new one.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    listed(&admin_ctx, query.as_deref(), FormResult::default()).await
+    list_page(&admin_ctx, query.as_deref(), FormResult::default()).await
 }
 
-async fn listed(
+async fn list_page(
     admin_ctx: &AdminContext,
     query: Option<&str>,
     result: FormResult<'_>,
@@ -130,12 +129,14 @@ async fn listed(
     let service = ctx.service();
     let hooks = read(|consistency| service.webhooks(admin, consistency, None, PAGE)).await?;
     let spaces = spaces(ctx).await?;
+
     let locale = &ctx.locale;
     let shown = &hooks.indexed.value.items;
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("webhooks")) } }
         p.lead { (locale.t("webhooks-why")) }
+
         @if !shown.is_empty() {
             div.scroll {
                 table.list {
@@ -151,16 +152,18 @@ async fn listed(
                 }
             }
         }
+
         details.card.new open[shown.is_empty() || result.sent.is_some()] {
             summary { (locale.t("webhook-new")) }
             form.stack method="post" action=(HOME) data-send {
                 (ctx.hidden_fields())
-                (error_summary(ctx, result.by(HOME).map(|(_, problem)| problem)))
-                (fields(ctx, None, &spaces, result.by(HOME)))
+                (error_summary(ctx, result.posted_to(HOME).map(|(_, problem)| problem)))
+                (fields(ctx, None, &spaces, result.posted_to(HOME)))
                 button.main { (locale.t("webhook-make")) }
             }
         }
     };
+
     Ok(page(ctx, Section::Webhooks, locale.t("webhooks"), &main)
         .at_index(hooks.indexed.index, hooks.stale)
         .status(result.status())
@@ -183,7 +186,7 @@ fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
 }
 
 fn tag(ctx: &PageContext, hook: &Webhook) -> Markup {
-    let (word, class) = WebhookHealth::of(hook).shown();
+    let (word, class) = WebhookHealth::of(hook).appearance();
     html! { span class=(class) { (ctx.locale.t(word)) } }
 }
 
@@ -226,26 +229,29 @@ fn fields(
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let draft = Draft::new(ctx, sent);
-    let now = hook.map_or("", |hook| hook.url.as_str());
+
+    let url = hook.map_or("", |hook| hook.url.as_str());
     let address = FormField {
         name: "url",
         label: locale.t("webhook-url"),
         kind: "url",
-        value: draft.value("url", now),
-        hint: draft.clash("url", now, now).or_else(|| Some(locale.t("webhook-url-hint"))),
+        value: draft.value("url", url),
+        hint: draft.clash("url", url, url).or_else(|| Some(locale.t("webhook-url-hint"))),
         required: true,
     };
+
     let kinds = hook.and_then(|hook| hook.kinds);
     let which = if kinds.is_some() { "some" } else { "all" };
     let chosen = |name: &str| kinds.is_some_and(|kinds| kinds.contains(name));
-    let all = [("all", "webhook-everything"), ("some", "webhook-some")]
+    let which_options = [("all", "webhook-everything"), ("some", "webhook-some")]
         .map(|(value, word)| (value.to_owned(), locale.t(word)));
     let everywhere = (String::new(), locale.t("webhook-everywhere"));
     let named = spaces.iter().map(|(id, name)| (id.to_string(), name.clone()));
+
     html! {
         div.columns {
             (address.show(ctx, problem))
-            (draft.shown("url", [now]))
+            (draft.shown("url", [url]))
             @if hook.is_none() {
                 (choice(
                     "space",
@@ -254,8 +260,9 @@ fn fields(
                     &draft.value("space", ""),
                 ))
             }
-            (draft.choice("which", &locale.t("webhook-of"), all, which))
+            (draft.choice("which", &locale.t("webhook-of"), which_options, which))
         }
+
         fieldset.chips.kinds {
             legend { (locale.t("webhook-which")) }
             @for name in EventKinds::NAMES {
@@ -275,7 +282,7 @@ fn events_of(form: &Form) -> Option<Vec<String>> {
     (form.text("which") == "some").then(|| form.all("events").to_vec())
 }
 
-/// Makes one, and shows its secret.
+/// Creates a webhook, and shows its secret.
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
@@ -285,40 +292,42 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
             events: events_of(&form),
         };
         let wanted = body.parse()?;
+
         let keyed = form.write();
         let service = ctx.service();
         let call = || service.create_webhook(admin, &keyed, wanted.clone());
         write(call).await.0
     };
+
     match made.await {
-        Ok(indexed) => one_with_secret(&admin_ctx, &indexed.value).await,
+        Ok(indexed) => page_with_secret(&admin_ctx, &indexed.value).await,
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            listed(&admin_ctx, None, FormResult::wrong(&form, &problem)).await
+            list_page(&admin_ctx, None, FormResult::refused(&form, &problem)).await
         }
     }
 }
 
-async fn one_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecret)) -> PageResult {
+async fn page_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecret)) -> PageResult {
     let (hook, secret) = made;
     let secret = MadeWebhookBody::show(hook, secret).secret;
-    shown(admin_ctx, hook.id, None, FormResult::secret(&secret)).await
+    webhook_page(admin_ctx, hook.id, None, FormResult::secret(&secret)).await
 }
 
 fn id_of(text: &str) -> Result<WebhookId, Failure> {
     text.parse().map_err(|_| Failure::NotFound("webhook"))
 }
 
-/// One webhook: how it is doing, and all that can be done about it.
+/// A webhook's page: its health, its settings and its actions.
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(hook): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    shown(&admin_ctx, id_of(&hook)?, query.as_deref(), FormResult::default()).await
+    webhook_page(&admin_ctx, id_of(&hook)?, query.as_deref(), FormResult::default()).await
 }
 
-async fn shown(
+async fn webhook_page(
     admin_ctx: &AdminContext,
     id: WebhookId,
     query: Option<&str>,
@@ -328,10 +337,11 @@ async fn shown(
     let service = ctx.service();
     let read = read(|consistency| service.webhook(admin, consistency, id)).await?;
     let spaces = spaces(ctx).await?;
+
     let locale = &ctx.locale;
     let hook = &read.indexed.value;
-    let own = path(id);
-    let sent = result.by(&own);
+    let own_path = path(id);
+    let sent = result.posted_to(&own_path);
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         (success_banner(ctx, query))
@@ -344,10 +354,12 @@ async fn shown(
                 p { (locale.t("webhook-secret-once")) }
             }
         }
+
         p { a href=(HOME) { (icon("left")) " " (locale.t("webhooks")) } }
         div.page-head { h1.address { (hook.url.as_str()) } (tag(ctx, hook)) }
         (health(ctx, hook, &spaces))
-        form.card.stack.settings method="post" action=(own) data-send {
+
+        form.card.stack.settings method="post" action=(own_path) data-send {
             (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("version", hook.version))
             h2 { (locale.t("webhook-change")) }
@@ -357,6 +369,7 @@ async fn shown(
         }
         (actions(ctx, hook, result))
     };
+
     let title = locale.t("webhooks");
     Ok(page(ctx, Section::Webhooks, title, &main)
         .once(result.secret.is_some())
@@ -365,15 +378,16 @@ async fn shown(
         .show(ctx))
 }
 
-/// How it is doing, in words.
+/// Renders how deliveries are going, and their figures.
 fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     let locale = &ctx.locale;
     let health = WebhookHealth::of(hook);
-    let bad = matches!(health, WebhookHealth::Failing | WebhookHealth::GaveUp);
+    let is_bad = matches!(health, WebhookHealth::Failing | WebhookHealth::GaveUp);
     let since = utc(ctx, hook.delivered_at.unwrap_or(hook.created_at));
-    let (id, _) = health.shown();
+    let (id, _) = health.appearance();
+
     html! {
-        div.verdict.bad[bad] {
+        div.verdict.bad[is_bad] {
             strong { (locale.t_with(&format!("{id}-title"), &[("since", since.into())])) }
             p { (locale.t(&format!("{id}-why"))) }
             @if let Some(failing) = &hook.failing {
@@ -386,19 +400,18 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
                             ("at", utc(ctx, failing.tried_at).into()),
                         ],
                     ))
-                    @if let Some(at) =
-                        failing.retry_at.filter(|_| hook.state == WebhookState::Active)
-                    {
+                    @if hook.state == WebhookState::Active && let Some(at) = failing.retry_at {
                         " · " (locale.t_with("webhook-next", &[("at", utc(ctx, at).into())]))
                     }
                 }
             }
         }
+
         dl.strip {
             div { dt { (locale.t("webhook-delivered")) } dd { (hook.delivered) } }
             div {
                 dt { (locale.t("webhook-worked-off")) }
-                dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) }
+                dd { (cursor_index(hook)) }
             }
             div { dt { (locale.t("space")) } dd { (space_name(ctx, hook.space, spaces)) } }
             @if let Some(until) = hook.old_secret_until {
@@ -406,6 +419,11 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
             }
         }
     }
+}
+
+/// The log index of a webhook's cursor, which is how far delivery has come.
+fn cursor_index(hook: &Webhook) -> u64 {
+    MessageId::from_number(hook.cursor).origin().0
 }
 
 fn failure_reason(ctx: &PageContext, failure: DeliveryFailure) -> String {
@@ -425,54 +443,57 @@ fn failure_reason(ctx: &PageContext, failure: DeliveryFailure) -> String {
 /// Renders the webhook's actions other than editing.
 fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup {
     let locale = &ctx.locale;
-    let own = path(hook.id);
-    let press = |action: &str, word: &str, class: &str| {
+    let own_path = path(hook.id);
+    let button = |action: &str, word: &str, class: &str| {
         html! {
-            form method="post" action=(format!("{own}/{action}")) data-send {
+            form method="post" action=(format!("{own_path}/{action}")) data-send {
                 (ctx.hidden_fields())
                 button class=(class) { (locale.t(word)) }
             }
         }
     };
-    let number_form =
-        |action: &str, name, label: &str, otherwise: String, hint: &str, word: &str| {
-            let path = format!("{own}/{action}");
-            let sent = result.by(&path);
-            let problem = sent.map(|(_, problem)| problem);
-            let line = FormField {
-                name,
-                label: locale.t(label),
-                kind: "number",
-                value: sent.map_or(otherwise, |(form, _)| form.text(name)),
-                hint: Some(locale.t(hint)),
-                required: true,
-            };
-            html! {
-                form.card.stack method="post" action=(path) data-send {
-                    (ctx.hidden_fields())
-                    h2 { (locale.t(&format!("webhook-{action}"))) }
-                    (error_summary(ctx, problem))
-                    (line.show(ctx, problem))
-                    button { (locale.t(word)) }
-                }
-            }
+
+    let number_form = |action: &str, name, label: &str, default: String, hint: &str, word: &str| {
+        let path = format!("{own_path}/{action}");
+        let sent = result.posted_to(&path);
+        let problem = sent.map(|(_, problem)| problem);
+        let field = FormField {
+            name,
+            label: locale.t(label),
+            kind: "number",
+            value: sent.map_or(default, |(form, _)| form.text(name)),
+            hint: Some(locale.t(hint)),
+            required: true,
         };
+        html! {
+            form.card.stack method="post" action=(path) data-send {
+                (ctx.hidden_fields())
+                h2 { (locale.t(&format!("webhook-{action}"))) }
+                (error_summary(ctx, problem))
+                (field.show(ctx, problem))
+                button { (locale.t(word)) }
+            }
+        }
+    };
+
     let hours = WEBHOOK_OVERLAP_HOURS_DEFAULT.to_string();
-    let index = mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0;
+    let index = cursor_index(hook);
+
     html! {
         div.actions {
             @if hook.state == WebhookState::Active {
-                (press("ping", "webhook-ping", ""))
-                (press("off", "webhook-off", ""))
+                (button("ping", "webhook-ping", ""))
+                (button("off", "webhook-off", ""))
             } @else {
-                (press("on", "webhook-on", "main"))
+                (button("on", "webhook-on", "main"))
             }
             details.sure {
                 summary.grave { (locale.t("webhook-remove")) }
                 p.hint { (locale.t("webhook-remove-why")) }
-                (press("remove", "webhook-remove-sure", "danger"))
+                (button("remove", "webhook-remove-sure", "danger"))
             }
         }
+
         div.cards {
             (number_form(
                 "rotate",
@@ -506,12 +527,12 @@ async fn result_page<T>(
         Ok(_) => Ok(redirect(&format!("{}?done={word}", path(id)), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, form)?;
-            shown(admin_ctx, id, None, FormResult::wrong(form, &problem)).await
+            webhook_page(admin_ctx, id, None, FormResult::refused(form, &problem)).await
         }
     }
 }
 
-/// Changes one, if it is as it was when the form was shown.
+/// Changes a webhook, if it still has the version that the form showed.
 pub(crate) async fn change(
     admin_ctx: AdminContext,
     Path(hook): Path<String>,
@@ -523,6 +544,7 @@ pub(crate) async fn change(
         events: Some(events_of(&form)),
         enabled: None,
     };
+
     let changed = match patch.parse(form.text("version").parse().ok()) {
         Ok(change) => apply(&admin_ctx, id, &form, &change).await,
         Err(failure) => Err(failure),
@@ -543,7 +565,7 @@ async fn apply(
     write(call).await.0.map(|_| ())
 }
 
-/// Gives one a new secret, and shows it.
+/// Gives a webhook a new secret, and shows it.
 pub(crate) async fn rotate(
     admin_ctx: AdminContext,
     Path(hook): Path<String>,
@@ -551,19 +573,22 @@ pub(crate) async fn rotate(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
+
     let rotated = async {
         let mut wrong = Vec::new();
-        let most = u16::try_from(MAX_OVERLAP_MS / HOUR_MS).expect("a few days");
-        let overlap_hours = number(&form, "overlap_hours", 0..=most, &mut wrong);
+        let hours_max = u16::try_from(MAX_OVERLAP_MS / HOUR_MS).expect("a few days");
+        let overlap_hours = number(&form, "overlap_hours", 0..=hours_max, &mut wrong);
         require_valid(wrong)?;
         let hours = RotateBody { overlap_hours }.parse()?;
+
         let keyed = form.write();
         let service = ctx.service();
         let call = || service.rotate_webhook_secret(admin, &keyed, id, hours);
         write(call).await.0
     };
+
     match rotated.await {
-        Ok(indexed) => one_with_secret(&admin_ctx, &indexed.value).await,
+        Ok(indexed) => page_with_secret(&admin_ctx, &indexed.value).await,
         Err(failure) => result_page::<()>(&admin_ctx, id, &form, Err(failure), "").await,
     }
 }
@@ -576,6 +601,7 @@ pub(crate) async fn replay(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
+
     let replayed = async {
         let mut wrong = Vec::new();
         let from_index = number(&form, "from_index", mesto_api::extract::LOG_INDEXES, &mut wrong);
@@ -583,11 +609,13 @@ pub(crate) async fn replay(
         let missing = || Failure::field("/from_index", "missing", "say from where on");
         let from_index = from_index.ok_or_else(missing)?;
         let index = ReplayBody { from_index }.parse()?;
+
         let keyed = form.write();
         let service = ctx.service();
         let call = || service.replay_webhook(admin, &keyed, id, index);
         write(call).await.0
     };
+
     result_page(&admin_ctx, id, &form, replayed.await, "replayed").await
 }
 
@@ -599,8 +627,10 @@ pub(crate) async fn decide(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
-    let (service, keyed) = (ctx.service(), form.write());
-    let own = |word: &str| format!("{}?done={word}", path(id));
+    let service = ctx.service();
+    let keyed = form.write();
+    let done = |word: &str| format!("{}?done={word}", path(id));
+
     match action.as_str() {
         "on" | "off" => {
             let enabled = action == "on";
@@ -611,22 +641,16 @@ pub(crate) async fn decide(
                 expected_version: None,
             };
             let word = if enabled { "on" } else { "off" };
-            write_and_redirect(ctx, &form, own(word), || {
-                service.change_webhook(admin, &keyed, id, change.clone())
-            })
-            .await
+            let call = || service.change_webhook(admin, &keyed, id, change.clone());
+            write_and_redirect(ctx, &form, done(word), call).await
         }
         "ping" => {
-            write_and_redirect(ctx, &form, own("pinged"), || {
-                service.ping_webhook(admin, &keyed, id)
-            })
-            .await
+            let call = || service.ping_webhook(admin, &keyed, id);
+            write_and_redirect(ctx, &form, done("pinged"), call).await
         }
         "remove" => {
-            write_and_redirect(ctx, &form, format!("{HOME}?done=removed"), || {
-                service.delete_webhook(admin, &keyed, id)
-            })
-            .await
+            let call = || service.delete_webhook(admin, &keyed, id);
+            write_and_redirect(ctx, &form, format!("{HOME}?done=removed"), call).await
         }
         _ => Err(Failure::NotFound("page").into()),
     }

@@ -34,10 +34,10 @@ pub(crate) async fn show(
     Path((space, hall)): Path<(String, String)>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    shown(&admin_ctx, (&space, &hall), query.as_deref(), None).await
+    image_page(&admin_ctx, (&space, &hall), query.as_deref(), None).await
 }
 
-async fn shown(
+async fn image_page(
     admin_ctx: &AdminContext,
     (space, hall): (&str, &str),
     query: Option<&str>,
@@ -45,6 +45,7 @@ async fn shown(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let found = read(|consistency| ctx.service().floor(admin, consistency, space, hall)).await?;
+
     let locale = &ctx.locale;
     let hall = &found.indexed.value.hall;
     let title = locale.t("hall-image");
@@ -69,6 +70,7 @@ async fn shown(
             }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, title, &main)
         .at_index(found.indexed.index, found.stale)
@@ -84,17 +86,20 @@ pub(crate) async fn change(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
-    let (service, keyed, place) = (ctx.service(), form.write(), (&*space, &*hall));
+    let service = ctx.service();
+    let keyed = form.write();
+    let place = (&*space, &*hall);
+
     let changed = if form.optional("remove").is_some() {
-        let removed = write(|| service.remove_hall_image(admin, &keyed, place));
-        removed.await.0.map(|_| None)
+        write(|| service.remove_hall_image(admin, &keyed, place)).await.0.map(|_| None)
     } else if let Some(file) = upload.file("image") {
-        let put = write(|| service.put_hall_image(admin, &keyed, place, file.bytes.clone()));
-        put.await.0.map(|put| hall_image_url(&put.value.0))
+        let call = || service.put_hall_image(admin, &keyed, place, file.bytes.clone());
+        write(call).await.0.map(|put| hall_image_url(&put.value.0))
     } else {
         Err(Failure::field("/image", "missing_image", "choose a file"))
     };
-    let wants_json = headers.get(header::ACCEPT).is_some_and(|it| it == "application/json");
+
+    let wants_json = headers.get(header::ACCEPT).is_some_and(|accept| accept == "application/json");
     match changed {
         Ok(url) if wants_json => Ok(Json(json!({"url": url})).into_response()),
         Err(failure) if wants_json => Ok(problem_json(ctx, &failure.into())),
@@ -104,7 +109,7 @@ pub(crate) async fn change(
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
-            shown(&admin_ctx, place, None, Some(&problem)).await
+            image_page(&admin_ctx, place, None, Some(&problem)).await
         }
     }
 }

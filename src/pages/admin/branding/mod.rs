@@ -33,22 +33,24 @@ const DEFAULT_ACCENT: &str = "#0d6854";
 pub(super) const IMAGE_TYPES: &str = "image/png,image/jpeg,image/webp";
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    shown(&admin_ctx, query.as_deref(), None).await
+    branding_page(&admin_ctx, query.as_deref(), None).await
 }
 
-async fn shown(
+async fn branding_page(
     admin_ctx: &AdminContext,
     query: Option<&str>,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let read = read(|consistency| ctx.service().branding(admin, consistency)).await?;
+
     let title = ctx.locale.t("branding");
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (title) } }
         (branding_form(ctx, &read.indexed.value, sent))
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Branding, title, &main)
         .at_index(read.indexed.index, read.stale)
@@ -56,23 +58,22 @@ async fn shown(
         .show(ctx))
 }
 
-fn branding_form(ctx: &PageContext, now: &Branding, sent: Option<(&Form, &Problem)>) -> Markup {
+fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
-    let field = |name, kind, (label, hint), now: &str| {
+
+    let field = |name, kind, (label, hint), stored: &str| {
         let field = FormField {
             name,
             label: locale.t(label),
             kind,
-            hint: draft.clash(name, now, now).or_else(|| Some(locale.t(hint))),
-            value: draft.value(name, now),
+            hint: draft.clash(name, stored, stored).or_else(|| Some(locale.t(hint))),
+            value: draft.value(name, stored),
             required: false,
         };
-        html! { (field.show(ctx, problem)) (draft.shown(name, [now])) }
+        html! { (field.show(ctx, problem)) (draft.shown(name, [stored])) }
     };
-    let name = now.name.as_ref().map_or("", |name| name.as_str());
-    let accent = now.accent.map_or(DEFAULT_ACCENT.to_owned(), |it| it.to_string());
     let remove = |name: &str, label: &str| {
         let is_ticked = sent.is_some_and(|(form, _)| form.optional(name).is_some());
         html! {
@@ -82,21 +83,28 @@ fn branding_form(ctx: &PageContext, now: &Branding, sent: Option<(&Form, &Proble
             }
         }
     };
+
+    let name = current.name.as_ref().map_or("", |name| name.as_str());
+    let accent = current.accent.map_or(DEFAULT_ACCENT.to_owned(), |accent| accent.to_string());
+
     html! {
         form.card.stack.settings method="post" action="/admin/branding"
             enctype="multipart/form-data"
         {
             (ctx.hidden_fields())
-            (draft.version("version", now.version))
+            (draft.version("version", current.version))
             (error_summary(ctx, problem))
+
             (field("name", "text", ("branding-name", "branding-name-hint"), name))
             (field("accent_color", "color", ("branding-accent", "branding-accent-hint"), &accent))
-            @if now.accent.is_some() { (remove("reset_accent", "branding-accent-reset")) }
+            @if current.accent.is_some() { (remove("reset_accent", "branding-accent-reset")) }
+
             (image_input(locale, "logo", "branding-logo"))
-            @if let Some(logo) = now.logo {
+            @if let Some(logo) = current.logo {
                 img.logo.large src=(logo_url(logo)) alt=(locale.t("branding-logo"));
                 (remove("remove_logo", "branding-logo-remove"))
             }
+
             button.main { (locale.t("save")) }
         }
     }
@@ -128,6 +136,7 @@ pub(crate) async fn change(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
+
     let is_reset = form.optional("reset_accent").is_some();
     let accent = form.optional("accent_color");
     let document = BrandingDocument {
@@ -135,21 +144,26 @@ pub(crate) async fn change(
         accent_color: accent.filter(|accent| !is_reset && accent != DEFAULT_ACCENT),
         logo: None,
     };
+
+    // `None` keeps the logo, and `Some(None)` removes it.
     let logo = match upload.file("logo") {
         Some(file) => Some(Some(file.bytes.clone())),
         None => form.optional("remove_logo").map(|_| None),
     };
+
     let changed = async {
         let change = document.parse(form.text("version").parse().ok())?;
-        let (change, keyed) = (BrandingChange { logo, ..change }, form.write());
+        let change = BrandingChange { logo, ..change };
+        let keyed = form.write();
         let call = || ctx.service().change_branding(admin, &keyed, change.clone());
         write(call).await.0
     };
+
     match changed.await {
         Ok(_) => Ok(redirect("/admin/branding?done=saved", Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
-            shown(&admin_ctx, None, Some((form, &problem))).await
+            branding_page(&admin_ctx, None, Some((form, &problem))).await
         }
     }
 }

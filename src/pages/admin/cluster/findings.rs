@@ -9,6 +9,7 @@ use crate::{
     shared::{context::PageContext, i18n},
 };
 
+/// Renders how many failures the cluster tolerates, and the age of the backup.
 pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
@@ -24,7 +25,8 @@ pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
             locale.t_with("doctor-backup-behind", &[("age", age.into())])
         }
     };
-    let base = diagnosis.backup.map(|backup| backup.base_time_ms);
+    let base_time_ms = diagnosis.backup.map(|backup| backup.base_time_ms);
+
     html! {
         dl.strip.outlook {
             div {
@@ -32,7 +34,7 @@ pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
                 dd #tolerated { (diagnosis.failures_tolerated) }
             }
             div { dt { (locale.t("doctor-backup")) } dd #backup-age { (age) } }
-            @if let Some(at) = base.filter(|at| *at > 0) {
+            @if let Some(at) = base_time_ms.filter(|at| *at > 0) {
                 div {
                     dt { (locale.t("doctor-backup-base")) }
                     dd { (moment(ctx, Instant::from_ms(at), &utc)) " UTC" }
@@ -44,8 +46,8 @@ pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
 
 /// The findings of one severity, as items of a list.
 pub(super) fn items(ctx: &PageContext, diagnosis: &Diagnosis, severity: Severity) -> Markup {
-    let findings = diagnosis.findings.iter();
-    html! { @for finding in findings.filter(|it| it.severity == severity) { (item(ctx, finding)) } }
+    let findings = diagnosis.findings.iter().filter(|finding| finding.severity == severity);
+    html! { @for finding in findings { (item(ctx, finding)) } }
 }
 
 fn item(ctx: &PageContext, finding: &Finding) -> Markup {
@@ -59,6 +61,7 @@ fn item(ctx: &PageContext, finding: &Finding) -> Markup {
         "mail_outage" => Some("mail-settings"),
         _ => None,
     };
+
     html! {
         li.verdict.bad[is_problem].advice[!is_problem] data-kind=(finding.kind) {
             strong { (title.unwrap_or_else(|| locale.t("finding-other"))) }

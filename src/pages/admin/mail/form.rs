@@ -40,7 +40,7 @@ pub(super) const NAMES: [&str; 11] = [
 
 /// A digest of the stored values, by which a form detects that another user has saved first. Secrets have no value here.
 pub(super) fn version(view: &ConfigView) -> String {
-    let stored = NAMES.map(|name| setting(view, name).and_then(|it| it.stored.as_ref()));
+    let stored = NAMES.map(|name| setting(view, name).and_then(|setting| setting.stored.as_ref()));
     blake3::hash(format!("{stored:?}").as_bytes()).to_hex()[..16].to_owned()
 }
 
@@ -53,13 +53,145 @@ pub(super) fn show(
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
-    let line = |key: &str, kind, label: &str, hint: Option<&str>, required| {
-        let now = provider.initial(view, key);
-        let (name, now) = match key {
-            TOKEN_URL => ("tenant", tenant(&now).to_owned()),
-            "public_url" if now.is_empty() => (key, ctx.origin()),
-            _ => (key, now),
+    let fields = Fields { ctx, view, provider, sent };
+    let is_preset = provider != MailProvider::Smtp;
+    let from_hint = if is_preset { "mail-from-hint-mailbox" } else { "mail-from-hint" };
+
+    html! {
+        form method="post" action=(PATH) {
+            fieldset.stack disabled[is_blocked(view)] {
+                (ctx.hidden_fields())
+                input type="hidden" name="provider" value=(provider.name());
+                (draft.version("version", version(view)))
+                @if let Some(problem) = problem { (alert(ctx, "mail-not-saved", problem)) }
+
+                (fields.sign_in())
+                (fields.field("from", "text", "mail-from", Some(from_hint), !is_preset))
+                (fields.field(
+                    "public_url",
+                    "text",
+                    "mail-public-url",
+                    Some("mail-public-url-hint"),
+                    false,
+                ))
+                @if is_preset {
+                    details open[problem.is_some() || is_locked(view, "smtp_host")] {
+                        summary { (locale.t("mail-advanced")) }
+                        div.stack { (fields.server()) }
+                    }
+                }
+
+                p.actions {
+                    button.main { (locale.t("mail-save")) }
+                    span.fine { (locale.t("mail-save-hint")) }
+                }
+            }
+        }
+    }
+}
+
+/// Renders the fields of one provider's form.
+struct Fields<'a> {
+    ctx: &'a PageContext,
+    view: &'a ConfigView,
+    provider: MailProvider,
+    /// A form that was refused, and why.
+    sent: Option<(&'a Form, &'a Problem)>,
+}
+
+impl Fields<'_> {
+    /// Renders the provider's instructions, and the fields with which Mesto signs in to it.
+    fn sign_in(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        let id_field = |key, label| self.field(key, "text", label, Some("mail-id-hint"), true);
+
+        match self.provider {
+            MailProvider::Smtp => html! {
+                p { (locale.t("mail-smtp-how")) }
+                (self.server())
+                div.columns {
+                    (self.field("smtp_user", "text", "mail-user", Some("mail-user-hint"), false))
+                    (self.secret(PASSWORD, "password", "mail-secret-hint"))
+                }
+            },
+            MailProvider::Gmail => html! {
+                p {
+                    (locale.t("mail-gmail-how")) " "
+                    a href="https://myaccount.google.com/apppasswords" rel="noreferrer" {
+                        "myaccount.google.com/apppasswords"
+                    }
+                }
+                div.columns {
+                    (self.field("smtp_user", "email", "mail-mailbox", None, true))
+                    (self.secret(PASSWORD, "mail-app-password", "mail-secret-hint"))
+                }
+            },
+            MailProvider::Microsoft => html! {
+                p { (locale.t("mail-microsoft-how")) }
+                (microsoft_steps(self.ctx))
+                (self.field("smtp_user", "email", "mail-mailbox", None, true))
+                div.columns {
+                    (id_field(TOKEN_URL, "mail-tenant"))
+                    (id_field(CLIENT_ID, "mail-client-id"))
+                }
+                (self.secret(CLIENT_SECRET, "sso-client-secret", "mail-client-secret-hint"))
+            },
+        }
+    }
+
+    /// Renders the server's host, port and encryption.
+    fn server(&self) -> Markup {
+        let Self { ctx, view, provider, sent } = *self;
+        let locale = &ctx.locale;
+        let host_hint = (provider == MailProvider::Smtp).then_some("mail-host-hint");
+        let modes = [
+            ("starttls", "mail-tls-starttls"),
+            ("tls", "mail-tls-implicit"),
+            ("none", "mail-tls-none"),
+        ];
+        let modes = modes.map(|(mode, id)| (mode.to_owned(), locale.t(id)));
+
+        // A browser does not send a disabled field, so a locked one cannot take its value from `sent`.
+        let tls_is_locked = is_locked(view, "smtp_tls");
+        let tls_draft = Draft::new(ctx, if tls_is_locked { None } else { sent });
+
+        html! {
+            (self.field("smtp_host", "text", "mail-host", host_hint, true))
+            div.columns {
+                (self.field("smtp_port", "number", "mail-port", None, true))
+                fieldset disabled[tls_is_locked] {
+                    (tls_draft.choice(
+                        "smtp_tls",
+                        &locale.t("mail-tls"),
+                        modes,
+                        &provider.initial(view, "smtp_tls"),
+                    ))
+                }
+            }
+        }
+    }
+
+    /// Renders the field of a key. It is disabled if this node's file or environment sets the key.
+    fn field(
+        &self,
+        key: &str,
+        kind: &str,
+        label: &str,
+        hint: Option<&str>,
+        required: bool,
+    ) -> Markup {
+        let Self { ctx, view, provider, sent } = *self;
+        let locale = &ctx.locale;
+        let draft = Draft::new(ctx, sent);
+        let problem = sent.map(|(_, problem)| problem);
+
+        let initial = provider.initial(view, key);
+        let (name, current) = match key {
+            TOKEN_URL => ("tenant", tenant(&initial).to_owned()),
+            "public_url" if initial.is_empty() => (key, ctx.origin()),
+            _ => (key, initial),
         };
+
         let is_locked = is_locked(view, key);
         let hint = if is_locked { Some("mail-locked") } else { hint };
         let field = FormField {
@@ -68,21 +200,26 @@ pub(super) fn show(
             kind,
             value: match kind {
                 "password" => String::new(),
-                _ if is_locked => now.clone(),
-                _ => draft.value(name, &now),
+                _ if is_locked => current.clone(),
+                _ => draft.value(name, &current),
             },
-            hint: (draft.clash(name, &now, &now)).or_else(|| hint.map(|id| locale.t(id))),
+            hint: (draft.clash(name, &current, &current)).or_else(|| hint.map(|id| locale.t(id))),
             required,
         };
+
         html! {
             fieldset disabled[is_locked] {
                 (field.show(ctx, problem))
-                @if kind != "password" { (draft.shown(name, [now.as_str()])) }
+                @if kind != "password" { (draft.shown(name, [current.as_str()])) }
             }
         }
-    };
-    let secret = |key, label, hint| {
-        // A refused form comes back without it, and must not be saved with the old one by oversight.
+    }
+
+    /// Renders the field of a secret, which never shows a value.
+    fn secret(&self, key: &str, label: &str, hint: &str) -> Markup {
+        let Self { view, provider, sent, .. } = *self;
+
+        // A refused form comes back without the secret, and must not be saved with the old one by oversight.
         let was_typed = sent.is_some_and(|(form, _)| form.optional(key).is_some());
         let is_kept = is_set(view, key) && provider == MailProvider::in_use(view);
         let hint = match (was_typed, is_kept) {
@@ -90,94 +227,9 @@ pub(super) fn show(
             (_, true) => "mail-secret-kept",
             _ => hint,
         };
+
         let is_needed = provider != MailProvider::Smtp && (was_typed || !is_kept);
-        line(key, "password", label, Some(hint), is_needed)
-    };
-    let modes = [
-        ("starttls", "mail-tls-starttls"),
-        ("tls", "mail-tls-implicit"),
-        ("none", "mail-tls-none"),
-    ];
-    let modes = modes.map(|(mode, id)| (mode.to_owned(), locale.t(id)));
-    let tls_is_locked = is_locked(view, "smtp_tls");
-    let tls_draft = Draft::new(ctx, sent.filter(|_| !tls_is_locked));
-    let server = html! {
-        (line(
-            "smtp_host",
-            "text",
-            "mail-host",
-            (provider == MailProvider::Smtp).then_some("mail-host-hint"),
-            true,
-        ))
-        div.columns {
-            (line("smtp_port", "number", "mail-port", None, true))
-            fieldset disabled[tls_is_locked] {
-                (tls_draft.choice(
-                    "smtp_tls",
-                    &locale.t("mail-tls"),
-                    modes,
-                    &provider.initial(view, "smtp_tls"),
-                ))
-            }
-        }
-    };
-    let from_hint = match provider {
-        MailProvider::Smtp => "mail-from-hint",
-        _ => "mail-from-hint-mailbox",
-    };
-    html! {
-        form method="post" action=(PATH) {
-            fieldset.stack disabled[is_blocked(view)] {
-                (ctx.hidden_fields())
-                input type="hidden" name="provider" value=(provider.name());
-                (draft.version("version", version(view)))
-                @if let Some(problem) = problem { (alert(ctx, "mail-not-saved", problem)) }
-                @match provider {
-                    MailProvider::Smtp => {
-                        p { (locale.t("mail-smtp-how")) }
-                        (server)
-                        div.columns {
-                            (line("smtp_user", "text", "mail-user", Some("mail-user-hint"), false))
-                            (secret(PASSWORD, "password", "mail-secret-hint"))
-                        }
-                    }
-                    MailProvider::Gmail => {
-                        p {
-                            (locale.t("mail-gmail-how")) " "
-                            a href="https://myaccount.google.com/apppasswords" rel="noreferrer" {
-                                "myaccount.google.com/apppasswords"
-                            }
-                        }
-                        div.columns {
-                            (line("smtp_user", "email", "mail-mailbox", None, true))
-                            (secret(PASSWORD, "mail-app-password", "mail-secret-hint"))
-                        }
-                    }
-                    MailProvider::Microsoft => {
-                        p { (locale.t("mail-microsoft-how")) }
-                        (microsoft_steps(ctx))
-                        (line("smtp_user", "email", "mail-mailbox", None, true))
-                        div.columns {
-                            (line(TOKEN_URL, "text", "mail-tenant", Some("mail-id-hint"), true))
-                            (line(CLIENT_ID, "text", "mail-client-id", Some("mail-id-hint"), true))
-                        }
-                        (secret(CLIENT_SECRET, "sso-client-secret", "mail-client-secret-hint"))
-                    }
-                }
-                (line("from", "text", "mail-from", Some(from_hint), provider == MailProvider::Smtp))
-                (line("public_url", "text", "mail-public-url", Some("mail-public-url-hint"), false))
-                @if provider != MailProvider::Smtp {
-                    details open[problem.is_some() || is_locked(view, "smtp_host")] {
-                        summary { (locale.t("mail-advanced")) }
-                        div.stack { (server) }
-                    }
-                }
-                p.actions {
-                    button.main { (locale.t("mail-save")) }
-                    span.fine { (locale.t("mail-save-hint")) }
-                }
-            }
-        }
+        self.field(key, "password", label, Some(hint), is_needed)
     }
 }
 
@@ -209,11 +261,11 @@ pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, 
     let provider = MailProvider::named(&form.text("provider")).unwrap_or(MailProvider::Smtp);
     let is_oauth = provider == MailProvider::Microsoft;
     let is_preset = provider != MailProvider::Smtp;
-    let typed = |name: &str| match is_locked(view, name) {
-        true => value(view, name),
-        false => text::clean(&form.text(name)),
+    let typed = |name: &str| {
+        if is_locked(view, name) { value(view, name) } else { text::clean(&form.text(name)) }
     };
     let user = typed("smtp_user");
+
     let mut changes = SettingChanges::new();
     let mut errors = Vec::new();
     for name in NAMES.into_iter().filter(|name| !is_locked(view, name)) {
@@ -222,7 +274,7 @@ pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, 
             TOKEN_URL | CLIENT_ID | CLIENT_SECRET => is_oauth,
             _ => true,
         };
-        let is_secret = matches!(name, PASSWORD | CLIENT_SECRET);
+
         let new = match name {
             PASSWORD if !is_oauth && !is_used && form.optional(name).is_some() => {
                 errors.push(FieldError::new("/smtp_user", "empty", "is needed"));
@@ -240,13 +292,17 @@ pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, 
             }),
             _ => typed(name),
         };
+
         let is_needed = match name {
             "smtp_host" | "smtp_port" | "smtp_tls" | CLIENT_ID => is_used,
             "smtp_user" => is_preset,
             "from" => !is_preset,
             _ => false,
         };
-        let is_stored = setting(view, name).is_some_and(|it| it.stored.is_some());
+
+        // A blank field removes the stored value, except that a blank secret in use keeps it.
+        let is_secret = matches!(name, PASSWORD | CLIENT_SECRET);
+        let is_stored = setting(view, name).is_some_and(|setting| setting.stored.is_some());
         let key = format!("mail.{name}");
         if !new.is_empty() {
             if is_secret || new != value(view, name) {
@@ -258,7 +314,8 @@ pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, 
             changes.insert(key, Value::Null);
         }
     }
-    errors.is_empty().then_some(changes).ok_or(errors)
+
+    if errors.is_empty() { Ok(changes) } else { Err(errors) }
 }
 
 /// Points the service's errors at the form's fields. A server that cannot be used is not the fault of one field.
@@ -275,10 +332,14 @@ pub(super) fn problem(mut errors: Vec<FieldError>) -> Problem {
             None => continue,
         };
     }
+
     // In other forms, a malformed `from` is a date.
-    for error in errors.iter_mut().filter(|it| it.pointer == "/from" && it.code == "malformed") {
+    for error in
+        errors.iter_mut().filter(|error| error.pointer == "/from" && error.code == "malformed")
+    {
         error.code = "not_an_address";
         error.expected = Some(mesto_service::text::Expected::Address);
     }
+
     Failure::Fields(errors).into()
 }

@@ -34,7 +34,8 @@ pub(super) const PATH: &str = "/admin/mail";
 
 /// The event that the page responds to.
 #[derive(Clone, Copy)]
-enum After<'a> {
+enum Trigger<'a> {
+    /// The page was opened, with this query.
     Opening(&'a str),
     /// The settings were not saved.
     Refusal(&'a Form, &'a Problem),
@@ -44,7 +45,7 @@ enum After<'a> {
 
 /// Warns an administrator if emails are not delivered. Other users cannot fix that, so they see no warning.
 pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
-    let is_admin = ctx.caller().is_some_and(|it| it.role == Role::Admin);
+    let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
     html! {
         @if is_admin && !ctx.service().has_mail_server() {
             div.banner.moving #no-mail {
@@ -59,7 +60,7 @@ pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
 }
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    render(&admin_ctx, After::Opening(&query.unwrap_or_default())).await
+    render(&admin_ctx, Trigger::Opening(&query.unwrap_or_default())).await
 }
 
 pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -67,6 +68,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
     let service = ctx.service();
     let view = read(|consistency| service.cluster_config(admin, consistency)).await?;
     let view = &view.indexed.value;
+
     let problem = match form::changes(view, &form) {
         _ if is_blocked(view) => Problem::new(Code::ClusterRefused, "the operator must act first"),
         Ok(changes) if !changes.is_empty() && form.text("version") != form::version(view) => {
@@ -83,7 +85,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         }
         Err(errors) => form::problem(errors),
     };
-    render(&admin_ctx, After::Refusal(&form, &problem)).await
+
+    render(&admin_ctx, Trigger::Refusal(&form, &problem)).await
 }
 
 /// Sends the test email. It is not a write, so it is never repeated.
@@ -99,39 +102,45 @@ pub(crate) async fn test(admin_ctx: AdminContext, form: Form) -> PageResult {
         },
         Err(error) => Err(form::problem(vec![error.at("/to")])),
     };
-    render(&admin_ctx, After::Test(&form, &result)).await
+
+    render(&admin_ctx, Trigger::Test(&form, &result)).await
 }
 
-/// Whether this node's file keeps it from using any mail server.
+/// Whether this node's file or environment sets a transport other than SMTP.
 fn is_kept_off(view: &ConfigView) -> bool {
     provider::is_locked(view, "transport") && value(view, "transport") != "smtp"
 }
 
+/// Whether the form cannot be saved until the operator has acted.
 fn is_blocked(view: &ConfigView) -> bool {
     view.needs_upgrade || is_kept_off(view)
 }
 
-async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
+async fn render(admin_ctx: &AdminContext, trigger: Trigger<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
     let found = read(|consistency| service.cluster_config(admin, consistency)).await?;
     let view = &found.indexed.value;
-    let (query, sent, problem) = match after {
-        After::Opening(query) => (query, None, None),
-        After::Refusal(form, problem) => ("", Some((form, problem)), Some(problem)),
-        After::Test(_, result) => ("", None, result.as_ref().err()),
+
+    let (query, sent, problem) = match trigger {
+        Trigger::Opening(query) => (query, None, None),
+        Trigger::Refusal(form, problem) => ("", Some((form, problem)), Some(problem)),
+        Trigger::Test(_, result) => ("", None, result.as_ref().err()),
     };
-    let asked = sent.map(|(form, _)| form.text("provider"));
-    let asked = asked.or_else(|| links::parameter(query, "provider"));
-    let provider = asked.and_then(|name| MailProvider::named(&name));
-    let provider = provider.unwrap_or_else(|| MailProvider::in_use(view));
+    let provider = sent
+        .map(|(form, _)| form.text("provider"))
+        .or_else(|| links::parameter(query, "provider"))
+        .and_then(|name| MailProvider::named(&name))
+        .unwrap_or_else(|| MailProvider::in_use(view));
+
     let has_server = value(view, "transport") == "smtp";
     let me = service.me(caller, Consistency::LOCAL).await?.value;
     let own_address = me.email.map(String::from).unwrap_or_default();
-    let is_saved = links::parameter(query, "done").is_some_and(|it| it == "saved");
+    let is_saved = links::parameter(query, "done").is_some_and(|done| done == "saved");
     // A refused form goes first, so that its error is seen without scrolling.
-    let shows_test = matches!(after, After::Test(..)) || (has_server && sent.is_none());
+    let shows_test = matches!(trigger, Trigger::Test(..)) || (has_server && sent.is_none());
+
     let main = html! {
         div.mail {
             @if is_saved && has_server {
@@ -152,7 +161,9 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
                 p.lead { (locale.t("mail-why")) }
             }
             (obstacles(ctx, view))
-            @if shows_test { (test_form(ctx, own_address, after)) }
+
+            @if shows_test { (test_form(ctx, own_address, trigger)) }
+
             section.card.stack {
                 h2 { (locale.t("mail-server")) }
                 nav.tabs aria-label=(locale.t("mail-server")) {
@@ -166,19 +177,22 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
                 }
                 (form::show(ctx, view, provider, sent))
             }
+
             p.links.onward {
                 a href="/admin/setup" { (locale.t("setup-guide")) }
                 a href="/admin/letters" { (locale.t("mail-outbox")) }
             }
         }
     };
-    let status = problem.map_or(StatusCode::OK, |it| it.code().status());
-    let page = page(ctx, Section::Emails, locale.t("mail-settings"), &main);
-    let page = page.at_index(found.indexed.index, found.stale);
-    Ok(page.status(status).show(ctx))
+
+    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
+    Ok(page(ctx, Section::Emails, locale.t("mail-settings"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status)
+        .show(ctx))
 }
 
-/// The things that only the operator can put right.
+/// Renders the obstacles that only the operator can remove.
 fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
     let locale = &ctx.locale;
     let notice = |id: &str, detail: Markup| {
@@ -186,12 +200,17 @@ fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
             div.banner.moving { p { (locale.t(id)) " " (detail) } }
         }
     };
-    let overridden = view.settings.iter().filter_map(|setting| {
-        let name = setting.key.strip_prefix("mail.")?;
-        let nodes = overriding_nodes(view, name).filter(|_| form::NAMES.contains(&name))?;
-        Some((&setting.key, nodes))
-    });
-    let overridden: Vec<_> = overridden.collect();
+
+    let overridden: Vec<_> = view
+        .settings
+        .iter()
+        .filter_map(|setting| {
+            let name = setting.key.strip_prefix("mail.")?;
+            let nodes = overriding_nodes(view, name)?;
+            form::NAMES.contains(&name).then_some((&setting.key, nodes))
+        })
+        .collect();
+
     html! {
         @if view.needs_upgrade {
             (notice("mail-needs-upgrade", html! { code { "mesto cluster upgrade" } }))
@@ -219,13 +238,14 @@ fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
     }
 }
 
-fn test_form(ctx: &PageContext, own_address: String, after: After<'_>) -> Markup {
+fn test_form(ctx: &PageContext, own_address: String, trigger: Trigger<'_>) -> Markup {
     let locale = &ctx.locale;
-    let (to, result) = match after {
-        After::Test(form, result) => (form.text("to"), Some(result)),
+    let (to, result) = match trigger {
+        Trigger::Test(form, result) => (form.text("to"), Some(result)),
         _ => (own_address, None),
     };
     let problem = result.and_then(|result| result.as_ref().err());
+
     let field = FormField {
         name: "to",
         label: locale.t("mail-test-to"),
@@ -234,6 +254,7 @@ fn test_form(ctx: &PageContext, own_address: String, after: After<'_>) -> Markup
         hint: None,
         required: true,
     };
+
     html! {
         form.card.stack method="post" action={ (PATH) "/test" } {
             (ctx.hidden_fields())
@@ -250,6 +271,7 @@ fn test_form(ctx: &PageContext, own_address: String, after: After<'_>) -> Markup
                 }
             }
             @if let Some(problem) = problem { (alert(ctx, "mail-test-failed", problem)) }
+
             (field.show(ctx, problem))
             p.actions { button { (locale.t("mail-test-send")) } }
         }
@@ -260,18 +282,20 @@ fn test_form(ctx: &PageContext, own_address: String, after: After<'_>) -> Markup
 fn alert(ctx: &PageContext, title: &str, problem: &Problem) -> Markup {
     let locale = &ctx.locale;
     let errors = problem.errors();
-    let report = errors.iter().find(|it| it.code == "unreachable");
+    let report = errors.iter().find(|error| error.code == "unreachable");
     let advice = match report {
         Some(report) => SmtpProblem::of_report(&report.detail).map(advice),
         None if problem.code() == Code::VersionMismatch => Some("mail-changed-meanwhile"),
         None if errors.is_empty() => Some("mail-ask-operator"),
         None => Some("mail-check-fields"),
     };
+
     // An error about a key that the form lacks would be shown nowhere else.
-    let is_unplaced = |it: &&FieldError| {
-        let name = it.pointer.trim_start_matches('/');
+    let is_unplaced = |error: &&FieldError| {
+        let name = error.pointer.trim_start_matches('/');
         !form::NAMES.contains(&name) && !matches!(name, "to" | "tenant")
     };
+
     html! {
         div.alert role="alert" {
             strong { (locale.t(title)) }

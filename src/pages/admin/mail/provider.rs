@@ -27,7 +27,7 @@ impl MailProvider {
     }
 
     pub(super) fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.name() == name)
+        Self::ALL.into_iter().find(|provider| provider.name() == name)
     }
 
     pub(super) const fn title(self) -> &'static str {
@@ -54,6 +54,7 @@ impl MailProvider {
         if is_set(view, name) && (is_shared || self == Self::in_use(view)) {
             return value(view, name);
         }
+
         let preset = match (name, self) {
             ("smtp_host", Self::Gmail) => GMAIL_HOST,
             ("smtp_host", Self::Microsoft) => MICROSOFT_HOST,
@@ -77,7 +78,7 @@ pub(super) fn setting<'a>(view: &'a ConfigView, name: &str) -> Option<&'a Settin
 
 /// The value on this node; empty if there is none, and for a secret.
 pub(super) fn value(view: &ConfigView, name: &str) -> String {
-    match setting(view, name).map(|it| &it.value) {
+    match setting(view, name).map(|setting| &setting.value) {
         None | Some(Value::Null) => String::new(),
         Some(Value::String(text)) => text.clone(),
         Some(other) => other.to_string(),
@@ -85,12 +86,12 @@ pub(super) fn value(view: &ConfigView, name: &str) -> String {
 }
 
 pub(super) fn is_set(view: &ConfigView, name: &str) -> bool {
-    setting(view, name).is_some_and(|it| it.source != SettingSource::Default)
+    setting(view, name).is_some_and(|setting| setting.source != SettingSource::Default)
 }
 
 /// Whether this node's file or environment sets the key, so that the page cannot.
 pub(super) fn is_locked(view: &ConfigView, name: &str) -> bool {
-    setting(view, name).is_some_and(|it| it.source.is_local())
+    setting(view, name).is_some_and(|setting| setting.source.is_local())
 }
 
 /// The nodes whose file or environment sets the key, such as `1, 3`.
@@ -106,7 +107,7 @@ pub(super) fn token_url(tenant: &str) -> Option<String> {
         return Some(tenant.to_owned());
     }
     let is_label = |label: &str| {
-        !label.is_empty() && label.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-')
+        !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     };
     let url = format!("{}{tenant}{}", TOKEN_URL.0, TOKEN_URL.1);
     tenant.split('.').all(is_label).then_some(url)
@@ -114,9 +115,10 @@ pub(super) fn token_url(tenant: &str) -> Option<String> {
 
 /// The inverse of [`token_url`].
 pub(super) fn tenant(token_url: &str) -> &str {
-    let rest = token_url.strip_prefix(TOKEN_URL.0);
-    let tenant = rest.and_then(|rest| rest.strip_suffix(TOKEN_URL.1));
-    tenant.unwrap_or(token_url)
+    token_url
+        .strip_prefix(TOKEN_URL.0)
+        .and_then(|rest| rest.strip_suffix(TOKEN_URL.1))
+        .unwrap_or(token_url)
 }
 
 #[cfg(test)]

@@ -3,9 +3,12 @@
 mod form;
 
 use axum::extract::{Path, RawQuery};
-use maud::html;
+use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::{accounts::sso::free_number, ids::ProviderId};
+use mesto_booking::{
+    accounts::sso::{Provider, free_number},
+    ids::ProviderId,
+};
 use mesto_service::{Failure, accounts::sso::sign_in_path};
 
 use super::{
@@ -19,6 +22,7 @@ use crate::{
     PageResult,
     shared::{
         calls::{read, write},
+        context::PageContext,
         form::Form,
         layout::redirect,
         links,
@@ -43,57 +47,27 @@ async fn list_page(
     let service = ctx.service();
     let locale = &ctx.locale;
     let found = read(|consistency| service.providers(admin, consistency)).await?;
-    let passwords = read(|consistency| service.allows_passwords(admin, consistency)).await?;
+    let allows_passwords =
+        read(|consistency| service.allows_passwords(admin, consistency)).await?.indexed.value;
+
+    // A new provider needs a free number, so there is no form without one.
     let providers = &found.indexed.value;
-    let passwords = passwords.indexed.value;
     let fields = match free_number(providers) {
         Some(number) => Some(form::fields(admin_ctx, number, None, sent).await?),
         None => None,
     };
+
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("sso")) } }
         p.lead { (locale.t("sso-why")) }
         @if !providers.is_empty() {
             div.cards {
-                @for provider in providers {
-                    section.card.provider {
-                        h2 {
-                            a href={ "/admin/identity-providers/" (provider.id) } {
-                                (provider.settings.name)
-                            }
-                        }
-                        p.fine { (provider.settings.issuer) }
-                        @if provider.settings.domains.is_empty() {
-                            p { (locale.t("sso-no-domains")) }
-                        }
-                        p {
-                            a.button.small
-                                href=(links::with_query(
-                                    &sign_in_path(provider.number),
-                                    [("next", "/profile".to_owned())],
-                                ))
-                            {
-                                (locale.t("sso-test"))
-                            }
-                        }
-                    }
-                }
-                form.card.stack method="post" action="/admin/password-sign-in" data-send {
-                    (ctx.hidden_fields())
-                    h2 { (locale.t("sso-passwords")) }
-                    input type="hidden" name="enabled" value=(!passwords);
-                    p { (locale.t(if passwords { "sso-passwords-are-on" } else { "sso-only" })) }
-                    p.fine {
-                        (locale.t("sso-passwords-way-back")) " "
-                        code { "mesto admin passwords on" }
-                    }
-                    button {
-                        (locale.t(if passwords { "sso-passwords-off" } else { "sso-passwords-on" }))
-                    }
-                }
+                @for provider in providers { (provider_card(ctx, provider)) }
+                (passwords_form(ctx, allows_passwords))
             }
         }
+
         @if let Some(fields) = fields {
             form.card.stack.settings method="post" action="/admin/identity-providers" {
                 h2 { (locale.t("sso-add")) }
@@ -102,10 +76,47 @@ async fn list_page(
             }
         }
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
-    let page =
-        page(ctx, Section::Sso, locale.t("sso"), &main).at_index(found.indexed.index, found.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page(ctx, Section::Sso, locale.t("sso"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+fn provider_card(ctx: &PageContext, provider: &Provider) -> Markup {
+    let locale = &ctx.locale;
+    let test_link =
+        links::with_query(&sign_in_path(provider.number), [("next", "/profile".to_owned())]);
+
+    html! {
+        section.card.provider {
+            h2 {
+                a href={ "/admin/identity-providers/" (provider.id) } { (provider.settings.name) }
+            }
+            p.fine { (provider.settings.issuer) }
+            @if provider.settings.domains.is_empty() { p { (locale.t("sso-no-domains")) } }
+            p { a.button.small href=(test_link) { (locale.t("sso-test")) } }
+        }
+    }
+}
+
+/// Renders the button that turns sign-in with a password off, or back on.
+fn passwords_form(ctx: &PageContext, is_on: bool) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        form.card.stack method="post" action="/admin/password-sign-in" data-send {
+            (ctx.hidden_fields())
+            h2 { (locale.t("sso-passwords")) }
+            input type="hidden" name="enabled" value=(!is_on);
+            p { (locale.t(if is_on { "sso-passwords-are-on" } else { "sso-only" })) }
+            p.fine {
+                (locale.t("sso-passwords-way-back")) " "
+                code { "mesto admin passwords on" }
+            }
+            button { (locale.t(if is_on { "sso-passwords-off" } else { "sso-passwords-on" })) }
+        }
+    }
 }
 
 fn provider_id(text: &str) -> Result<ProviderId, Failure> {
@@ -127,6 +138,7 @@ async fn provider_page(
     let provider = &found.indexed.value;
     let locale = &ctx.locale;
     let fields = form::fields(admin_ctx, provider.number, Some(provider), sent).await?;
+
     let main = html! {
         div.page-head { h1 { (provider.settings.name) } }
         (error_summary(ctx, not_deleted))
@@ -142,6 +154,7 @@ async fn provider_page(
             button.danger { (locale.t("sso-delete")) }
         }
     };
+
     let problem = sent.map(|(_, problem)| problem).or(not_deleted);
     let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Sso, provider.settings.name.to_string(), &main);
@@ -153,7 +166,8 @@ async fn save(
     id: Option<ProviderId>,
     form: &Form,
 ) -> Result<(), Failure> {
-    let (request, keyed) = (form::parse(form)?, form.write());
+    let request = form::parse(form)?;
+    let keyed = form.write();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();
     let call = || service.save_provider(&admin_ctx.admin, &keyed, id, &request, version);
@@ -187,17 +201,20 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (id, keyed) = (provider_id(&id)?, form.write());
+    let id = provider_id(&id)?;
+    let keyed = form.write();
     let Err(failure) = write(|| ctx.service().delete_provider(admin, &keyed, id)).await.0 else {
         return Ok(redirect("/admin/identity-providers?done=removed", Vec::new()));
     };
+
     let problem = form_problem(failure, ctx, &form)?;
     provider_page(&admin_ctx, id, None, Some(&problem)).await
 }
 
 pub(crate) async fn allow_passwords(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (keyed, allowed) = (form.write(), form.text("enabled") != "false");
+    let keyed = form.write();
+    let allowed = form.text("enabled") != "false";
     let call = || ctx.service().allow_passwords(admin, &keyed, allowed);
     write_and_redirect(ctx, &form, SAVED.to_owned(), call).await
 }
