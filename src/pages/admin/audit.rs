@@ -72,7 +72,7 @@ impl ListParams {
         params
     }
 
-    fn wanted(&self) -> AuditQuery {
+    fn audit_query(&self) -> AuditQuery {
         let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
         AuditQuery {
             space: None,
@@ -91,6 +91,7 @@ impl ListParams {
         }
     }
 
+    /// The link to the records before a position, with the same filters.
     fn link(&self, before: LedgerPosition) -> String {
         let pairs = [
             ("actor", self.actor.clone()),
@@ -108,28 +109,31 @@ impl ListParams {
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let params = ListParams::parse(query.as_deref().unwrap_or(""));
-    let mut wanted = params.wanted();
+
+    let mut wanted = params.audit_query();
     if let Some(ActorFilter::User(name)) = &mut wanted.actor {
         *name = picker::resolve_filter(ctx, name).await?;
     }
     if let Some(name) = &mut wanted.account {
         *name = picker::resolve_filter(ctx, name).await?;
     }
+
     let service = ctx.service();
-    let locale = &ctx.locale;
     let spaces = all_spaces(ctx).await?;
-    let proof = match params.proof {
-        true => Some(
-            read(|consistency| service.verify_ledger(admin, consistency, Walked::START)).await?,
-        ),
-        false => None,
+    let proof = if params.proof {
+        Some(read(|consistency| service.verify_ledger(admin, consistency, Walked::START)).await?)
+    } else {
+        None
     };
+
     let found = read(|consistency| service.audit(admin, consistency, &wanted)).await;
-    let (records, next, nobody) = match found {
+    let (records, next, is_unknown_user) = match found {
         Ok(read) => (read.indexed.value.items, read.indexed.value.next, false),
         Err(Failure::NotFound("user")) => (Vec::new(), None, true),
         Err(failure) => return Err(failure.into()),
     };
+
+    let locale = &ctx.locale;
     let main = html! {
         div.page-head {
             h1 { (locale.t("admin-audit")) }
@@ -140,10 +144,12 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             }
         }
         @if let Some(proof) = &proof { (chain(ctx, &proof.indexed.value)) }
+
         (filters(ctx, &params))
         (params.ignored.show(locale))
+
         @if records.is_empty() {
-            p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-filtered" })) }
+            p.lead { (locale.t(if is_unknown_user { "user-unknown" } else { "empty-filtered" })) }
         }
         @else {
             div.scroll { (table(ctx, &records, &spaces.indexed.value, params.proof)) }
@@ -152,6 +158,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             p.actions { a.button href=(params.link(next)) { (locale.t("more")) } }
         }
     };
+
     Ok(page(ctx, Section::Audit, locale.t("admin-audit"), &main)
         .at_index(spaces.indexed.index, spaces.stale)
         .show(ctx))
@@ -165,10 +172,11 @@ fn chain(ctx: &PageContext, proof: &Proof) -> Markup {
         Ok(walked) if proof.complete => ("chain-whole", walked.records),
         Ok(walked) => ("chain-so-far", walked.records),
     };
-    let with = [("count", records.into())];
+    let arguments = [("count", records.into())];
+
     html! {
         div.verdict.bad[proof.walked.is_err()] {
-            strong { (locale.t_with(id, &with)) }
+            strong { (locale.t_with(id, &arguments)) }
             p { (locale.t("chain-head")) " " code.hash { (proof.head.chain) } }
             p.fine { (locale.t("chain-why")) }
         }
@@ -179,6 +187,7 @@ fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
     let locale = &ctx.locale;
     let any = std::iter::once((String::new(), locale.t("any")));
     let kinds = EventKind::names().map(|name| (name.to_owned(), kind(ctx, name)));
+
     html! {
         form.filter method="get" action="/admin/audit" {
             (super::inputs::choice("kind", &locale.t("audit-what"), any.chain(kinds), &params.kind))

@@ -40,7 +40,8 @@ pub(crate) fn page(ctx: &PageContext, title: String, main: &Markup) -> Page {
     layout::page(ctx, Section::Bookings, title, main)
 }
 
-/// Says for whom staff have booked, with their longer Undo: on the page `back`, or else on Today.
+/// Redirects to `back`, or else to Today, with a notice that names the person booked for and offers
+/// the staff's Undo.
 pub(crate) fn booked(
     ctx: &PageContext,
     caller: Caller,
@@ -54,5 +55,6 @@ pub(crate) fn booked(
         today::PATH,
         [("space", details.booking.space.to_string()), ("date", date.to_string())],
     );
+
     Ok(undo::notice(&staff_ctx, StaffAction::Book, booked)?.at(ctx, back.unwrap_or(&today), ""))
 }

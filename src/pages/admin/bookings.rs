@@ -48,7 +48,7 @@ struct ListParams {
     space: String,
     user: String,
     status: String,
-    /// Whether the URL says which state, be it any.
+    /// Whether the query has a `status` parameter, even the empty one that means any state.
     names_state: bool,
     from: Option<LocalDate>,
     to: Option<LocalDate>,
@@ -86,6 +86,24 @@ impl ListParams {
         params
     }
 
+    /// Drops a space that is not among `spaces`, and fills in the default space and state.
+    fn apply_defaults(&mut self, spaces: &[Space]) {
+        if find_space(spaces, &self.space).is_none() {
+            let unknown = std::mem::take(&mut self.space);
+            self.ignored.note("space", &unknown);
+        }
+        if self.space.is_empty()
+            && let [only] = spaces
+        {
+            self.space = only.details.slug.to_string();
+        }
+
+        // A space's list defaults to active bookings, to show who is coming. An explicit choice of any state lists all bookings.
+        if !self.names_state && self.user.is_empty() && !self.space.is_empty() {
+            self.status = "active".to_owned();
+        }
+    }
+
     /// Whether to order by start, which is possible only within one space and for bookings that hold a desk.
     fn by_start(&self) -> bool {
         !self.newest && self.can_be_by_start()
@@ -104,6 +122,7 @@ impl ListParams {
         } else {
             ListOrder::Newest(self.after.parse().ok())
         };
+
         BookingList {
             space: given(&self.space),
             hall: None,
@@ -119,11 +138,12 @@ impl ListParams {
     }
 
     /// The filters that an export follows.
-    fn of_export(&self) -> [(&'static str, String); 3] {
+    fn export_filters(&self) -> [(&'static str, String); 3] {
         let date = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
         [("space", self.space.clone()), ("from", date(self.from)), ("to", date(self.to))]
     }
 
+    /// The link to the page after a cursor, with the same filters.
     fn link(&self, after: String) -> String {
         let date = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
         let pairs = [
@@ -135,9 +155,10 @@ impl ListParams {
             ("order", if self.newest { "newest" } else { "" }.to_owned()),
             ("after", after),
         ];
+
         let is_explicit = |name: &str| name == "status" && self.names_state;
-        let given = pairs.into_iter();
-        let given = given.filter(|(name, value)| !value.is_empty() || is_explicit(name));
+        let given =
+            pairs.into_iter().filter(|(name, value)| !value.is_empty() || is_explicit(name));
         links::with_query("/admin/bookings", given)
     }
 }
@@ -148,29 +169,16 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let spaces = staff_ctx.spaces().await?;
     let spaces = spaces.as_slice();
     let mut params = ListParams::parse(query.as_deref().unwrap_or(""));
-    let is_it = |space: &&Space| {
-        let details = &space.details;
-        details.slug.as_str() == params.space || space.id.to_string() == params.space
-    };
-    if spaces.iter().find(is_it).is_none() {
-        let wanted = std::mem::take(&mut params.space);
-        params.ignored.note("space", &wanted);
-    }
-    let only = spaces.first().filter(|_| spaces.len() == 1);
-    if let Some(only) = only.filter(|_| params.space.is_empty()) {
-        params.space = only.details.slug.to_string();
-    }
-    // A space's list defaults to active bookings, to show who is coming. An explicit choice of any state lists all bookings.
-    if !params.names_state && params.user.is_empty() && !params.space.is_empty() {
-        params.status = "active".to_owned();
-    }
+    params.apply_defaults(spaces);
+
     let zone = zone_of(spaces, &params.space);
     let mut wanted = params.booking_list(&zone);
     if let Some(user) = &mut wanted.user {
         *user = picker::resolve_filter(ctx, user).await?;
     }
+
     let found = read(|consistency| service.list_bookings(staff, consistency, &wanted)).await;
-    let (listed, next, index, stale, nobody) = match found {
+    let (listed, next, index, stale, is_unknown_user) = match found {
         Ok(read) => {
             let (listed, next) = read.indexed.value;
             (listed, next, Some(read.indexed.index), read.stale, false)
@@ -179,84 +187,77 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         Err(Failure::NotFound("user")) => (Vec::new(), None, None, false, true),
         Err(failure) => return Err(failure.into()),
     };
+
     let locale = &ctx.locale;
     let now = Instant::from_ms(service.now_ms());
     let next = next.map(|next| Cursor(next).to_string());
-    let several = params.space.is_empty().then_some(spaces);
     let main = html! {
         (success_banner(ctx, query.as_deref()))
         div.page-head {
             h1 { (locale.t("admin-bookings")) }
-            @if !params.space.is_empty() {
-                nav.tabs aria-label=(locale.t("action")) {
-                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/book" } {
-                        (locale.t("book-for"))
-                    }
-                    @if staff_ctx.caller.role != Role::Admin {
-                        a href={ "/admin/spaces/" (links::encoded(&params.space)) "/blocks" } {
-                            (locale.t("blocks"))
-                        }
-                    }
-                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/clear" } {
-                        (locale.t("clear"))
-                    }
-                }
-            }
+            @if !params.space.is_empty() { (space_actions(&staff_ctx, &params.space)) }
         }
+
         @if staff_ctx.caller.role == Role::Admin {
-            (imports::file_links(ctx, ExportKind::Bookings, &params.of_export()))
+            (imports::file_links(ctx, ExportKind::Bookings, &params.export_filters()))
         }
         (filters(ctx, &params, spaces))
         (params.ignored.show(locale))
+
         @if spaces.is_empty() {
             (empty::no_spaces(ctx))
         }
         @else if listed.is_empty() {
-            p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-bookings" })) }
+            p.lead { (locale.t(if is_unknown_user { "user-unknown" } else { "empty-bookings" })) }
         }
         @else {
-            div.scroll {
-                table.list.dense {
-                    thead {
-                        tr {
-                            th scope="col" { (locale.t("desk")) }
-                            @if several.is_some() { th scope="col" { (locale.t("space")) } }
-                            th scope="col" { (locale.t("when")) }
-                            th scope="col" { (locale.t("who")) }
-                            th scope="col" { (locale.t("state")) }
-                            th scope="col" { (locale.t("action")) }
-                        }
-                    }
-                    tbody { @for listed in &listed { (row(ctx, listed, now, several)) } }
-                }
-            }
+            (table(ctx, &listed, now, params.space.is_empty().then_some(spaces)))
         }
+
         @if let Some(next) = next {
             p.actions { a.button href=(params.link(next)) { (locale.t("more")) } }
         }
     };
+
     let page = page(ctx, Section::Bookings, locale.t("admin-bookings"), &main);
     Ok(page.at_index(index.unwrap_or_default(), stale).show(ctx))
 }
 
+/// Finds a space by its slug or id.
+fn find_space<'a>(spaces: &'a [Space], name: &str) -> Option<&'a Space> {
+    spaces.iter().find(|space| space.details.slug.as_str() == name || space.id.to_string() == name)
+}
+
+/// The time zone of the named space, or else of the first one, or else UTC.
 fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
-    let is_it =
-        |space: &&Space| space.details.slug.as_str() == name || space.id.to_string() == name;
-    let space = spaces.iter().find(is_it).or(spaces.first());
+    let space = find_space(spaces, name).or(spaces.first());
     let utc = || "UTC".parse().expect("UTC is the name of a zone");
     space.map_or_else(utc, |space| space.details.time_zone.clone())
+}
+
+/// Renders the links to what staff can do in one space.
+fn space_actions(staff_ctx: &StaffContext, space: &str) -> Markup {
+    let locale = &staff_ctx.ctx.locale;
+    let space = links::encoded(space);
+    html! {
+        nav.tabs aria-label=(locale.t("action")) {
+            a href={ "/admin/spaces/" (space) "/book" } { (locale.t("book-for")) }
+            @if staff_ctx.caller.role != Role::Admin {
+                a href={ "/admin/spaces/" (space) "/blocks" } { (locale.t("blocks")) }
+            }
+            a href={ "/admin/spaces/" (space) "/clear" } { (locale.t("clear")) }
+        }
+    }
 }
 
 fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     let locale = &ctx.locale;
     let any = || (String::new(), locale.t("any"));
-    let named = |space: &Space| {
-        let details = &space.details;
-        (details.slug.to_string(), details.name.to_string())
-    };
-    let places = spaces.iter().map(named);
+    let places =
+        spaces.iter().map(|space| (space.details.slug.to_string(), space.details.name.to_string()));
     let states = ["active", "past", "cancelled"]
         .map(|name| (name.to_owned(), locale.t(&format!("show-{name}"))));
+
     let by_start = ("start".to_owned(), locale.t("order-start"));
     let order = match (params.newest, params.by_start()) {
         (true, _) => "newest",
@@ -264,10 +265,10 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
         // The default order, not an explicit choice: it ends as soon as the filters allow another.
         (false, false) => "",
     };
-    let newest = if order.is_empty() { "" } else { "newest" };
-    let newest = (newest.to_owned(), locale.t("order-newest"));
-    let orders = params.can_be_by_start().then_some(by_start);
-    let orders = orders.into_iter().chain([newest]);
+    let newest_value = if order.is_empty() { "" } else { "newest" };
+    let newest = (newest_value.to_owned(), locale.t("order-newest"));
+    let orders = params.can_be_by_start().then_some(by_start).into_iter().chain([newest]);
+
     html! {
         form.filter method="get" action="/admin/bookings" {
             (choice(
@@ -284,6 +285,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
                 std::iter::once(any()).chain(states),
                 &params.status,
             ))
+
             label.field {
                 span { (locale.t("from-day")) }
                 input type="date" name="from" value=[params.from];
@@ -292,6 +294,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
                 span { (locale.t("to-day")) }
                 input type="date" name="to" value=[params.to];
             }
+
             (choice("order", &locale.t("order"), orders, order))
             button { (locale.t("show")) }
         }
@@ -303,14 +306,21 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
 pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
     let details = &listed.shown.details;
     let user = listed.user.as_ref();
+
     html! {
         div.user-text {
             @if let Some(name) = guest_name(ctx, details) {
                 (name) " "
                 span.fine {
                     @match user {
-                        Some(host) => (ctx.locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])),
-                        None => (ctx.locale.t(if details.booking.approval.is_some() { "request-of-public" } else { "walk-in" })),
+                        Some(host) => {
+                            @let host = people::name(ctx, host);
+                            (ctx.locale.t_with("guest-of", &[("host", host.into())]))
+                        }
+                        None if details.booking.approval.is_some() => {
+                            (ctx.locale.t("request-of-public"))
+                        }
+                        None => (ctx.locale.t("walk-in")),
                     }
                 }
                 @if let Some(email) =
@@ -328,6 +338,7 @@ pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
             } @else {
                 "–"
             }
+
             @if let Some(title) = &details.title { " " em { (title) } }
             (crate::meetings::questions::line(&ctx.locale, &details.answers))
         }
@@ -359,20 +370,46 @@ pub(super) async fn ahead(
         limit: PAGE,
         approval: None,
     };
+
     let service = admin_ctx.ctx.service();
     let staff = admin_ctx.admin.into();
-    Ok(read(|consistency| service.list_bookings(&staff, consistency, &wanted))
-        .await?
-        .indexed
-        .value
-        .0)
+    let found = read(|consistency| service.list_bookings(&staff, consistency, &wanted)).await?;
+    let (listed, _next) = found.indexed.value;
+    Ok(listed)
 }
 
-/// "Kate Kim, A-12, Tomorrow, 09:00–17:00".
+/// Describes a booking, as in "Kate Kim, A-12, Tomorrow, 09:00–17:00".
 pub(super) fn in_words(ctx: &PageContext, listed: &ListedBooking) -> String {
     let details = &listed.shown.details;
     let when = ctx.interval(details.booking.interval, &details.time_zone);
     format!("{}, {}, {when}", occupant_name(ctx, listed), details.desk_label)
+}
+
+/// Renders the bookings. With `spaces`, a column names the space of each.
+fn table(
+    ctx: &PageContext,
+    bookings: &[ListedBooking],
+    now: Instant,
+    spaces: Option<&[Space]>,
+) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        div.scroll {
+            table.list.dense {
+                thead {
+                    tr {
+                        th scope="col" { (locale.t("desk")) }
+                        @if spaces.is_some() { th scope="col" { (locale.t("space")) } }
+                        th scope="col" { (locale.t("when")) }
+                        th scope="col" { (locale.t("who")) }
+                        th scope="col" { (locale.t("state")) }
+                        th scope="col" { (locale.t("action")) }
+                    }
+                }
+                tbody { @for listed in bookings { (row(ctx, listed, now, spaces)) } }
+            }
+        }
+    }
 }
 
 fn row(
@@ -385,20 +422,22 @@ fn row(
     let details = &listed.shown.details;
     let booking = &details.booking;
     let zone = &details.time_zone;
+
     let status = match listed.shown.status {
         BookingStatus::Active if booking.interval.starts() <= now => "now",
         BookingStatus::Active => "active",
         BookingStatus::Past => "past",
         BookingStatus::Cancelled => "cancelled",
     };
-    let space = |spaces: &[Space]| {
-        let mut known = spaces.iter().filter(|space| space.id == booking.space);
-        known.next().map(|space| space.details.name.to_string())
+    let space_name = |spaces: &[Space]| {
+        let space = spaces.iter().find(|space| space.id == booking.space);
+        space.map(|space| space.details.name.to_string())
     };
+
     html! {
         tr {
             th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
-            @if let Some(spaces) = spaces { td { (space(spaces).unwrap_or_default()) } }
+            @if let Some(spaces) = spaces { td { (space_name(spaces).unwrap_or_default()) } }
             td { (locale.short_interval(booking.interval, zone)) }
             td { (who(ctx, listed)) }
             td {

@@ -8,7 +8,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Consistency, Failure,
-    bookings::booking_list::{BookingList, BulkCancelled, ListOrder, NewBulkCancel},
+    bookings::booking_list::{BookingList, BulkCancelled, ListOrder, ListedBooking, NewBulkCancel},
 };
 
 use super::{
@@ -30,15 +30,13 @@ use crate::{
     },
 };
 
-/// The form that cancels many.
+/// The empty form, for the day in the query's `date`, or else for tomorrow.
 pub(crate) async fn form(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let query = query.unwrap_or_default();
-    let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
-    let day = days.next().and_then(|(_, day)| day.parse().ok());
+    let day = links::parameter(&query.unwrap_or_default(), "date").and_then(|day| day.parse().ok());
     bulk_cancel_page(&staff_ctx, &space, day, FormResult::None).await
 }
 
@@ -49,6 +47,7 @@ enum FormResult<'a> {
     Refused(&'a Form, &'a Problem),
     /// The bookings that it would cancel.
     Preview(&'a Form, &'a [String]),
+    /// What was cancelled, and the bookings that remain in the period.
     Cancelled(&'a Form, &'a BulkCancelled, &'a [String]),
 }
 
@@ -72,13 +71,16 @@ async fn bulk_cancel_page(
         FormResult::Preview(form, _) => (Some(form), None),
         FormResult::None | FormResult::Cancelled(..) => (None, None),
     };
+
     let now = Instant::from_ms(service.now_ms());
     let today = dates::local_date(now, &details.time_zone);
     let tomorrow = dates::plus_days(today, 1).unwrap_or(today);
+
     let path = format!("/admin/spaces/{}/clear", details.slug);
     let halls = whole.halls.iter().map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
     let halls = std::iter::once((String::new(), locale.t("hall-any"))).chain(halls);
     let hall = sent.map(|form| form.text("hall")).unwrap_or_default();
+
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
         @if let FormResult::Cancelled(form, cancelled, left) = result {
@@ -87,6 +89,7 @@ async fn bulk_cancel_page(
                 div.card { (affected::list(left)) }
             }
         }
+
         form.card.stack method="post" action=(path) data-send {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
@@ -105,10 +108,11 @@ async fn bulk_cancel_page(
             @if service.is_enabled(gate::HAS_BLOCK_NOTICES) {
                 label.check {
                     input type="checkbox" name="block" value="yes"
-                        checked[sent.is_none_or(|it| it.optional("block").is_some())];
+                        checked[sent.is_none_or(|form| form.optional("block").is_some())];
                     span { (locale.t("clear-block")) }
                 }
             }
+
             p {
                 button.small name="preview" value="yes" formnovalidate {
                     (locale.t("clear-preview"))
@@ -123,6 +127,7 @@ async fn bulk_cancel_page(
                     }
                 }
             }
+
             label.check {
                 input type="checkbox" name="sure" value="yes" required;
                 span { (locale.t("clear-sure")) }
@@ -130,6 +135,7 @@ async fn bulk_cancel_page(
             button.danger { (locale.t("clear-do")) }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Bookings, title, &main)
         .at_index(read.indexed.index, read.stale)
@@ -167,7 +173,7 @@ fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled
     }
 }
 
-/// Cancels bookings, as many as one entry of the log may.
+/// Shows the preview, or cancels as many bookings as one log entry may.
 pub(crate) async fn submit(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
@@ -178,30 +184,24 @@ pub(crate) async fn submit(
     let page = async {
         let whole = service.managed_space(staff, Consistency::Linearizable, &space).await?;
         let wanted = request_of(&form, &space, &whole.value.space.details.time_zone).parse()?;
+
         if form.optional("preview").is_some() {
             let lines = preview(&staff_ctx, &wanted).await?;
-            return Ok(bulk_cancel_page(
-                &staff_ctx,
-                &space,
-                None,
-                FormResult::Preview(&form, &lines),
-            )
-            .await);
+            let result = FormResult::Preview(&form, &lines);
+            return Ok(bulk_cancel_page(&staff_ctx, &space, None, result).await);
         }
+
         if form.optional("sure").is_none() {
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
         }
         let keyed = form.write();
         let cancelled = write(|| service.bulk_cancel(staff, &keyed, wanted.clone())).await.0?.value;
+
         let left = preview(&staff_ctx, &wanted).await.unwrap_or_default();
-        Ok(bulk_cancel_page(
-            &staff_ctx,
-            &space,
-            None,
-            FormResult::Cancelled(&form, &cancelled, &left),
-        )
-        .await)
+        let result = FormResult::Cancelled(&form, &cancelled, &left);
+        Ok(bulk_cancel_page(&staff_ctx, &space, None, result).await)
     };
+
     match page.await {
         Ok(page) => page,
         Err(failure) => {
@@ -240,16 +240,20 @@ async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec
         order: ListOrder::Start(None),
         limit: MAX_PAGE_ITEMS,
     };
-    let found = read(|consistency| ctx.service().list_bookings(staff, consistency, &list));
-    let (all, next) = found.await?.indexed.value;
-    let line = |it: &mesto_service::bookings::booking_list::ListedBooking| {
-        let line = affected::line(ctx, it);
-        if it.shown.details.booking.interval.starts() > now {
+    let (bookings, next) =
+        read(|consistency| ctx.service().list_bookings(staff, consistency, &list))
+            .await?
+            .indexed
+            .value;
+
+    let line = |listed: &ListedBooking| {
+        let line = affected::line(ctx, listed);
+        if listed.shown.details.booking.interval.starts() > now {
             line
         } else {
             format!("{line} · {}", ctx.locale.t("clear-started"))
         }
     };
     let more = next.map(|_| ctx.locale.t("affected-more"));
-    Ok(all.iter().map(line).chain(more).collect())
+    Ok(bookings.iter().map(line).chain(more).collect())
 }

@@ -44,10 +44,10 @@ pub(crate) async fn ask(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let back = links::parameter(&query.unwrap_or_default(), "back");
-    question(&staff_ctx, &id, &back.unwrap_or_default(), None).await
+    confirmation_page(&staff_ctx, &id, &back.unwrap_or_default(), None).await
 }
 
-async fn question(
+async fn confirmation_page(
     staff_ctx: &StaffContext,
     id: &str,
     back: &str,
@@ -60,6 +60,7 @@ async fn question(
     let shown = read.indexed.value;
     let user = service.whose(caller, &shown.details.booking)?;
     let listed = ListedBooking { shown, user };
+
     let details = &listed.shown.details;
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
@@ -71,6 +72,7 @@ async fn question(
         hint: Some(locale.t("cancel-reason-hint")),
         required: false,
     };
+
     let main = html! {
         section.narrow {
             h1 { (locale.t("cancel-question")) }
@@ -82,6 +84,7 @@ async fn question(
                 dt { (locale.t("when")) }
                 dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
+
             (error_summary(ctx, problem))
             @if listed.shown.status == BookingStatus::Cancelled {
                 p.lead { (locale.t("admin-done-cancelled")) }
@@ -97,6 +100,7 @@ async fn question(
             p { a href=(return_page(back)) { (locale.t("back")) } }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Bookings, locale.t("cancel-question"), &main)
         .at_index(read.indexed.index, read.stale)
@@ -111,33 +115,34 @@ pub(crate) async fn submit(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let booking = booking_id(&id)?;
+
     let cancelled = async {
-        let reason = form.optional("reason");
-        let reason = CancelRequest { reason }.parse()?;
-        let (version, keyed) = (form.text("version").parse().ok(), form.write());
+        let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
+        let version = form.text("version").parse().ok();
+        let keyed = form.write();
         let call = || ctx.service().cancel(caller, &keyed, booking, version, reason.clone());
         write(call).await.0
     };
+
     let back = form.text("back");
     match cancelled.await {
-        Ok(cancelled) => Ok(undo::notice(&staff_ctx, StaffAction::Cancel, cancelled.value)?.at(
-            ctx,
-            return_page(&back),
-            "",
-        )),
+        Ok(cancelled) => {
+            let notice = undo::notice(&staff_ctx, StaffAction::Cancel, cancelled.value)?;
+            Ok(notice.at(ctx, return_page(&back), ""))
+        }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            question(&staff_ctx, &id, &back, Some((&form, &problem))).await
+            confirmation_page(&staff_ctx, &id, &back, Some((&form, &problem))).await
         }
     }
 }
 
-/// `back`, if it is a page that shows bookings.
+/// Returns `back` if it is a page that shows bookings, and otherwise the booking list.
 pub(super) fn return_page(back: &str) -> &str {
     let shows_bookings = |path: &&str| {
         ["/admin/bookings", "/admin/today", "/admin/users/", "/admin/statement", "/bookings/"]
             .iter()
-            .any(|it| path.starts_with(it))
+            .any(|prefix| path.starts_with(prefix))
     };
     links::own(back).filter(shows_bookings).unwrap_or("/admin/bookings")
 }

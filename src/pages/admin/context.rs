@@ -41,6 +41,7 @@ impl StaffContext {
         let Role::FrontDesk(space) = self.caller.role else {
             return Ok(all_spaces(&self.ctx).await?.indexed.value);
         };
+
         let service = self.ctx.service();
         let space = space.to_string();
         let whole =
@@ -85,9 +86,12 @@ pub(crate) async fn keep_input(
     let is_form = request.method() == Method::POST
         && has_media_type(request.headers(), "application/x-www-form-urlencoded");
     let ctx = request.extensions().get::<PageContext>();
-    let Some(ctx) = ctx.filter(|it| is_form && matches!(it.visitor, SignInState::Anonymous)) else {
+    let Some(ctx) =
+        ctx.filter(|page_ctx| is_form && matches!(page_ctx.visitor, SignInState::Anonymous))
+    else {
         return Ok(next.run(request).await);
     };
+
     let sign_in = PageError::Redirect(ctx.sign_in());
     Err(Form::from_request(request, &app).await.err().unwrap_or(sign_in))
 }

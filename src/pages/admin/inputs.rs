@@ -20,9 +20,9 @@ pub(super) const DAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "s
 
 /// One line of a form.
 pub(super) struct FormField<'a> {
-    /// The name of the field; a JSON pointer without its first slash, so that problems find it.
+    /// The field's name. It is a JSON pointer without the first slash, which is how errors refer to it.
     pub name: &'a str,
-    /// The message that names it.
+    /// The translated label.
     pub label: String,
     /// The type of the input.
     pub kind: &'a str,
@@ -34,14 +34,16 @@ pub(super) struct FormField<'a> {
 impl FormField<'_> {
     /// Renders the field with any error at or below its pointer.
     pub(super) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-        let wrong = wrong(ctx, problem, self.name);
+        let error = error_of(ctx, problem, self.name);
+        let invalid = error.is_some().then_some("true");
         let id = format!("about-{}", self.name.replace('/', "-"));
-        let described = (wrong.is_some() || self.hint.is_some()).then_some(id.as_str());
+        let described = (error.is_some() || self.hint.is_some()).then_some(id.as_str());
+
         // In a field of type `email`, browsers refuse or rewrite international and pasted addresses.
         let is_email = self.kind == "email";
         // Browsers ignore `off` there, and would fill in the administrator's own password.
         let autocomplete = if self.kind == "password" { "new-password" } else { "off" };
-        let invalid = wrong.is_some().then_some("true");
+
         html! {
             div.line {
                 label.field {
@@ -61,9 +63,10 @@ impl FormField<'_> {
                             aria-invalid=[invalid] aria-describedby=[described];
                     }
                 }
+
                 @if described.is_some() {
                     div id=(id) {
-                        @if let Some(wrong) = wrong { p.wrong { (wrong) } }
+                        @if let Some(error) = error { p.wrong { (error) } }
                         @if let Some(hint) = &self.hint { p.hint { (hint) } }
                     }
                 }
@@ -73,7 +76,7 @@ impl FormField<'_> {
 }
 
 /// Returns a field's error in the reader's language.
-fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<String> {
+fn error_of(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<String> {
     let at = format!("/{name}");
     let below = format!("{at}/");
     let mut errors = problem?.errors().iter();
@@ -86,17 +89,17 @@ fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<Str
 fn error_text(locale: &Locale, error: &FieldError) -> String {
     let mut steps = error.pointer.trim_start_matches('/').split('/');
     let first = steps.next().unwrap_or_default();
-    let of_field = format!("field-{first}-{}", error.code).replace('_', "-");
-    let what = i18n::translate_if_known(locale.language, &of_field);
-    let what = what.unwrap_or_else(|| field(locale, error));
-    let line = steps.next().and_then(|step| step.parse::<u64>().ok());
-    match line.filter(|_| first == "closures") {
-        Some(line) => {
-            let with = [("line", (line + 1).into()), ("what", what.into())];
-            locale.t_with("field-in-line", &with)
-        }
-        None => what,
+    let own_message = format!("field-{first}-{}", error.code).replace('_', "-");
+    let what = i18n::translate_if_known(locale.language, &own_message)
+        .unwrap_or_else(|| field(locale, error));
+
+    if first == "closures"
+        && let Some(line) = steps.next().and_then(|step| step.parse::<u64>().ok())
+    {
+        return locale
+            .t_with("field-in-line", &[("line", (line + 1).into()), ("what", what.into())]);
     }
+    what
 }
 
 /// Returns the label of the field at a pointer, or `None` if no form has such a field.
@@ -111,9 +114,9 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
         "closures" => "space-closures",
         "opening_hours" => {
             let day = rest.split('/').next().unwrap_or_default();
-            let day = DAYS.iter().position(|name| *name == day);
-            let day = day.map(|day| locale.t(&format!("weekday-{}", day + 1)));
-            return Some(day.unwrap_or_else(|| locale.t("space-hours")));
+            let number = DAYS.iter().position(|name| *name == day);
+            let weekday = number.map(|number| locale.t(&format!("weekday-{}", number + 1)));
+            return Some(weekday.unwrap_or_else(|| locale.t("space-hours")));
         }
         "rules" => {
             let id = format!("rule-{}", rest.replace(['_', '/'], "-"));
@@ -235,80 +238,90 @@ impl<'a> Draft<'a> {
         Self { ctx, sent }
     }
 
-    /// The form that was sent, if it came too late.
-    fn late(self) -> Option<&'a Form> {
+    /// The form that was sent, if it was refused because another user had changed the data.
+    fn conflicting_form(self) -> Option<&'a Form> {
         let (form, problem) = self.sent?;
         (problem.code() == Code::VersionMismatch).then_some(form)
     }
 
     /// Renders the form's version: the one that its sender saw, or the current one after the form has reported a conflict.
-    pub(super) fn version(self, name: &str, now: impl std::fmt::Display) -> Markup {
+    pub(super) fn version(self, name: &str, current: impl std::fmt::Display) -> Markup {
         let version = match self.sent {
-            Some((form, _)) if self.late().is_none() => form.text(name),
-            _ => now.to_string(),
+            Some((form, _)) if self.conflicting_form().is_none() => form.text(name),
+            _ => current.to_string(),
         };
         html! { input type="hidden" name=(name) value=(version); }
     }
 
     /// Returns the value to show in a field.
-    pub(super) fn value(self, name: &str, now: &str) -> String {
+    pub(super) fn value(self, name: &str, current: &str) -> String {
         let Some((form, _)) = self.sent else {
-            return now.to_owned();
+            return current.to_owned();
         };
+
         let typed = form.text(name);
-        let is_untouched = self.late().is_some() && is_same(&typed, &form.text(&first(name)));
-        if is_untouched { now.to_owned() } else { typed }
+        let is_untouched =
+            self.conflicting_form().is_some() && is_same(&typed, &form.text(&first(name)));
+        if is_untouched { current.to_owned() } else { typed }
     }
 
-    /// Whether a box is ticked. Two who both changed it have made the same of it.
-    pub(super) fn ticked(self, name: &str, value: &str, now: bool) -> bool {
+    /// Whether a checkbox is ticked. It needs no `clash`: two users who both changed it agree.
+    pub(super) fn ticked(self, name: &str, value: &str, current: bool) -> bool {
         let Some((form, _)) = self.sent else {
-            return now;
+            return current;
         };
+
         let is_in = |name: &str| form.all(name).iter().any(|own| own == value);
-        let is_untouched = self.late().is_some() && is_in(name) == is_in(&first(name));
-        if is_untouched { now } else { is_in(name) }
+        let is_untouched = self.conflicting_form().is_some() && is_in(name) == is_in(&first(name));
+        if is_untouched { current } else { is_in(name) }
     }
 
     /// Renders hidden inputs with the values that a field was first shown with.
-    pub(super) fn shown<'v>(self, name: &str, now: impl IntoIterator<Item = &'v str>) -> Markup {
+    pub(super) fn shown<'v>(
+        self,
+        name: &str,
+        current: impl IntoIterator<Item = &'v str>,
+    ) -> Markup {
         let name = first(name);
         let values = match self.sent {
-            Some((form, _)) if self.late().is_none() => form.all(&name).to_vec(),
-            _ => now.into_iter().map(str::to_owned).collect(),
+            Some((form, _)) if self.conflicting_form().is_none() => form.all(&name).to_vec(),
+            _ => current.into_iter().map(str::to_owned).collect(),
         };
         html! { @for value in values { input type="hidden" name=(name) value=(value); } }
     }
 
     /// After a conflict, describes the other user's value of a field that was also edited here. `word` is that value as it is
     /// displayed.
-    pub(super) fn clash(self, name: &str, now: &str, word: &str) -> Option<String> {
-        let form = self.late()?;
-        let is_theirs = !is_same(now, &form.text(&first(name)));
+    pub(super) fn clash(self, name: &str, current: &str, word: &str) -> Option<String> {
+        let form = self.conflicting_form()?;
+        let is_changed_by_other = !is_same(current, &form.text(&first(name)));
+
         let locale = &self.ctx.locale;
         let theirs = match word {
             "" => locale.t("clash-nothing"),
             word => locale.t_with("clash-now", &[("value", word.to_owned().into())]),
         };
-        (is_theirs && !is_same(&self.value(name, now), now)).then_some(theirs)
+        (is_changed_by_other && !is_same(&self.value(name, current), current)).then_some(theirs)
     }
 
-    /// A choice of one.
+    /// Renders a select field, with the other user's choice beside it after a conflict.
     pub(super) fn choice(
         self,
         name: &str,
         label: &str,
         options: impl IntoIterator<Item = (String, String)>,
-        now: &str,
+        current: &str,
     ) -> Markup {
         let options: Vec<_> = options.into_iter().collect();
-        let word = options.iter().find(|(value, _)| value == now);
-        let clash = self.clash(name, now, word.map_or(now, |(_, word)| word));
+        let word = options.iter().find(|(value, _)| value == current);
+        let clash = self.clash(name, current, word.map_or(current, |(_, word)| word));
+
         html! {
             div.line {
-                (choice(name, label, options, &self.value(name, now)))
+                (choice(name, label, options, &self.value(name, current)))
                 @if let Some(clash) = clash { p.hint { (clash) } }
-                (self.shown(name, [now]))
+                (self.shown(name, [current]))
+
             }
         }
     }
@@ -319,23 +332,29 @@ pub(super) fn first(name: &str) -> String {
     format!("first/{name}")
 }
 
-/// Browsers send other line ends than they were given.
+/// Compares texts word by word, because browsers send other line ends than they were given.
 fn is_same(one: &str, other: &str) -> bool {
     one.split_whitespace().eq(other.split_whitespace())
 }
 
-/// A whole number of a form, if the field is not blank. Anything outside `range` is noted under the field's name.
+/// Parses a whole number of a form, if the field is not blank. Anything that is not a number in
+/// `range` adds an error to `wrong`.
 pub(super) fn number<T: Copy + PartialOrd + FromStr + Into<u64>>(
     form: &Form,
     name: &str,
     range: RangeInclusive<T>,
     wrong: &mut Vec<FieldError>,
 ) -> Option<T> {
-    let number = text::parse_number(&form.optional(name)?, range);
-    number.map_err(|error| wrong.push(error.at(&format!("/{name}")))).ok()
+    match text::parse_number(&form.optional(name)?, range) {
+        Ok(number) => Some(number),
+        Err(error) => {
+            wrong.push(error.at(&format!("/{name}")));
+            None
+        }
+    }
 }
 
-/// Nothing, or all that is wrong.
+/// Fails with all the field errors, if there are any.
 pub(super) fn require_valid(wrong: Vec<FieldError>) -> Result<(), Failure> {
     if wrong.is_empty() { Ok(()) } else { Err(Failure::Fields(wrong)) }
 }

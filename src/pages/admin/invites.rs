@@ -14,7 +14,7 @@ use mesto_booking::{
     ids::InviteId,
     instant::DAY_MS,
     spaces::layout::Space,
-    text::TimeZoneName,
+    text::{Email, TimeZoneName},
 };
 use mesto_service::{Failure, accounts::sessions::Secret, limits::INVITE_DAYS_DEFAULT};
 
@@ -43,27 +43,27 @@ const PAGE: usize = 50;
 #[derive(Default)]
 struct FormResult<'a> {
     token: Option<&'a Secret>,
-    emailed_to: Option<&'a mesto_booking::text::Email>,
+    emailed_to: Option<&'a Email>,
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
 /// The list, and the form of a new one.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    listed(&admin_ctx, query.as_deref(), &FormResult::default()).await
+    list_page(&admin_ctx, query.as_deref(), &FormResult::default()).await
 }
 
-async fn listed(
+async fn list_page(
     admin_ctx: &AdminContext,
     query: Option<&str>,
     result: &FormResult<'_>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
-    let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
-    let after = pairs.find(|(name, _)| name == "after");
-    let after: Option<InviteId> = after.and_then(|(_, id)| id.parse().ok());
+    let after: Option<InviteId> =
+        links::parameter(query.unwrap_or(""), "after").and_then(|id| id.parse().ok());
     let invites = read(|consistency| service.invites(admin, consistency, after, PAGE)).await?;
     let spaces = all_spaces(ctx).await?.indexed.value;
+
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
     let shown = &invites.indexed.value;
@@ -71,23 +71,10 @@ async fn listed(
         (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("invites")) } }
         (super::mail::not_set_up(ctx))
-        @if let Some(token) = result.token {
-            div.banner.done role="status" {
-                @if let Some(to) = result.emailed_to.filter(|_| service.has_mail_server()) {
-                    p {
-                        strong {
-                            (locale.t_with("invite-emailed", &[("email", to.to_string().into())]))
-                        }
-                    }
-                }
-                label.field {
-                    span { (locale.t("invite-new")) }
-                    input type="text" readonly value=(token.reveal());
-                }
-                p { (locale.t("invite-once")) }
-            }
-        }
+        @if let Some(token) = result.token { (token_banner(ctx, token, result.emailed_to)) }
+
         (new_form(ctx, &spaces, result.sent))
+
         @if shown.items.is_empty() {
             p.lead {
                 (locale.t("invites-none")) " " (locale.t("empty-invites")) " "
@@ -110,6 +97,7 @@ async fn listed(
                 }
             }
         }
+
         @if let Some(next) = shown.next {
             p.actions {
                 a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) {
@@ -118,6 +106,7 @@ async fn listed(
             }
         }
     };
+
     let status = result.sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Invites, locale.t("invites"), &main)
         .once(result.token.is_some())
@@ -126,17 +115,39 @@ async fn listed(
         .show(ctx))
 }
 
+/// Shows a new invitation's token, and the address that it was sent to.
+fn token_banner(ctx: &PageContext, token: &Secret, emailed_to: Option<&Email>) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        div.banner.done role="status" {
+            @if let Some(to) = emailed_to && ctx.service().has_mail_server() {
+                p {
+                    strong {
+                        (locale.t_with("invite-emailed", &[("email", to.to_string().into())]))
+                    }
+                }
+            }
+            label.field {
+                span { (locale.t("invite-new")) }
+                input type="text" readonly value=(token.reveal());
+            }
+            p { (locale.t("invite-once")) }
+        }
+    }
+}
+
 fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let email = invite.email.as_ref().map(ToString::to_string);
-    let email = email.unwrap_or_else(|| locale.t("invite-anyone"));
+    let email =
+        invite.email.as_ref().map_or_else(|| locale.t("invite-anyone"), ToString::to_string);
     let state = match invite.used {
         Some(_) => "used",
         None if invite.is_open(now) => "open",
         None => "expired",
     };
     let until = dates::local_date(invite.expires_at, &utc);
+
     html! {
         tr {
             th scope="row" { (email) }
@@ -158,10 +169,10 @@ fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Ma
 fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let text = |name: &str, otherwise: &str| {
-        sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name))
+    let text = |name: &str, default: &str| {
+        sent.map_or_else(|| default.to_owned(), |(form, _)| form.text(name))
     };
-    let line = |name, label: &str, kind, value: String, hint: &str| FormField {
+    let field = |name, label: &str, kind, value: String, hint: &str| FormField {
         name,
         label: locale.t(label),
         kind,
@@ -169,28 +180,30 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
         hint: Some(locale.t(hint)),
         required: false,
     };
-    let plain =
+
+    let plain_roles =
         ["member", "admin"].map(|name| (name.to_owned(), locale.t(&format!("role-{name}"))));
-    let desks = spaces.iter().map(|space| {
+    let front_desk_roles = spaces.iter().map(|space| {
         let word = format!("{}: {}", locale.t("role-front-desk"), space.details.name);
         (format!("front_desk:{}", space.id), word)
     });
     let days = INVITE_DAYS_DEFAULT.to_string();
+
     html! {
         form.card.stack method="post" action="/admin/invites" data-send {
             (ctx.hidden_fields())
             h2 { (locale.t("invite-make-title")) }
             (error_summary(ctx, problem))
             div.columns {
-                (line("email", "email", "email", text("email", ""), "invite-email-hint")
+                (field("email", "email", "email", text("email", ""), "invite-email-hint")
                     .show(ctx, problem))
                 (choice(
                     "role",
                     &locale.t("user-role"),
-                    plain.into_iter().chain(desks),
+                    plain_roles.into_iter().chain(front_desk_roles),
                     &text("role", "member"),
                 ))
-                (line(
+                (field(
                     "expires_in_days",
                     "invite-days",
                     "number",
@@ -204,7 +217,7 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
     }
 }
 
-/// Makes one, and shows its token.
+/// Creates an invitation, and shows its token.
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
@@ -216,37 +229,39 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         {
             return Err(super::people::has_account());
         }
+
         let call = || service.create_invite(admin, &keyed, wanted.clone());
         write(call).await.0
     };
+
     match made.await {
         Ok(indexed) => {
-            let result = FormResult {
-                token: Some(&indexed.value.1),
-                emailed_to: indexed.value.0.email.as_ref(),
-                sent: None,
-            };
-            listed(&admin_ctx, None, &result).await
+            let (invite, token) = &indexed.value;
+            let result =
+                FormResult { token: Some(token), emailed_to: invite.email.as_ref(), sent: None };
+            list_page(&admin_ctx, None, &result).await
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             let result = FormResult { sent: Some((&form, &problem)), ..FormResult::default() };
-            listed(&admin_ctx, None, &result).await
+            list_page(&admin_ctx, None, &result).await
         }
     }
 }
 
 fn request_of(form: &Form, can_send: bool) -> Result<NewInviteBody, Failure> {
     let mut wrong = Vec::new();
-    let most = u16::try_from(MAX_INVITE_TTL_MS / DAY_MS).expect("a few months");
-    let days = number(form, "expires_in_days", 1..=most, &mut wrong);
+    let days_max = u16::try_from(MAX_INVITE_TTL_MS / DAY_MS).expect("a few months");
+    let days = number(form, "expires_in_days", 1..=days_max, &mut wrong);
     require_valid(wrong)?;
+
     let sent = form.text("role");
     let (role, space) = match sent.split_once(':') {
         Some((_, space)) => (RoleBody::FrontDesk, Some(space.to_owned())),
         None if sent == "admin" => (RoleBody::Admin, None),
         None => (RoleBody::Member, None),
     };
+
     Ok(NewInviteBody {
         email: form.optional("email"),
         role: Some(role),
@@ -256,7 +271,7 @@ fn request_of(form: &Form, can_send: bool) -> Result<NewInviteBody, Failure> {
     })
 }
 
-/// Takes one back.
+/// Revokes an invitation.
 pub(crate) async fn remove(
     admin_ctx: AdminContext,
     Path(invite): Path<String>,
@@ -264,6 +279,7 @@ pub(crate) async fn remove(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: InviteId = invite.parse().map_err(|_| Failure::NotFound("invitation"))?;
+
     let keyed = form.write();
     let service = ctx.service();
     let call = || service.delete_invite(admin, &keyed, id);

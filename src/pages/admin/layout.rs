@@ -6,9 +6,10 @@ use mesto_booking::{accounts::account::Role, ids::SpaceId, spaces::layout::Space
 use crate::shared::{
     context::PageContext,
     layout::{NavItem, Page},
+    links,
 };
 
-/// A part of these pages.
+/// A section of the admin pages, which has one entry in the menu.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Section {
     Overview,
@@ -102,11 +103,13 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
     let locale = &ctx.locale;
     let sees_members = sees_members(ctx);
     let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
-    let is_open = |(section, ..): &&MenuItem| match section {
+    let may_open = |(section, ..): &&MenuItem| match section {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members,
         _ => is_admin,
     };
+    let groups = MENU.iter().filter(|(_, items)| items.iter().any(|item| may_open(&item)));
+
     html! {
         div.manage-menu {
             @if sees_members {
@@ -120,15 +123,14 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
                     }
                 }
             }
+
             details {
                 summary { (locale.t("menu")) }
                 nav.sections aria-label=(locale.t("nav-admin")) {
-                    @for (heading, items) in
-                        MENU.iter().filter(|(_, items)| items.iter().any(|it| is_open(&it)))
-                    {
+                    @for (heading, items) in groups {
                         div role="group" aria-labelledby=(heading) {
                             p.eyebrow id=(heading) { (locale.t(heading)) }
-                            @for (section, path, name) in items.iter().filter(is_open) {
+                            @for (section, path, name) in items.iter().filter(may_open) {
                                 a href=(path)
                                     aria-current=[(*section == current).then_some("page")]
                                 {
@@ -166,7 +168,7 @@ pub(super) fn space_tabs(
     }
 }
 
-/// The success banner that the `success_banner` query parameter names; nothing for an unknown value.
+/// The success banner that the query parameter `done` names; nothing for an unknown value.
 pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
     const DONE: &[&str] = &[
         "saved",
@@ -184,10 +186,9 @@ pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
         "pinged",
         "replayed",
     ];
-    let pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
-    let mut words = pairs.filter(|(name, _)| name == "done");
-    let word = words.next().map(|(_, word)| word.into_owned());
-    let word = word.filter(|word| DONE.contains(&word.as_str()));
+    let word =
+        links::parameter(query.unwrap_or(""), "done").filter(|word| DONE.contains(&word.as_str()));
+
     html! {
         @if let Some(word) = word {
             div.banner.done role="status" {

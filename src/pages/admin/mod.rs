@@ -54,15 +54,11 @@ fn form_problem(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Prob
     if failure.is_question() {
         return Err(PageError::of_form(failure, ctx, form));
     }
-    let again = failure.clone();
-    let problem = Problem::from(failure);
-    let status = problem.code().status().as_u16();
-    let its_own = problem.code() == Code::NotFound;
-    if (400..500).contains(&status) && !its_own && !problem.code().retryable() {
-        Ok(problem)
-    } else {
-        Err(PageError::of_form(again, ctx, form))
-    }
+
+    let problem = Problem::from(failure.clone());
+    let code = problem.code();
+    let is_fixable = code.status().is_client_error() && code != Code::NotFound && !code.retryable();
+    if is_fixable { Ok(problem) } else { Err(PageError::of_form(failure, ctx, form)) }
 }
 
 /// Runs a button's write, and redirects to `to` on success.

@@ -51,6 +51,7 @@ pub(super) fn notice(
     Ok(message(staff_ctx, id, shown)?.undo(path, [("undo", id.to_owned())]))
 }
 
+/// A notice with the message `id` about a booking, without Undo.
 pub(super) fn message(
     staff_ctx: &StaffContext,
     id: &str,
@@ -60,23 +61,29 @@ pub(super) fn message(
     let user = ctx.service().user_of_booking(caller, &shown.details.booking)?;
     let listed = ListedBooking { shown, user };
     let details = &listed.shown.details;
-    let with = [
+    let arguments = [
         ("name", occupant_name(ctx, &listed).into()),
         ("desk", details.desk_label.to_string().into()),
         ("when", ctx.interval(details.booking.interval, &details.time_zone).into()),
     ];
-    Ok(Notice::new(ctx.locale.t_with(id, &with)))
+    Ok(Notice::new(ctx.locale.t_with(id, &arguments)))
 }
 
+/// Reverses the action that the form names.
 pub(super) async fn submit(
     staff_ctx: StaffContext,
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let (service, id, keyed) = (ctx.service(), booking_id(&id)?, form.write());
-    let action = StaffAction::ALL.into_iter().find(|it| it.messages().0 == form.text("undo"));
-    let action = action.ok_or(Failure::NotFound("page"))?;
+    let service = ctx.service();
+    let id = booking_id(&id)?;
+    let keyed = form.write();
+    let action = StaffAction::ALL
+        .into_iter()
+        .find(|action| action.messages().0 == form.text("undo"))
+        .ok_or(Failure::NotFound("page"))?;
+
     let undone = match action {
         StaffAction::Book | StaffAction::Seat => {
             write(|| service.undo_booking_as_staff(caller, &keyed, id)).await.0
@@ -84,22 +91,13 @@ pub(super) async fn submit(
         StaffAction::CheckIn => write(|| service.undo_check_in(caller, &keyed, id)).await.0,
         StaffAction::Cancel => {
             let cancelled = read(|consistency| service.booking(caller, consistency, id)).await?;
-            write(|| {
-                service.restore_booking(
-                    caller,
-                    &keyed,
-                    form.channel(),
-                    &cancelled.indexed.value.details,
-                )
-            })
-            .await
-            .0
+            let details = &cancelled.indexed.value.details;
+            write(|| service.restore_booking(caller, &keyed, form.channel(), details)).await.0
         }
     };
     let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(message(&staff_ctx, action.messages().1, undone.value)?.back(
-        ctx,
-        "/admin/today",
-        &id.to_string(),
-    ))
+
+    let (_, reversal) = action.messages();
+    let notice = message(&staff_ctx, reversal, undone.value)?;
+    Ok(notice.back(ctx, "/admin/today", &id.to_string()))
 }

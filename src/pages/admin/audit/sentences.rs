@@ -18,7 +18,8 @@ pub(super) fn kind(ctx: &PageContext, name: &str) -> String {
     i18n::translate_if_known(ctx.locale.language, &id).unwrap_or_else(|| name.replace('_', " "))
 }
 
-/// A record's time is that of its space, or else of the first of `spaces`. `with_proof` adds each record's place in the chain.
+/// Renders the records as a table. A record's time is in the zone of its space, or else of the
+/// first of `spaces`. `with_proof` adds each record's position in the hash chain.
 pub(in crate::admin) fn table(
     ctx: &PageContext,
     records: &[ShownRecord],
@@ -27,10 +28,11 @@ pub(in crate::admin) fn table(
 ) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let usual = spaces.first().map_or(&utc, |space| &space.details.time_zone);
-    let has_zones =
-        spaces.is_empty() || spaces.iter().any(|space| space.details.time_zone != *usual);
+    let default_zone = spaces.first().map_or(&utc, |space| &space.details.time_zone);
+    let names_zones =
+        spaces.is_empty() || spaces.iter().any(|space| space.details.time_zone != *default_zone);
     let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
+
     html! {
         table.list.dense.audit {
             thead {
@@ -44,10 +46,11 @@ pub(in crate::admin) fn table(
                     }
                 }
             }
+
             tbody {
                 @for shown in records {
                     @let event = &shown.record.event;
-                    @let zone = shown.time_zone.as_ref().unwrap_or(usual);
+                    @let zone = shown.time_zone.as_ref().unwrap_or(default_zone);
                     tr {
                         td {
                             time {
@@ -57,7 +60,7 @@ pub(in crate::admin) fn table(
                                     dates::local_date(now, zone),
                                 ))
                                 ", " (locale.time(event.at, zone))
-                                @if has_zones { " (" (locale.city(zone)) ")" }
+                                @if names_zones { " (" (locale.city(zone)) ")" }
                             }
                         }
                         th.user-text scope="row" {
@@ -81,6 +84,7 @@ pub(in crate::admin) fn table(
     }
 }
 
+/// Renders who caused an event: a link to the user, or else a word such as "system".
 fn actor(ctx: &PageContext, shown: &ShownRecord) -> Markup {
     // Before a user is signed in, the system acts for them.
     let is_by_its_owner = matches!(
@@ -94,12 +98,15 @@ fn actor(ctx: &PageContext, shown: &ShownRecord) -> Markup {
                 | AccountEvent::Linked { .. }
         )
     );
-    let (user, otherwise) = match shown.record.event.actor {
+
+    let (user, fallback) = match shown.record.event.actor {
         Actor::Member(_) => (shown.user.as_ref(), "people-erased"),
-        Actor::System => (shown.account.as_ref().filter(|_| is_by_its_owner), "audit-system"),
+        Actor::System if is_by_its_owner => (shown.account.as_ref(), "audit-system"),
+        Actor::System => (None, "audit-system"),
         Actor::Operator => (None, "audit-operator"),
     };
-    user.map_or_else(|| html! { (ctx.locale.t(otherwise)) }, |user| people::link(ctx, user))
+
+    user.map_or_else(|| html! { (ctx.locale.t(fallback)) }, |user| people::link(ctx, user))
 }
 
 /// The time that an event is about.
@@ -119,7 +126,8 @@ fn interval(shown: &ShownRecord) -> Option<Interval> {
     }
 }
 
-/// The commonest events have a sentence of their own. Any other is its name, and then whom and what it is about.
+/// Describes an event. The commonest events have a sentence of their own. Any other is shown as
+/// its name, followed by whom and what it is about.
 fn sentence(
     ctx: &PageContext,
     shown: &ShownRecord,
@@ -129,15 +137,38 @@ fn sentence(
     let locale = &ctx.locale;
     let event = &shown.record.event.kind;
     let booking = shown.booking.as_ref();
+
     let account = shown.account.as_ref().map(|user| people::name(ctx, user));
-    let name = booking.map(|it| occupant_name(ctx, it)).or(account);
+    let name = booking.map(|listed| occupant_name(ctx, listed)).or(account);
     let desk = shown
         .desk
         .as_ref()
         .map(|desk| &desk.label)
-        .or(booking.map(|it| &it.shown.details.desk_label));
+        .or(booking.map(|listed| &listed.shown.details.desk_label));
     let when = interval(shown).map(|interval| locale.short_interval(interval, zone));
-    let value = match event {
+    let value = value(ctx, shown, spaces);
+    let parts =
+        [("name", name), ("desk", desk.map(ToString::to_string)), ("when", when), ("value", value)];
+
+    if let Some(id) = sentence_id(event) {
+        let arguments =
+            parts.map(|(name, part)| (name, part.unwrap_or_else(|| "–".to_owned()).into()));
+        return locale.t_with(id, &arguments);
+    }
+
+    let space = match &shown.space {
+        Some((_, name)) if booking.is_none() => Some(name.to_string()),
+        _ => None,
+    };
+    let about: Vec<String> = parts.into_iter().filter_map(|(_, part)| part).chain(space).collect();
+    let kind = kind(ctx, event.name());
+    if about.is_empty() { kind } else { format!("{kind}: {}", about.join(", ")) }
+}
+
+/// What an event sets or names apart from a person, a desk and a time, such as a role or a plan.
+fn value(ctx: &PageContext, shown: &ShownRecord, spaces: &[Space]) -> Option<String> {
+    let locale = &ctx.locale;
+    match &shown.record.event.kind {
         EventKind::Identity(
             AccountEvent::RoleSet { role, .. } | AccountEvent::InviteMade { role, .. },
         ) => Some(people::role(ctx, *role, spaces)),
@@ -152,9 +183,11 @@ fn sentence(
         }
         EventKind::Imported { bookings } => Some(bookings.to_string()),
         _ => shown.plan_or_team.as_ref().or(shown.hall.as_ref()).map(ToString::to_string),
-    };
-    let parts =
-        [("name", name), ("desk", desk.map(ToString::to_string)), ("when", when), ("value", value)];
+    }
+}
+
+/// The id of an event's own sentence, if it has one.
+fn sentence_id(event: &EventKind) -> Option<&'static str> {
     let id = match event {
         EventKind::Booked { .. } => "notice-booked",
         EventKind::Moved { .. } => "audit-moved",
@@ -174,22 +207,9 @@ fn sentence(
         EventKind::Identity(AccountEvent::DeskAssigned { .. }) => "notice-assigned",
         EventKind::Identity(AccountEvent::DeskUnassigned { .. }) => "notice-unassigned",
         EventKind::Identity(AccountEvent::Admitted { .. }) => "person-admitted",
-        _ => {
-            let space = shown
-                .space
-                .as_ref()
-                .filter(|_| booking.is_none())
-                .map(|(_, name)| name.to_string());
-            let about: Vec<String> =
-                parts.into_iter().filter_map(|(_, part)| part).chain(space).collect();
-            let kind = kind(ctx, event.name());
-            return if about.is_empty() { kind } else { format!("{kind}: {}", about.join(", ")) };
-        }
+        _ => return None,
     };
-    locale.t_with(
-        id,
-        &parts.map(|(name, part)| (name, part.unwrap_or_else(|| "–".to_owned()).into())),
-    )
+    Some(id)
 }
 
 /// The page of the thing that a record is about.
@@ -198,6 +218,7 @@ fn link(shown: &ShownRecord) -> Option<String> {
     if let Some(booking) = event.booking() {
         return Some(format!("/bookings/{booking}"));
     }
+
     match event {
         EventKind::Identity(AccountEvent::SettingsChanged { .. }) => {
             Some("/admin/settings".to_owned())
@@ -209,13 +230,17 @@ fn link(shown: &ShownRecord) -> Option<String> {
             Some(format!("/admin/teams/{team}"))
         }
         EventKind::Webhook(event) => Some(format!("/admin/webhooks/{}", event.webhook)),
-        _ => shown.account.as_ref().map(people::path).or_else(|| {
-            let space = format!("/admin/spaces/{}", shown.space.as_ref()?.0);
-            let hall = match event {
-                EventKind::HallChanged { hall } => Some(*hall),
-                _ => shown.desk.as_ref().map(|desk| desk.hall),
-            };
-            Some(hall.map(|hall| format!("{space}/halls/{hall}")).unwrap_or(space))
-        }),
+        _ => shown.account.as_ref().map(people::path).or_else(|| place_link(shown)),
     }
+}
+
+/// The page of the hall that a record is about, or else of its space.
+fn place_link(shown: &ShownRecord) -> Option<String> {
+    let (space, _) = shown.space.as_ref()?;
+    let space_path = format!("/admin/spaces/{space}");
+    let hall = match &shown.record.event.kind {
+        EventKind::HallChanged { hall } => Some(*hall),
+        _ => shown.desk.as_ref().map(|desk| desk.hall),
+    };
+    Some(hall.map(|hall| format!("{space_path}/halls/{hall}")).unwrap_or(space_path))
 }
