@@ -56,6 +56,7 @@ pub struct DueAlert {
     counters: BTreeMap<String, u32>,
 }
 
+/// Returns the key under which a finding is counted: `KIND`, or `KIND NODE`.
 fn key(finding: &Finding) -> String {
     match finding.node {
         Some(node) if !SHARED_KINDS.contains(&&*finding.kind) => format!("{} {node}", finding.kind),
@@ -63,7 +64,8 @@ fn key(finding: &Finding) -> String {
     }
 }
 
-fn parts(key: &str) -> (&str, Option<u64>) {
+/// Splits a key into its kind and its node.
+fn split_key(key: &str) -> (&str, Option<u64>) {
     let (kind, node) = key.split_once(' ').unwrap_or((key, ""));
     (kind, node.parse().ok())
 }
@@ -77,8 +79,7 @@ pub fn settle_time(delay: Duration) -> Duration {
 impl Alerts {
     #[must_use]
     pub fn new(counters: BTreeMap<String, u32>) -> Self {
-        let (seen, absent) = Default::default();
-        Self { counters, seen, absent }
+        Self { counters, seen: BTreeMap::new(), absent: BTreeMap::new() }
     }
 
     #[must_use]
@@ -112,21 +113,27 @@ impl Alerts {
         let counter = |key: &str| self.counters.get(key).copied().unwrap_or(0);
         let is_repair = |finding: &Finding| finding.kind == REPAIRED;
         let problems = || {
-            let is_untold = |it: &Finding| is_repair(it) && counter(&key(it)) == 0;
-            findings.iter().filter(move |it| it.severity == Severity::Problem || is_untold(it))
+            let is_unsent_repair =
+                |finding: &Finding| is_repair(finding) && counter(&key(finding)) == 0;
+            findings.iter().filter(move |finding| {
+                finding.severity == Severity::Problem || is_unsent_repair(finding)
+            })
         };
+
+        // A problem that returns within the settle time keeps its age.
         let present: BTreeSet<String> = problems().map(key).collect();
         self.seen.retain(|_, (_, last)| now - *last <= settle);
         for key in &present {
             self.seen.entry(key.clone()).or_insert((now, now)).1 = now;
         }
+
         let is_open = |key: &str| counter(key) % 2 == 1;
         // Silence from a node says nothing about its problems, and a node without a majority knows too little.
         let is_down = |id| view.nodes.iter().any(|node| node.id == id && !node.up);
         let is_cut_off =
             view.problems.iter().any(|problem| matches!(problem.kind, "no_majority" | "network"));
         let is_over = |key: &String| {
-            let is_hidden = is_cut_off || parts(key).1.is_some_and(is_down);
+            let is_hidden = is_cut_off || split_key(key).1.is_some_and(is_down);
             is_open(key) && !present.contains(key) && !is_hidden
         };
         self.absent.retain(|key, _| is_over(key));
@@ -136,11 +143,12 @@ impl Alerts {
 
         let age = |finding: &Finding| now - self.seen[&key(finding)].0;
         let new = || problems().filter(|finding| !is_open(&key(finding)));
-        let mut due = DueAlert::default();
-        // Problems that began at about the same time go into one email.
         let delay_of = |finding: &Finding| {
             if is_repair(finding) { Duration::ZERO } else { delay }
         };
+
+        // Problems that began or ended at about the same time go into one email.
+        let mut due = DueAlert::default();
         if new().any(|finding| age(finding) >= delay_of(finding) + turn) {
             let lasting = new().filter(|finding| age(finding) >= delay_of(finding) / 2);
             due.began = lasting.cloned().collect();
@@ -149,16 +157,17 @@ impl Alerts {
             let over = self.absent.iter().filter(|(_, at)| now - **at >= settle / 2);
             due.ended = over.map(|(key, _)| key.clone()).collect();
         }
-        let told = due.began.iter().map(key).chain(due.ended.iter().cloned());
-        let step = |key: &str| 1 + u32::from(parts(key).0 == REPAIRED);
-        let counters = told.map(|key| (key.clone(), counter(&key).saturating_add(step(&key))));
+
+        let emailed = due.began.iter().map(key).chain(due.ended.iter().cloned());
+        let step = |key: &str| 1 + u32::from(split_key(key).0 == REPAIRED);
+        let counters = emailed.map(|key| (key.clone(), counter(&key).saturating_add(step(&key))));
         due.counters = counters.collect();
-        (!due.counters.is_empty()).then_some(due)
+        if due.counters.is_empty() { None } else { Some(due) }
     }
 }
 
 impl Service {
-    /// The email about `due` for each active administrator, by this node's own state.
+    /// Returns the email about `due` for each active administrator in this node's own state.
     pub fn alert_emails(
         &self,
         due: &DueAlert,
@@ -178,8 +187,10 @@ impl Service {
                 });
                 (admins.collect::<Vec<_>>(), page.next)
             });
+
             let (admins, next) = page?.value;
-            emails.extend(admins.iter().map(|(to, it)| self.alert(due, to, *it, origin)));
+            emails
+                .extend(admins.iter().map(|(to, language)| self.alert(due, to, *language, origin)));
             if next.is_none() {
                 return Ok(emails);
             }
@@ -199,38 +210,48 @@ impl Service {
             Some(node) => format!("{kind} (node {node})"),
             None => kind.to_owned(),
         };
+
         let mut paragraphs = Vec::new();
-        if due.began.iter().any(|it| matches!(&*it.kind, "no_majority" | "writes_stalled")) {
+        let stops_booking =
+            |finding: &Finding| matches!(&*finding.kind, "no_majority" | "writes_stalled");
+        if due.began.iter().any(stops_booking) {
             paragraphs.push(texts.get("alert-stopped"));
         }
+
         let (repairs, problems): (Vec<_>, Vec<_>) =
-            due.began.iter().partition(|it| it.kind == REPAIRED);
+            due.began.iter().partition(|finding| finding.kind == REPAIRED);
         for (id, findings) in [("alert-began", problems), ("alert-repaired", repairs)] {
-            paragraphs.extend((!findings.is_empty()).then(|| texts.get(id)));
-            paragraphs.extend(
-                findings
-                    .iter()
-                    .map(|it| format!("{}: {}\n{}", name(&it.kind, it.node), it.detail, it.remedy)),
-            );
+            if !findings.is_empty() {
+                paragraphs.push(texts.get(id));
+            }
+            for finding in findings {
+                let name = name(&finding.kind, finding.node);
+                paragraphs.push(format!("{name}: {}\n{}", finding.detail, finding.remedy));
+            }
         }
+
         if !due.ended.is_empty() {
             paragraphs.push(texts.get("alert-ended"));
-            let ended = due.ended.iter().map(|key| parts(key));
+            let ended = due.ended.iter().map(|key| split_key(key));
             paragraphs.extend(ended.map(|(kind, node)| name(kind, node)));
         }
+
         let link = format!("{}/admin/cluster", origin.public_url.trim_end_matches('/'));
         paragraphs.push(texts.format("alert-link", [("link", link.into())]));
-        let (id, kinds): (_, BTreeSet<&str>) = if due.began.is_empty() {
-            let ended = due.ended.iter().map(|key| parts(key).0);
+
+        let (subject_id, kinds): (_, BTreeSet<&str>) = if due.began.is_empty() {
+            let ended = due.ended.iter().map(|key| split_key(key).0);
             ("alert-ended-subject", ended.collect())
         } else {
             let began = due.began.iter().map(|finding| &*finding.kind);
             ("alert-began-subject", began.collect())
         };
-        let subject = texts.format(id, [("kinds", Vec::from_iter(kinds).join(", ").into())]);
+        let subject =
+            texts.format(subject_id, [("kinds", Vec::from_iter(kinds).join(", ").into())]);
+
         let text = paragraphs.join("\n\n");
-        let id = self.new_message_id(origin);
+        let message_id = self.new_message_id(origin);
         let at = mesto_booking::Instant::from_ms(self.now_ms());
-        Email::notice(to.as_str(), texts.tag, &subject, &text, &id, at)
+        Email::notice(to.as_str(), texts.tag, &subject, &text, &message_id, at)
     }
 }

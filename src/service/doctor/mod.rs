@@ -80,7 +80,7 @@ impl Service {
     pub fn diagnosis(&self, _: &Admin) -> Diagnosis {
         let mut diagnosis = diagnose(&self.replica.cluster(), &self.node_reports());
         let stopped = self.read_local(|view| webhooks::stopped(view.store));
-        diagnosis.findings.extend(stopped.into_iter().flat_map(|it| it.value));
+        diagnosis.findings.extend(stopped.into_iter().flat_map(|findings| findings.value));
         if self.has_clear_keys() {
             let detail = "the cluster has no data key, so its signing keys and two-factor secrets are not encrypted, on disk or in backups";
             diagnosis.findings.push(Finding::new("no_data_key", None, detail));
@@ -108,26 +108,31 @@ impl Service {
         reports
     }
 
+    /// Returns this node's report, with the problems of its settings, its replica and its mail.
     #[must_use]
     pub fn own_report(&self, view: &ClusterView) -> NodeReport {
         let configurator = self.configurator.get();
-        let mut report = configurator.map(|it| it.report()).unwrap_or_default();
+        let mut report = configurator.map(|configurator| configurator.report()).unwrap_or_default();
         let problems = view.problems.iter();
-        let problems = problems.map(|it| (it.kind.to_owned(), it.message.clone()));
+        let problems = problems.map(|problem| (problem.kind.to_owned(), problem.message.clone()));
         report.problems.extend(problems);
+
         let outage = self.read_local(|state| {
             let status = self.mail_status(state);
             // Every node knows of the leader's outage, and the leader alone reports it.
             let leads = view.leader == Some(view.node);
-            let outage = status.outage.filter(|_| leads).or(status.queue.outage)?;
+            let outbox_outage = if leads { status.outage } else { None };
+            let outage = outbox_outage.or(status.queue.outage)?;
+
             let waiting = usize::from(status.outbox.waiting) + status.queue.waiting;
             let cause = outage.reason.cause.name();
-            let advice = outage_advice(outage.reason).map(|it| format!(": {it}"));
+            let advice = outage_advice(outage.reason).map(|advice| format!(": {advice}"));
             Some(format!(
                 "emails cannot be sent (cause: {cause}, waiting: {waiting}){}",
                 advice.unwrap_or_default()
             ))
         });
+
         if let Ok(Indexed { value: Some(outage), .. }) = outage
             && report.problems.iter().all(|(kind, _)| kind != MAIL_OUTAGE)
         {
@@ -142,18 +147,22 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
     for (node, report) in reports {
         let problems = report.problems.iter();
         findings.extend(problems.map(|(kind, message)| Finding::new(kind, Some(*node), message)));
-        let repair = report.repaired.iter();
-        findings.extend(repair.map(|detail| Finding::new(REPAIRED, Some(*node), detail)));
+        if let Some(detail) = &report.repaired {
+            findings.push(Finding::new(REPAIRED, Some(*node), detail));
+        }
     }
+
     let voters = || view.nodes.iter().filter(|node| node.voter);
     let sound = voters().filter(|node| is_sound(node));
     let spare_voters = sound.count().checked_sub(voters().count() / 2 + 1);
+
     // Followers learn of new files late, so the best figures are the true ones.
     let backups = voters().filter_map(|node| reports.get(&node.id)?.backup);
     let backup = backups.reduce(|one, other| BackupReport {
         age_s: one.age_s.min(other.age_s),
         base_time_ms: one.base_time_ms.max(other.base_time_ms),
     });
+
     if view.cluster.is_none() {
         let detail = match &view.former_cluster {
             Some(id) => format!(
@@ -169,9 +178,11 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         findings.extend(differences(view, reports));
         findings.extend(advice(reports, spare_voters == Some(0), backup.is_some()));
     }
+
     if view.nodes.len() == 1 {
         findings = findings.into_iter().map(Finding::for_single_node).collect();
     }
+
     findings.sort_by_key(|finding| finding.severity);
     Diagnosis { findings, failures_tolerated: spare_voters.unwrap_or(0), backup }
 }
@@ -179,9 +190,10 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
 /// The nodes whose settings are not those of most nodes, table by table.
 fn differences(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Vec<Finding> {
     // A deviation is relative to a version, and a change reaches the nodes one after the other.
-    let newest = reports.values().map(|it| it.config_version).max();
+    let newest = reports.values().map(|report| report.config_version).max();
     let is_voter = |id: u64| view.nodes.iter().any(|node| node.id == id && node.voter);
-    let has_backup = reports.values().any(|it| it.backup.is_some());
+    let has_backup = reports.values().any(|report| report.backup.is_some());
+
     let mut findings = Vec::new();
     for table in ["mail.", "backup.", "webhooks."] {
         let mut groups = BTreeMap::<BTreeSet<(&String, &String)>, Vec<u64>>::new();
@@ -193,10 +205,14 @@ fn differences(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Vec<F
                 groups.entry(values.collect()).or_default().push(*id);
             }
         }
-        let Some((usual, most)) = groups.iter().rev().max_by_key(|(_, nodes)| nodes.len()) else {
+
+        // Among groups of equal size, the first counts as usual: `max_by_key` returns the last.
+        let largest = groups.iter().rev().max_by_key(|(_, nodes)| nodes.len());
+        let Some((usual, usual_nodes)) = largest else {
             continue;
         };
-        let most = name_nodes(most);
+
+        let most = name_nodes(usual_nodes);
         for (values, nodes) in groups.iter().filter(|(values, _)| *values != usual) {
             let keys = values.symmetric_difference(usual).map(|(key, _)| key.as_str());
             let keys = Vec::from_iter(keys.collect::<BTreeSet<_>>()).join(", ");
@@ -209,6 +225,8 @@ fn differences(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Vec<F
     findings
 }
 
+/// Returns the findings about missing safeguards: mail, backup, a spare voter and a token for the
+/// metrics.
 fn advice(
     reports: &BTreeMap<u64, NodeReport>,
     needs_every_voter: bool,
@@ -216,28 +234,43 @@ fn advice(
 ) -> Vec<Finding> {
     let paused = reports.values().find_map(|report| report.paused.as_ref());
     let paused = paused.map(|(kind, detail)| Finding::new(kind, None, detail));
-    let has_route = |route| reports.values().any(|report| report.mail == route);
+
     // Advice to turn these on would lead a drill to the real members and the real archive.
+    let has_route = |route| reports.values().any(|report| report.mail == route);
     let has_mail = has_route(MailRoute::Smtp) || paused.is_some();
     let has_backup = has_backup || paused.is_some();
-    let no_mail = if has_route(MailRoute::File) {
-        "emails are written to files on the nodes, so nobody gets them"
-    } else {
-        "no emails are sent, so nobody can reset a password"
-    };
-    let open = reports.iter().filter(|(_, it)| it.has_open_metrics);
+
+    let mut findings = Vec::new();
+    if !has_mail {
+        let detail = if has_route(MailRoute::File) {
+            "emails are written to files on the nodes, so nobody gets them"
+        } else {
+            "no emails are sent, so nobody can reset a password"
+        };
+        findings.push(Finding::new("mail_not_sent", None, detail));
+    }
+    if !has_backup {
+        let detail =
+            "continuous backup is off, so a mistake or the loss of all machines cannot be undone";
+        findings.push(Finding::new("no_backup", None, detail));
+    }
+    if needs_every_voter {
+        let detail = "the cluster cannot lose another voter without stopping";
+        findings.push(Finding::new("no_fault_tolerance", None, detail));
+    }
+
+    let open = reports.iter().filter(|(_, report)| report.has_open_metrics);
     let open: Vec<u64> = open.map(|(id, _)| *id).collect();
-    let advice = [
-        ("mail_not_sent", (!has_mail).then(|| no_mail.to_owned())),
-        ("no_backup", (!has_backup).then(|| "continuous backup is off, so a mistake or the loss of all machines cannot be undone".to_owned())),
-        ("no_fault_tolerance", needs_every_voter.then(|| "the cluster cannot lose another voter without stopping".to_owned())),
-        ("metrics_open", (!open.is_empty()).then(|| format!("anybody who reaches {} can read /metrics, which counts users and bookings", name_nodes(&open)))),
-    ];
-    let found = advice.into_iter();
-    found
-        .filter_map(|(kind, detail)| Some(Finding::new(kind, None, detail?)))
-        .chain(paused)
-        .collect()
+    if !open.is_empty() {
+        let detail = format!(
+            "anybody who reaches {} can read /metrics, which counts users and bookings",
+            name_nodes(&open)
+        );
+        findings.push(Finding::new("metrics_open", None, detail));
+    }
+
+    findings.extend(paused);
+    findings
 }
 
 /// "node 1", or "nodes 1, 2 and 3".

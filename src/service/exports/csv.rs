@@ -7,7 +7,7 @@ use std::borrow::Cow;
 /// The CSV dialect, which depends on the program that reads the file.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Dialect {
-    /// A program: these bytes are released.
+    /// A program. Clients depend on these exact bytes, so they must not change.
     #[default]
     Api,
     /// A person with a spreadsheet: a byte-order mark, names beside ids, and names that do not turn into numbers or dates.
@@ -20,7 +20,9 @@ fn formula_starts(text: &str) -> impl Iterator<Item = (char, bool)> {
     let mut may_begin_cell = true;
     text.char_indices().map(move |(at, character)| {
         let begins = may_begin_cell
-            && text[at..].trim_start_matches('\'').starts_with(|it| "=+-@＝＋－＠".contains(it));
+            && text[at..]
+                .trim_start_matches('\'')
+                .starts_with(|first| "=+-@＝＋－＠".contains(first));
         let is_skipped = character == '"' || character.is_whitespace();
         may_begin_cell = ",;\t\r\n".contains(character) || (may_begin_cell && is_skipped);
         (character, begins)
@@ -41,13 +43,15 @@ fn without_formulas(text: &str) -> String {
 
 /// A cell without the apostrophes that [`Csv::name`] adds, or the `="007"` that other programs write for the same purpose.
 pub(crate) fn unguarded(cell: &str) -> Cow<'_, str> {
-    let quoted = cell.strip_prefix("=\"").and_then(|it| it.strip_suffix('"'));
+    let quoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     if let Some(text) = quoted.filter(|text| !text.contains('"')) {
         return text.into();
     }
+
     if !cell.contains('\'') {
         return cell.into();
     }
+
     let kept = formula_starts(cell).filter(|(character, begins)| !(*begins && *character == '\''));
     let mut text: String = kept.map(|(character, _)| character).collect();
     if text.starts_with('\'') && would_be_converted(text.trim_start_matches('\'')) {
@@ -97,6 +101,7 @@ impl Csv {
         self.text
     }
 
+    /// Writes the header line: `names`, then `more`.
     pub fn head(&mut self, names: &[&str], more: &[&str]) {
         for name in names.iter().chain(more) {
             self.text(name);
@@ -130,6 +135,7 @@ impl Csv {
         if self.dialect == Dialect::Api && text.starts_with(['\t', '\r']) {
             guarded.insert(0, '\'');
         }
+
         let needs_quotes = match self.dialect {
             Dialect::Api => ",\"\n\r",
             Dialect::Spreadsheet { .. } => ",;\t\"\n\r",
@@ -151,9 +157,13 @@ impl Csv {
 
     /// Writes a number that is given in hundredths. Where the separator is a semicolon, the decimal mark is a comma.
     pub fn hundredths(&mut self, number: Option<i64>) {
-        let Some(number) = number.filter(|it| it % 100 != 0) else {
-            return self.field(&number.map_or(String::new(), |it| (it / 100).to_string()));
+        let Some(number) = number else {
+            return self.field("");
         };
+        if number % 100 == 0 {
+            return self.field(&(number / 100).to_string());
+        }
+
         let sign = if number < 0 { "-" } else { "" };
         let number = number.abs();
         let mark =
@@ -163,6 +173,7 @@ impl Csv {
         );
     }
 
+    /// Ends the current line.
     pub fn end(&mut self) {
         self.text.push_str("\r\n");
         self.in_line = false;

@@ -40,24 +40,27 @@ fn text(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
-/// A file of one space does not name it, so that it can be imported into any. `last` is a column that only some files need; it
-/// comes after all others, so that they keep their positions.
+/// Writes the header row.
+///
+/// A file of one space does not name it, so that it can be imported into any. `last` holds the columns that only some files need;
+/// they come after all others, so that those keep their positions.
 fn header<'a>(
-    sheet: &mut SpreadsheetWriter,
+    writer: &mut SpreadsheetWriter,
     headings: &[Heading<'a>],
     spaces: &[Space],
     last: impl IntoIterator<Item = Heading<'a>>,
 ) -> Result<(), Failure> {
     let space = (spaces.len() > 1).then_some(SPACE);
-    sheet.header(&Vec::from_iter(headings.iter().copied().chain(space).chain(last)))
+    writer.header(&Vec::from_iter(headings.iter().copied().chain(space).chain(last)))
 }
 
+/// Returns the cell that names the space, if the file has several spaces.
 fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<ExportCell<'a>> {
     (spaces.len() > 1).then(|| Text(space.details.slug.as_str()))
 }
 
 /// The accounts that are not erased, oldest first.
-pub(super) fn members(sheet: &mut SpreadsheetWriter, service: &Service) -> Result<(), Failure> {
+pub(super) fn members(writer: &mut SpreadsheetWriter, service: &Service) -> Result<(), Failure> {
     let mut rows = Vec::new();
     let mut after = None;
     loop {
@@ -70,18 +73,22 @@ pub(super) fn members(sheet: &mut SpreadsheetWriter, service: &Service) -> Resul
             break;
         }
     }
+
     let headings =
         [EMAIL, NAME, ("role", 12), PLAN, SPACE, ("status", 12), ("phone", 20), ("team", 24)];
-    // A cluster without phone numbers and teams keeps the released columns.
-    let is_used = |at: &usize| *at < 6 || rows.iter().any(|row| !row[*at].is_empty());
+    // The last two columns, phone and team, appear only if a member fills them.
+    let is_used = |column: &usize| *column < 6 || rows.iter().any(|row| !row[*column].is_empty());
     let columns = Vec::from_iter((0..headings.len()).filter(is_used));
-    sheet.header(&Vec::from_iter(columns.iter().map(|at| headings[*at])))?;
+
+    writer.header(&Vec::from_iter(columns.iter().map(|column| headings[*column])))?;
+
     for row in &rows {
-        sheet.row(columns.iter().map(|at| Text(&row[*at])))?;
+        writer.row(columns.iter().map(|column| Text(&row[*column])))?;
     }
     Ok(())
 }
 
+/// Returns the cells of a member's row, or `None` for an erased account.
 fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
     let (role, space) = match user.role {
         Role::Member => ("member", None),
@@ -93,6 +100,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
         UserStatus::Disabled => "suspended",
         UserStatus::Erased => return None,
     };
+
     Some([
         text(user.email.as_ref()),
         text(user.display_name.as_ref()),
@@ -107,7 +115,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
 
 /// The desks that are not archived, by hall and label.
 pub(super) fn desks(
-    sheet: &mut SpreadsheetWriter,
+    writer: &mut SpreadsheetWriter,
     service: &Service,
     spaces: &[Space],
 ) -> Result<(), Failure> {
@@ -121,18 +129,22 @@ pub(super) fn desks(
         ("x", 8),
         ("y", 8),
     ];
+
+    // The status column appears only if a desk is inactive.
     let mut has_status = false;
     for space in spaces {
         let desks = service.read_local(|view| query::desks_of_space(view.store, space.id))?;
-        has_status |= desks.value.iter().any(|it| !it.active && !it.is_archived());
+        has_status |= desks.value.iter().any(|desk| !desk.active && !desk.is_archived());
     }
-    header(sheet, &headings, spaces, has_status.then_some(("status", 12)))?;
+    header(writer, &headings, spaces, has_status.then_some(("status", 12)))?;
+
     for space in spaces {
         let halls = service.read_local(|view| query::halls(view.store, space.id))?;
         for hall in halls.value.iter().filter(|hall| !hall.is_archived()) {
             let mut desks =
                 service.read_local(|view| query::desks_of_hall(view.store, hall))?.value;
             sort_by_name(&mut desks, |desk| desk.label.as_str());
+
             for desk in desks.iter().filter(|desk| !desk.is_archived()) {
                 let zone = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);
                 let features =
@@ -147,9 +159,10 @@ pub(super) fn desks(
                     Number(Some(desk.at.x.into())),
                     Number(Some(desk.at.y.into())),
                 ];
+
                 let status = if desk.active { "active" } else { "inactive" };
                 let status = has_status.then_some(Text(status));
-                sheet.row(cells.into_iter().chain(slug(space, spaces)).chain(status))?;
+                writer.row(cells.into_iter().chain(slug(space, spaces)).chain(status))?;
             }
         }
     }
@@ -158,7 +171,7 @@ pub(super) fn desks(
 
 /// The bookings that hold or held their desks, by space and start.
 pub(super) fn bookings(
-    sheet: &mut SpreadsheetWriter,
+    writer: &mut SpreadsheetWriter,
     service: &Service,
     reader: DetailsReader,
     spaces: &[Space],
@@ -166,31 +179,38 @@ pub(super) fn bookings(
 ) -> Result<(), Failure> {
     let headings =
         [EMAIL, NAME, HALL, ("desk", 12), ("start", 22), ("end", 22), ("title", 32), ("guest", 24)];
-    // These columns are there only if a booking fills them.
+
+    // The optional columns appear only if a booking fills them, which takes a pass of its own.
     let mut is_used = [false; 3];
     for space in spaces {
-        let read = |view: &ReadView<'_>, it: &Booking| optional_cells(&view.details(it, reader));
+        let read =
+            |view: &ReadView<'_>, booking: &Booking| optional_cells(&view.details(booking, reader));
         for_each_booking(service, space, selection, read, |cells| {
-            is_used.iter_mut().zip(cells).for_each(|(is_used, cell)| *is_used |= !cell.is_empty());
+            for (is_used, cell) in is_used.iter_mut().zip(cells) {
+                *is_used |= !cell.is_empty();
+            }
             Ok(())
         })?;
     }
+
     let optional =
         [("guest_email", 32), ("answers", 48), ("attendees", 48)].into_iter().zip(is_used);
     header(
-        sheet,
+        writer,
         &headings,
         spaces,
         optional.filter_map(|(heading, is_used)| is_used.then_some(heading)),
     )?;
+
     for space in spaces {
         let zone = time_zone(space)?;
         let halls = service.read_local(|view| query::halls(view.store, space.id))?.value;
         let halls = BTreeMap::from_iter(halls.into_iter().map(|hall| (hall.id, hall)));
-        let read = |view: &ReadView<'_>, it: &Booking| {
-            let details = view.details(it, reader);
-            (it.interval, names(view, &details, &halls), optional_cells(&details))
+        let read = |view: &ReadView<'_>, booking: &Booking| {
+            let details = view.details(booking, reader);
+            (booking.interval, names(view, &details, &halls), optional_cells(&details))
         };
+
         for_each_booking(service, space, selection, read, |(interval, names, optional)| {
             let [email, name, hall, desk, title, guest] = &names;
             let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
@@ -204,11 +224,12 @@ pub(super) fn bookings(
                 Text(title),
                 Text(guest),
             ];
+
             let optional = optional
                 .iter()
                 .zip(is_used)
                 .filter_map(|(cell, is_used)| is_used.then_some(Text(cell)));
-            sheet.row(cells.into_iter().chain(slug(space, spaces)).chain(optional))
+            writer.row(cells.into_iter().chain(slug(space, spaces)).chain(optional))
         })?;
     }
     Ok(())
@@ -228,13 +249,13 @@ fn for_each_booking<T>(
     mut visit: impl FnMut(T) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
     let zone = time_zone(space)?;
-    let from = selection.from.and_then(|day| midnight(day, &zone));
-    let from = from.unwrap_or(Instant::from_ms(0));
+    let from = selection.from.and_then(|day| midnight(day, &zone)).unwrap_or(Instant::from_ms(0));
     let filter = BookingFilter {
         from: Some(from),
         to: selection.until.and_then(|day| midnight(day.tomorrow().ok()?, &zone)),
         ..BookingFilter::default()
     };
+
     let mut after = None;
     loop {
         let rows = service.read_local(|view| {
@@ -247,12 +268,13 @@ fn for_each_booking<T>(
                 view.now,
             );
             after = page.next;
-            let listed = page
-                .items
-                .iter()
-                .filter(|it| it.hold.is_none() && !it.is_pending() && it.interval.starts() >= from);
-            Vec::from_iter(listed.map(|it| read(view, it)))
+
+            let listed = page.items.iter().filter(|booking| {
+                booking.hold.is_none() && !booking.is_pending() && booking.interval.starts() >= from
+            });
+            Vec::from_iter(listed.map(|booking| read(view, booking)))
         })?;
+
         rows.value.into_iter().try_for_each(&mut visit)?;
         if after.is_none() {
             return Ok(());
@@ -260,6 +282,7 @@ fn for_each_booking<T>(
     }
 }
 
+/// Returns a booking's cells for email, name, hall, desk, title and guest.
 fn names(
     view: &ReadView<'_>,
     details: &BookingDetails,
@@ -267,34 +290,42 @@ fn names(
 ) -> [String; 6] {
     let booking = &details.booking;
     let user = query::user(view.store, booking.user);
-    let (email, name) = user.map(|it| (it.email, it.display_name)).unwrap_or_default();
+    let (email, name) = user.map(|user| (user.email, user.display_name)).unwrap_or_default();
     let guest = details.guest.as_ref().map(|guest| &guest.person);
     let unnamed = booking.is_guest().then(|| UNNAMED_GUEST.to_owned());
+
     [
         text(email),
         text(name),
         text(halls.get(&booking.hall).map(|hall| &hall.name)),
         details.desk_label.to_string(),
         text(details.title.as_ref()),
-        text(guest.map(|it| guest_cell(it.name.as_str())).or(unnamed)),
+        text(guest.map(|guest| guest_cell(guest.name.as_str())).or(unnamed)),
     ]
 }
 
 /// A booking's guest address, answers and attendees.
 fn optional_cells(details: &BookingDetails) -> [String; 3] {
-    let answer = |it: &Answer| match &it.value {
-        AnswerValue::Text(text) => format!("{}: {text}", it.label),
-        AnswerValue::Number(number) => format!("{}: {number}", it.label),
+    let answer = |answer: &Answer| match &answer.value {
+        AnswerValue::Text(text) => format!("{}: {text}", answer.label),
+        AnswerValue::Number(number) => format!("{}: {number}", answer.label),
         AnswerValue::Checkbox(is_ticked) => {
-            format!("{}: {}", it.label, if *is_ticked { "yes" } else { "no" })
+            format!("{}: {}", answer.label, if *is_ticked { "yes" } else { "no" })
         }
     };
-    let attendees = details.attendees.iter().filter(|it| it.is_invited());
-    let attendees = attendees.map(|it| {
-        it.person.email.as_ref().map_or(it.person.label(), |email| email.as_str()).to_owned()
+
+    let attendees = details.attendees.iter().filter(|attendee| attendee.is_invited());
+    let attendees = attendees.map(|attendee| {
+        attendee
+            .person
+            .email
+            .as_ref()
+            .map_or(attendee.person.label(), |email| email.as_str())
+            .to_owned()
     });
+
     [
-        text(details.guest.as_ref().and_then(|it| it.person.email.as_ref())),
+        text(details.guest.as_ref().and_then(|guest| guest.person.email.as_ref())),
         Vec::from_iter(details.answers.iter().map(answer)).join("; "),
         Vec::from_iter(attendees).join("; "),
     ]
@@ -310,22 +341,24 @@ fn zoned(at: Instant, zone: &TimeZone) -> ZonedDateTime {
     Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX).to_zoned_datetime(zone.clone())
 }
 
-pub(super) fn usage(sheet: &mut SpreadsheetWriter, usage: &Usage) -> Result<(), Failure> {
+pub(super) fn usage(writer: &mut SpreadsheetWriter, usage: &Usage) -> Result<(), Failure> {
     let minutes = ["", "guest_"]
         .map(|whose| DeskKind::ALL.map(|kind| format!("{whose}{}_minutes", kind.name())));
     let minutes = minutes.iter().flatten().map(String::as_str).chain(["upcoming_minutes"]);
     let headings =
         [("month", 10), EMAIL, NAME, PLAN].into_iter().chain(minutes.map(|name| (name, 22)));
-    sheet.header(&Vec::from_iter(headings))?;
+    writer.header(&Vec::from_iter(headings))?;
+
     let month = usage.statement.month.to_string();
     for member in &usage.members {
         let plan = text(member.plan.as_ref());
         let own = DeskKind::ALL.map(|kind| member.used.own_minutes(kind));
         let guests = DeskKind::ALL.map(|kind| member.used.guest_minutes(kind));
         let minutes = own.into_iter().chain(guests).chain([member.used.upcoming_minutes()]);
+
         let texts =
             [ExportCell::Date(&month), Text(member.email()), Text(member.name()), Text(&plan)];
-        sheet.row(texts.into_iter().chain(minutes.map(|it| Number(Some(it)))))?;
+        writer.row(texts.into_iter().chain(minutes.map(|minutes| Number(Some(minutes)))))?;
     }
     Ok(())
 }

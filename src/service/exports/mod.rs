@@ -8,12 +8,12 @@ mod statement;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use mesto_booking::{query, statistics::Month};
+use mesto_booking::{query, spaces::layout::Space, statistics::Month};
 
 use self::spreadsheet::SpreadsheetWriter;
-use crate::{Admin, Consistency, Failure, Indexed, Service, memberships::all_spaces};
+use crate::{Admin, Consistency, Failure, Indexed, ReadView, Service, memberships::all_spaces};
 
-/// A sheet of Excel holds a few more.
+/// The most rows in one export. An Excel worksheet holds slightly more.
 pub const MAX_EXPORTED_ROWS: u32 = 1_000_000;
 /// How many files a node writes at a time. Each is held in memory until it is sent.
 pub(crate) const CONCURRENT_EXPORTS: usize = 2;
@@ -45,7 +45,7 @@ impl ExportKind {
 
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.name() == name)
+        Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 }
 
@@ -93,54 +93,71 @@ impl Service {
         format: ExportFormat,
         selection: &Selection,
     ) -> Result<Indexed<Export>, Failure> {
-        let named = selection
-            .space
-            .as_deref()
-            .filter(|_| !matches!(subject, ExportKind::Members | ExportKind::Statement));
-        let spaces = self.read_as_admin(admin, |view| match named {
-            Some(name) => query::space_by_id_or_slug(view.store, name).map(|space| vec![space]),
-            None => {
-                Some(Vec::from_iter(all_spaces(view).into_iter().filter(|it| !it.is_archived())))
+        let named_space = match subject {
+            ExportKind::Members | ExportKind::Statement => None,
+            ExportKind::Desks | ExportKind::Bookings | ExportKind::Usage => {
+                selection.space.as_deref()
             }
-        });
-        let Indexed { value: spaces, index } =
-            spaces.await?.found_or(Failure::NotFound("space"))?;
-        let turn = Arc::clone(&self.export_turns).acquire_owned();
-        let turn = tokio::time::timeout(self.read_deadline(), turn).await;
-        let turn = turn.ok().and_then(Result::ok).ok_or(Failure::Busy)?;
+        };
+        let Indexed { value: spaces, index } = self
+            .read_as_admin(admin, |view| selected_spaces(view, named_space))
+            .await?
+            .found_or(Failure::NotFound("space"))?;
+
+        let acquire = Arc::clone(&self.export_turns).acquire_owned();
+        let Ok(Ok(turn)) = tokio::time::timeout(self.read_deadline(), acquire).await else {
+            return Err(Failure::Busy);
+        };
+
         let mut name = subject.name().to_owned();
-        if let (Some(_), [space]) = (named, &spaces[..]) {
+        if let (Some(_), [space]) = (named_space, &spaces[..]) {
             name = format!("{name}-{}", space.details.slug);
         }
+
+        // Usage and the statement are read here, whole. The lists are read while they are written.
         let mut usage = None;
         if subject == ExportKind::Usage {
-            let read = self.usage(admin, Consistency::LOCAL, selection.month, named);
-            let read = usage.insert(read.await?.value);
+            let read =
+                self.usage(admin, Consistency::LOCAL, selection.month, named_space).await?.value;
             name = format!("{name}-{}", read.statement.month);
+            usage = Some(read);
         }
         let mut statement = None;
         if subject == ExportKind::Statement {
-            let read = self.statement(admin, Consistency::LOCAL, selection.month);
-            name = format!("{name}-{}", statement.insert(read.await?.value).month);
+            let read = self.statement(admin, Consistency::LOCAL, selection.month).await?.value;
+            name = format!("{name}-{}", read.month);
+            statement = Some(read);
         }
+
         let service = Arc::clone(self);
         let selection = selection.clone();
         let reader = admin.actor().into();
         let written = tokio::task::spawn_blocking(move || {
+            // The task holds the turn, since it runs on even if the request is dropped.
             let _turn = turn;
-            let mut sheet = SpreadsheetWriter::new(format, subject.name())?;
+
+            let mut writer = SpreadsheetWriter::new(format, subject.name())?;
             match (subject, usage, statement) {
-                (_, Some(usage), _) => lists::usage(&mut sheet, &usage),
-                (.., Some(statement)) => statement::write(&mut sheet, &statement),
-                (ExportKind::Desks, ..) => lists::desks(&mut sheet, &service, &spaces),
+                (_, Some(usage), _) => lists::usage(&mut writer, &usage),
+                (.., Some(statement)) => statement::write(&mut writer, &statement),
+                (ExportKind::Desks, ..) => lists::desks(&mut writer, &service, &spaces),
                 (ExportKind::Bookings, ..) => {
-                    lists::bookings(&mut sheet, &service, reader, &spaces, &selection)
+                    lists::bookings(&mut writer, &service, reader, &spaces, &selection)
                 }
-                _ => lists::members(&mut sheet, &service),
+                _ => lists::members(&mut writer, &service),
             }?;
-            sheet.finish(&name)
+            writer.finish(&name)
         });
+
         let value = written.await.map_err(|_| Failure::Internal("an export panicked"))??;
         Ok(Indexed { value, index })
+    }
+}
+
+/// Returns the space with this id or slug, or without a name all spaces that are not archived.
+fn selected_spaces(view: &ReadView<'_>, name: Option<&str>) -> Option<Vec<Space>> {
+    match name {
+        Some(name) => query::space_by_id_or_slug(view.store, name).map(|space| vec![space]),
+        None => Some(all_spaces(view).into_iter().filter(|space| !space.is_archived()).collect()),
     }
 }

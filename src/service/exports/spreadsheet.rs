@@ -25,7 +25,7 @@ pub(super) type Heading<'a> = (&'a str, u8);
 
 pub(super) struct SpreadsheetWriter {
     output: Output,
-    /// With the header.
+    /// The number of rows written, including the header.
     rows: u32,
 }
 
@@ -56,8 +56,11 @@ impl SpreadsheetWriter {
                 if workbook.add_worksheet_with_constant_memory().is_err() {
                     workbook.add_worksheet();
                 }
-                let sheet = workbook.worksheet_from_index(0).map_err(failed)?;
-                sheet.set_name(name).and_then(|it| it.set_freeze_panes(1, 0)).map_err(failed)?;
+
+                let worksheet = workbook.worksheet_from_index(0).map_err(failed)?;
+                worksheet.set_name(name).map_err(failed)?;
+                worksheet.set_freeze_panes(1, 0).map_err(failed)?;
+
                 let shown_as = |code| rust_xlsxwriter::Format::new().set_num_format(code);
                 let text = shown_as("@");
                 let time = shown_as("yyyy-mm-dd hh:mm");
@@ -69,9 +72,9 @@ impl SpreadsheetWriter {
 
     pub(super) fn header(&mut self, headings: &[Heading<'_>]) -> Result<(), Failure> {
         if let Output::Xlsx(xlsx) = &mut self.output {
-            let sheet = xlsx.workbook.worksheet_from_index(0).map_err(failed)?;
+            let worksheet = xlsx.workbook.worksheet_from_index(0).map_err(failed)?;
             for (column, (_, width)) in (0..).zip(headings) {
-                sheet.set_column_width(column, *width).map_err(failed)?;
+                worksheet.set_column_width(column, *width).map_err(failed)?;
             }
         }
         self.row(headings.iter().map(|(name, _)| ExportCell::Text(name)))
@@ -87,6 +90,7 @@ impl SpreadsheetWriter {
             );
             return Err(Failure::field("/until", "too_many_rows", why));
         }
+
         match &mut self.output {
             Output::Csv(csv) => {
                 for cell in cells {
@@ -106,6 +110,7 @@ impl SpreadsheetWriter {
                 }
             }
         }
+
         self.rows += 1;
         Ok(())
     }
@@ -128,7 +133,7 @@ impl SpreadsheetWriter {
 
 impl Xlsx {
     fn write(&mut self, row: u32, column: u16, cell: &ExportCell<'_>) -> Result<(), XlsxError> {
-        let sheet = self.workbook.worksheet_from_index(0)?;
+        let worksheet = self.workbook.worksheet_from_index(0)?;
         match *cell {
             ExportCell::Text("")
             | ExportCell::Date("")
@@ -136,21 +141,25 @@ impl Xlsx {
             | ExportCell::Hundredths(None) => {
                 return Ok(());
             }
-            ExportCell::Hundredths(Some(number)) => sheet.write_number(
+            ExportCell::Hundredths(Some(number)) => worksheet.write_number(
                 row,
                 column,
                 f64::from(i32::try_from(number).unwrap_or(i32::MAX)) / 100.0,
             ),
-            ExportCell::Text(text) | ExportCell::Date(text) => {
-                sheet.write_string_with_format(row, column, guarded_for_workbook(text), &self.text)
-            }
+            ExportCell::Text(text) | ExportCell::Date(text) => worksheet.write_string_with_format(
+                row,
+                column,
+                guarded_for_workbook(text),
+                &self.text,
+            ),
             ExportCell::Number(Some(number)) => {
-                sheet.write_number(row, column, u32::try_from(number).unwrap_or(u32::MAX))
+                worksheet.write_number(row, column, u32::try_from(number).unwrap_or(u32::MAX))
             }
+            // Excel's times have no offset, so a time that occurs twice is written as text.
             ExportCell::Time(at) if is_repeated(at) => {
-                sheet.write_string_with_format(row, column, time_text(at), &self.text)
+                worksheet.write_string_with_format(row, column, time_text(at), &self.text)
             }
-            ExportCell::Time(at) => sheet.write_datetime_with_format(
+            ExportCell::Time(at) => worksheet.write_datetime_with_format(
                 row,
                 column,
                 excel_time(at.datetime())?,

@@ -30,21 +30,23 @@ const HEADINGS: [Heading<'_>; 16] = [
     ("corrects", 10),
 ];
 
-pub(super) fn write(sheet: &mut SpreadsheetWriter, statement: &Statement) -> Result<(), Failure> {
-    sheet.header(&HEADINGS)?;
+pub(super) fn write(writer: &mut SpreadsheetWriter, statement: &Statement) -> Result<(), Failure> {
+    writer.header(&HEADINGS)?;
+
     let month = statement.month.to_string();
     for row in StatementRow::all(statement) {
         let kinds = Vec::from_iter(row.line.kinds.listed().map(DeskKind::name)).join(", ");
         let [from, until] = [row.line.from, row.line.until]
-            .map(|it| it.map(|it| it.to_string()).unwrap_or_default());
-        let corrects = row.line.corrects.map(|it| it.to_string()).unwrap_or_default();
+            .map(|date| date.map(|date| date.to_string()).unwrap_or_default());
+        let corrects = row.line.corrects.map(|month| month.to_string()).unwrap_or_default();
         let payer = row.payer.to_string();
         let note = row.note.unwrap_or_default();
         let names = [row.team, row.email, row.name, row.plan].map(Option::unwrap_or_default);
+
         let cells = [Date(&month)].into_iter();
         let cells = cells.chain(names.into_iter().chain([row.item, &kinds, row.unit]).map(Text));
         let cells = cells.chain([row.included, row.used, row.overage].map(Hundredths));
-        sheet.row(cells.chain([
+        writer.row(cells.chain([
             Text(&payer),
             Date(&from),
             Date(&until),
