@@ -6,8 +6,9 @@ use super::time_zones::Zones;
 use crate::imports::file::{FileError, MAX_ROWS};
 
 /// The properties of an event that are read.
-const READ: &str = "UID SEQUENCE DTSTAMP LAST-MODIFIED DTSTART DTEND DURATION RRULE RDATE EXRULE EXDATE RECURRENCE-ID STATUS SUMMARY \
-    LOCATION RESOURCES ORGANIZER ATTENDEE X-MICROSOFT-CDO-ALLDAYEVENT X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT";
+const READ_PROPERTIES: &str = "UID SEQUENCE DTSTAMP LAST-MODIFIED DTSTART DTEND DURATION \
+    RRULE RDATE EXRULE EXDATE RECURRENCE-ID STATUS SUMMARY LOCATION RESOURCES ORGANIZER ATTENDEE \
+    X-MICROSOFT-CDO-ALLDAYEVENT X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT";
 
 /// A file may have several calendars, as joined invitations do.
 #[derive(Default)]
@@ -18,7 +19,7 @@ pub(super) struct File {
 
 #[derive(Default)]
 pub(super) struct ParsedCalendar {
-    /// Each as a component with only the properties that are read.
+    /// The text of each event, as a component with only the properties that are read.
     events: Vec<String>,
     /// Whether Mesto wrote it.
     pub(super) is_own: bool,
@@ -42,7 +43,7 @@ impl ParsedCalendar {
 impl File {
     pub(super) fn events(&self) -> impl Iterator<Item = (&str, &ParsedCalendar)> {
         let calendars = self.calendars.iter();
-        calendars.flat_map(|calendar| calendar.events.iter().map(move |it| (&**it, calendar)))
+        calendars.flat_map(|calendar| calendar.events.iter().map(move |event| (&**event, calendar)))
     }
 }
 
@@ -54,18 +55,20 @@ pub(super) fn name_and_rest(line: &str) -> (&str, &str) {
 pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
     let mut file = File::default();
     let mut calendar = ParsedCalendar::default();
-    let mut count = 0;
+    let mut event_count = 0;
     let mut is_closed = false;
+
     let mut lines = unfolded.lines().map(str::trim);
     while let Some(line) = lines.next() {
         let (name, rest) = name_and_rest(line);
-        let value = rest.split_once(':').map_or("", |it| it.1);
+        let value = rest.split_once(':').map_or("", |(_, value)| value);
         let is = |wanted: &str| value.eq_ignore_ascii_case(wanted);
         match &*name.to_ascii_uppercase() {
             "BEGIN" if is("VEVENT") => {
                 calendar.events.push(event(&mut lines)?);
-                (count, is_closed) = (count + 1, false);
-                if count > MAX_ROWS {
+                event_count += 1;
+                is_closed = false;
+                if event_count > MAX_ROWS {
                     return Err(FileError::TooManyRows);
                 }
             }
@@ -79,12 +82,15 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
             "X-WR-TIMEZONE" if !value.is_empty() => calendar.zone = Some(value.to_owned()),
             "END" if is("VCALENDAR") => {
                 let closed = std::mem::take(&mut calendar);
-                file.calendars.extend(Some(closed).filter(|it| !it.events.is_empty()));
+                if !closed.events.is_empty() {
+                    file.calendars.push(closed);
+                }
                 is_closed = true;
             }
             _ => {}
         }
     }
+
     if is_closed {
         Ok(file)
     } else {
@@ -93,7 +99,7 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
     }
 }
 
-/// Takes the lines of one event.
+/// Consumes the lines of one event, and returns it without nested components and without the properties that are not read.
 fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileError> {
     let mut text = "BEGIN:VEVENT\r\n".to_owned();
     let mut nested = 0_usize;
@@ -105,10 +111,11 @@ fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileEr
             nested -= usize::from(is("END"));
         } else if is("END") {
             return Ok(text + "END:VEVENT\r\n");
-        } else if let Some(name) = READ.split(' ').find(|it| is(it)) {
+        } else if let Some(name) = READ_PROPERTIES.split(' ').find(|known| is(known)) {
             text.extend([name, rest, "\r\n"]);
         }
     }
+
     let why = "an event of the calendar has no END:VEVENT; export it again";
     Err(FileError::Unreadable(why.into()))
 }

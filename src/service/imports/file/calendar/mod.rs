@@ -30,9 +30,11 @@ pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
     if !is_calendar(bytes) || std::str::from_utf8(bytes).is_ok() {
         return bytes.into();
     }
+
     let mut joined = Vec::with_capacity(bytes.len());
     for &byte in bytes {
         let fold_bytes = match (byte, &joined[..]) {
+            // The range is that of UTF-8's continuation bytes.
             (0x80..0xc0, [.., b'\r', b'\n', b' ' | b'\t']) => 3,
             (0x80..0xc0, [.., b'\r' | b'\n', b' ' | b'\t']) => 2,
             _ => 0,
@@ -50,16 +52,19 @@ pub(super) fn read(
 ) -> Result<Cells, FileError> {
     let file = components::split(&parser::unfold(&text.replace("\r\n", "\n").replace('\r', "\n")))?;
     let versions = Versions::of(&file);
+
     let mut cells = Cells::default();
     let mut number = 0;
     let mut rules = 0;
     cells.push(number, HEADER)?;
+
     for (text, calendar) in file.events() {
         let parsed = ParsedEvent::parse(text, calendar, &file.zones);
         let is_valid = parsed.is_some();
         let event = parsed.unwrap_or_else(|| ParsedEvent::empty(calendar, &file.zones));
         let repeats = event.text("RRULE").is_some();
         rules += usize::from(repeats);
+
         let times = if !is_valid {
             Err(problem("malformed", "the event is not valid iCalendar"))
         } else if calendar.is_answer() {
@@ -69,8 +74,9 @@ pub(super) fn read(
             let why = format!("a file may have {MAX_RULES} recurring events");
             Err(unsupported(&why))
         } else {
-            versions.replaced(&event).and_then(|it| event.times(it))
+            versions.replaced(&event).and_then(|replaced| event.times(replaced))
         };
+
         // The code as a status keeps a downloaded row refused until the user has corrected it.
         let (times, status) = match times {
             Ok(times) if versions.is_series_cancelled(&event) => (times, "cancelled"),
@@ -81,6 +87,7 @@ pub(super) fn read(
                 (vec![event.times_as_written()], code)
             }
         };
+
         let (desk, hall, title) = event.place();
         let email = event.member();
         for (start, end) in &times {

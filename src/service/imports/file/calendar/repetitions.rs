@@ -13,52 +13,68 @@ const WEEKDAYS: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
 
 /// The days from Monday to the weekday with this name.
 pub(super) fn weekday(name: &str) -> Option<u8> {
-    (0..).zip(WEEKDAYS).find(|it| it.1 == name).map(|it| it.0)
+    (0..).zip(WEEKDAYS).find(|(_, known)| *known == name).map(|(days, _)| days)
 }
 
-/// The dates of a rule, which must end within [`MAX_SPAN_DAYS`]: importing only a part of a series would hide the rest.
-pub(super) fn repetitions(rule: &str, start: &EventTime) -> Result<Vec<Date>, RowProblem> {
+/// Parses an `RRULE`, and says whether its `UNTIL` is a local time.
+///
+/// Such an `UNTIL` is marked as UTC for the parser, so the caller must read it back in UTC.
+fn parse_rule(rule: &str) -> Result<(Pattern, bool), RowProblem> {
     let rule = rule.to_ascii_uppercase();
-    let parts: Vec<&str> = rule.split(';').filter(|part| !part.is_empty()).collect();
-    let mut ends_by_clock = false;
-    let parts = parts.iter().map(|part| match part.split_once('=') {
-        Some(("UNTIL", at)) if at.contains('T') && !at.ends_with('Z') => {
-            ends_by_clock = true;
-            format!("{part}Z")
+    let mut is_until_local = false;
+    let mut parts = Vec::new();
+    for part in rule.split(';').filter(|part| !part.is_empty()) {
+        match part.split_once('=') {
+            Some(("UNTIL", at)) if at.contains('T') && !at.ends_with('Z') => {
+                is_until_local = true;
+                parts.push(format!("{part}Z"));
+            }
+            _ => parts.push(part.to_owned()),
         }
-        _ => (*part).to_owned(),
-    });
-    let pattern = parts.collect::<Vec<_>>().join(";").parse::<Pattern>();
-    let pattern = pattern.map_err(|error| match error {
+    }
+
+    let pattern = parts.join(";").parse::<Pattern>().map_err(|error| match error {
         RuleError::Endless => unsupported("it has no last date"),
         RuleError::Unsupported => unsupported("only daily, weekly and monthly rules are supported, with INTERVAL, BYDAY, BYMONTHDAY, WKST, and COUNT or UNTIL"),
         other => unsupported(&other.to_string()),
     })?;
-    let too_long = || unsupported(&format!("it goes on for more than {MAX_SPAN_DAYS} days"));
+    Ok((pattern, is_until_local))
+}
+
+/// The dates of a rule, which must end within [`MAX_SPAN_DAYS`]: importing only a part of a series would hide the rest.
+pub(super) fn repetitions(rule: &str, start: &EventTime) -> Result<Vec<Date>, RowProblem> {
+    let (pattern, is_until_local) = parse_rule(rule)?;
+
     let first = start.local.date();
     let local = LocalDate::new(
         first.year().unsigned_abs(),
         first.month().unsigned_abs(),
         first.day().unsigned_abs(),
-    );
-    let local = local.map_err(|_| problem("invalid_date", "the event starts before 1970"))?;
+    )
+    .map_err(|_| problem("invalid_date", "the event starts before 1970"))?;
     let civil = |date: LocalDate| {
         let after = i64::from(date.days_since_epoch()) - i64::from(local.days_since_epoch());
         first.checked_add(Span::new().try_days(after).ok()?).ok()
     };
+
     let mut dates: Vec<Date> = pattern.dates(local).into_iter().filter_map(civil).collect();
     // The start is always the first repetition, even on a weekday that the rule leaves out.
     if dates.first() != Some(&first) {
         dates.insert(0, first);
     }
+
     let last = match pattern.ends() {
         Ends::Count(count) => dates.get((count as usize).saturating_sub(1)).copied(),
         Ends::On(date) => civil(date),
         Ends::At(at) => {
             let at =
                 i64::try_from(at.as_ms()).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
-            let zone = start.zone.clone().filter(|_| !ends_by_clock).unwrap_or(TimeZone::UTC);
+            let zone = match &start.zone {
+                Some(zone) if !is_until_local => zone.clone(),
+                _ => TimeZone::UTC,
+            };
             at.map(|at| zone.to_datetime(at)).and_then(|until| {
+                // On its last day, the rule may end before the event's time of day.
                 if until.time() < start.local.time() {
                     until.date().yesterday().ok()
                 } else {
@@ -67,7 +83,9 @@ pub(super) fn repetitions(rule: &str, start: &EventTime) -> Result<Vec<Date>, Ro
             })
         }
     };
+
     let limit = first.saturating_add(Span::new().days(i64::from(MAX_SPAN_DAYS)));
+    let too_long = || unsupported(&format!("it goes on for more than {MAX_SPAN_DAYS} days"));
     let last = last.filter(|last| *last <= limit).ok_or_else(too_long)?;
     dates.retain(|date| *date <= last.max(first));
     Ok(dates)

@@ -28,7 +28,7 @@ struct Series {
 }
 
 fn version(event: &ParsedEvent<'_>) -> Version {
-    let sequence = event.text("SEQUENCE").and_then(|it| it.parse().ok());
+    let sequence = event.text("SEQUENCE").and_then(|number| number.parse().ok());
     let stamp = |name| event.when(name).ok()??.timestamp();
     let stamps = ["LAST-MODIFIED", "DTSTAMP"].map(stamp);
     (sequence.unwrap_or(0), stamps, event.is_called_off())
@@ -53,6 +53,7 @@ impl Versions {
         let mut seen = HashSet::new();
         let uids = events().filter_map(|(text, _)| uid_line(text));
         let shared: HashSet<&str> = uids.filter(|uid| !seen.insert(*uid)).collect();
+
         let mut all = HashMap::<String, Series>::new();
         for (text, calendar) in events() {
             if uid_line(text).is_some_and(|uid| shared.contains(uid))
@@ -75,11 +76,13 @@ impl Versions {
         let Some(series) = self.series(event) else {
             return Ok(&[]);
         };
+
         let latest = series.latest.get(&own.as_ref().and_then(EventTime::timestamp));
         if latest.is_some_and(|latest| *latest > version(event)) {
             let why = "the file has a later version of this event";
             return Err(problem("superseded", why));
         }
+
         match &series.problem {
             Some(problem) => Err(problem.clone()),
             None if own.is_some() || event.text("RRULE").is_none() => Ok(&[]),
@@ -89,7 +92,7 @@ impl Versions {
 
     /// Whether the latest version of the event's whole series is cancelled.
     pub(super) fn is_series_cancelled(&self, event: &ParsedEvent<'_>) -> bool {
-        let whole = self.series(event).and_then(|it| it.latest.get(&None));
+        let whole = self.series(event).and_then(|series| series.latest.get(&None));
         whole.is_some_and(|(.., is_cancelled)| *is_cancelled)
     }
 }
@@ -107,6 +110,7 @@ impl Series {
             self.problem = Some(unsupported("too many of them are changed"));
             return;
         }
+
         let key = own.as_ref().and_then(EventTime::timestamp);
         if !self.latest.contains_key(&key) {
             self.replaced.extend(own);

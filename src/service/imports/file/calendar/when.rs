@@ -18,6 +18,8 @@ pub(super) struct EventTime {
 }
 
 impl EventTime {
+    /// Parses the value of the property `name`. `zone` applies unless the value is a date, or ends
+    /// in `Z`.
     pub(super) fn parse(
         name: &str,
         value: &str,
@@ -27,15 +29,18 @@ impl EventTime {
         let value = value.trim();
         let civil = value.trim_end_matches(['Z', 'z']);
         let is_date = !civil.contains(['T', 't']);
-        let local = civil.parse::<DateTime>().ok().filter(|_| {
-            civil.len() <= 19 && !civil.contains('+') && civil.rfind('-').is_none_or(|at| at < 8)
-        });
-        let local = local.ok_or_else(|| {
-            problem(
-                "invalid_date",
-                &format!("{name} \"{}\" is not a date or time", excerpt(value, 40)),
-            )
-        })?;
+
+        // The parser also accepts an offset, which it would ignore.
+        let is_plain =
+            civil.len() <= 19 && !civil.contains('+') && civil.rfind('-').is_none_or(|at| at < 8);
+        let local = match civil.parse::<DateTime>() {
+            Ok(local) if is_plain => local,
+            _ => {
+                let why = format!("{name} \"{}\" is not a date or time", excerpt(value, 40));
+                return Err(problem("invalid_date", &why));
+            }
+        };
+
         let zone = match zone {
             _ if is_date => None,
             _ if civil.len() < value.len() => Some(TimeZone::UTC),
@@ -58,7 +63,7 @@ impl EventTime {
     }
 
     pub(super) fn timestamp(&self) -> Option<Timestamp> {
-        self.zoned(None).map(|it| it.timestamp())
+        self.zoned(None).map(|zoned| zoned.timestamp())
     }
 
     pub(super) fn is_midnight(&self) -> bool {
@@ -81,6 +86,7 @@ impl EventTime {
         }
     }
 
+    /// Returns the cells of the start and the end of an event of this length.
     pub(super) fn cells(&self, length: Span) -> Option<(String, String)> {
         let start = self.zoned(None)?;
         let end = start.checked_add(length).ok()?;
