@@ -13,8 +13,10 @@ const SEPARATOR: char = '\u{1f}';
 
 #[derive(Default)]
 pub(super) struct Cells {
+    /// The cells of all rows, with [`SEPARATOR`] between those of one row.
     text: String,
     rows: Vec<StoredRow>,
+    /// The size of the cells before they were cleaned; see [`MAX_TEXT_BYTES`].
     given_bytes: usize,
     /// The places in `text` of the spaces that were line breaks.
     line_breaks: Vec<usize>,
@@ -22,6 +24,7 @@ pub(super) struct Cells {
 
 struct StoredRow {
     number: u32,
+    /// Where the row ends in `text`, and the next one begins.
     end: usize,
     /// How many cells it had, with the empty ones at its end.
     width: usize,
@@ -49,6 +52,7 @@ impl Cells {
                 }
                 return Err(FileError::TooManyColumns);
             }
+
             width += 1;
             let before = self.text.len();
             self.push_clean(cell);
@@ -57,6 +61,8 @@ impl Cells {
             }
             self.text.push(SEPARATOR);
         }
+
+        // Drops the empty cells at the end of the row.
         self.text.truncate(end);
         if end > start {
             self.rows.push(StoredRow { number, end, width });
@@ -92,18 +98,20 @@ impl Cells {
     /// The lines that a cell had in the file.
     pub(super) fn lines(&self, row: usize, column: usize) -> Vec<&str> {
         let start = row.checked_sub(1).map_or(0, |before| self.rows[before].end);
-        let mut from = start + self.row(row).take(column).map(|it| it.len() + 1).sum::<usize>();
+        let mut from = start + self.row(row).take(column).map(|cell| cell.len() + 1).sum::<usize>();
         let mut rest = self.cell(row, column);
+
         let mut lines = Vec::new();
         let first = self.line_breaks.partition_point(|at| *at < from);
         for at in &self.line_breaks[first..] {
             let Some((line, after)) =
-                rest.split_at_checked(at - from).filter(|it| !it.1.is_empty())
+                rest.split_at_checked(at - from).filter(|(_, after)| !after.is_empty())
             else {
                 break;
             };
             lines.push(line);
-            (rest, from) = (&after[1..], at + 1);
+            rest = &after[1..];
+            from = at + 1;
         }
         lines.push(rest);
         lines
@@ -116,7 +124,7 @@ impl Cells {
         }
         let cell = cell.replace('\0', "").replace(SEPARATOR, " ");
         let lines = cell.split(['\r', '\n']).map(text::clean);
-        for (number, line) in lines.filter(|it| !it.is_empty()).enumerate() {
+        for (number, line) in lines.filter(|line| !line.is_empty()).enumerate() {
             if number > 0 {
                 self.line_breaks.push(self.text.len());
                 self.text.push(' ');

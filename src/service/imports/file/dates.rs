@@ -30,10 +30,12 @@ const MONTHS: [&str; 12] = [
 ];
 /// Weekdays and other words that add nothing.
 const FILLERS: &str = "t at of st nd rd th г года в um uhr de à den dem del el le er º o hrs ч \
-    mon tue tues wed thu thur thurs fri sat sun monday tuesday wednesday thursday friday saturday sunday \
+    mon tue tues wed thu thur thurs fri sat sun \
+    monday tuesday wednesday thursday friday saturday sunday \
     пн вт ср чт пт сб вс понедельник вторник среда четверг пятница суббота воскресенье \
     mo di mi do fr sa so montag dienstag mittwoch donnerstag freitag samstag sonnabend sonntag \
-    lun mié mie jue vie sáb sab dom lunes martes miércoles miercoles jueves viernes sábado sabado domingo \
+    lun mié mie jue vie sáb sab dom \
+    lunes martes miércoles miercoles jueves viernes sábado sabado domingo \
     mer jeu ven sam dim lundi mardi mercredi jeudi vendredi samedi dimanche";
 
 /// The date, time and offset parsed from a cell.
@@ -85,11 +87,14 @@ enum DateToken {
     Mark(char),
 }
 
-/// The error completes a sentence that begins with the cell.
+/// Parses a date, a time or both. The error completes a sentence that begins with the cell.
 pub(super) fn parse(cell: &str) -> Result<Written, &'static str> {
     // A zone's name after an offset, as in `+01:00[Europe/Berlin]`, says nothing new.
-    let (cell, has_remark) = cell.split_once(['[', '(']).map_or((cell, false), |it| (it.0, true));
+    let (cell, has_remark) =
+        cell.split_once(['[', '(']).map_or((cell, false), |(before, _)| (before, true));
     let tokens = tokens(cell).ok_or(UNKNOWN)?;
+
+    // A spreadsheet's serial number, and a date such as `27-03-15`, get errors of their own.
     match tokens[..] {
         [Number(_, 5)]
         | [Number(_, 5), Mark('.'), Number(..)]
@@ -99,13 +104,14 @@ pub(super) fn parse(cell: &str) -> Result<Written, &'static str> {
         }
         _ => {}
     }
+
     let read = |tokens| date_first(tokens).or_else(|| time_first(tokens));
     let written = read(&tokens).or_else(|| match &tokens[..] {
         // "mar" is also Tuesday in Spanish and French.
         [Month(3), rest @ ..] if cell.get(..3)?.eq_ignore_ascii_case("mar") => date_first(rest),
         _ => None,
     });
-    written.filter(|it| !has_remark || it.offset.is_some()).ok_or(UNKNOWN)
+    written.filter(|written| !has_remark || written.offset.is_some()).ok_or(UNKNOWN)
 }
 
 /// Reads `UTC`, `UTC+1` and `+01:00`.
@@ -117,14 +123,20 @@ pub(super) fn parse_offset(text: &str) -> Option<Offset> {
 pub(super) fn parse_range(cell: &str) -> Option<(Written, Written)> {
     const OPENERS: [&str; 5] = ["from ", "von ", "с ", "de ", "desde "];
     const JOINERS: [&str; 9] = ["-", "–", "—", " to ", " bis ", " до ", " à ", " a ", " hasta "];
-    let cell = Some(cell).filter(|it| it.len() <= MAX_CELL_BYTES)?.to_lowercase();
-    let cell = OPENERS.iter().find_map(|it| cell.strip_prefix(it)).unwrap_or(&cell);
-    let mut joints = JOINERS.iter().flat_map(|it| cell.match_indices(it));
+    if cell.len() > MAX_CELL_BYTES {
+        return None;
+    }
+
+    let cell = cell.to_lowercase();
+    let cell = OPENERS.iter().find_map(|opener| cell.strip_prefix(opener)).unwrap_or(&cell);
+
+    let mut joints = JOINERS.iter().flat_map(|joiner| cell.match_indices(joiner));
     joints.find_map(|(at, joiner)| {
         let left = &cell[..at];
         let right = &cell[at + joiner.len()..];
         let mut start = parse(left).ok()?;
         let end = parse(right).ok()?;
+
         let first = start.seconds?;
         let last = end.seconds?;
         start.seconds = Some(with_meridiem_of_end((left, first), (right, last)));
@@ -137,7 +149,7 @@ pub(super) fn parse_range(cell: &str) -> Option<(Written, Written)> {
 pub(super) fn with_meridiem_of_end((left, first): (&str, i64), (right, last): (&str, i64)) -> i64 {
     let has_meridiem = |text: &str| {
         let mut all = tokens(&text.to_lowercase()).into_iter().flatten();
-        all.any(|it| matches!(it, Meridiem(_)))
+        all.any(|token| matches!(token, Meridiem(_)))
     };
     let later = first + DAY_SECONDS / 2;
     if later < last && has_meridiem(right) && !has_meridiem(left) { later } else { first }
@@ -145,7 +157,7 @@ pub(super) fn with_meridiem_of_end((left, first): (&str, i64), (right, last): (&
 
 /// Whether a short text has something like `9:00` in it.
 pub(super) fn has_clock_time(cell: &str) -> bool {
-    let is_time = |it: &[u8]| matches!(it, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']);
+    let is_time = |bytes: &[u8]| matches!(bytes, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']);
     cell.len() <= MAX_CELL_BYTES && cell.as_bytes().windows(4).any(is_time)
 }
 
@@ -163,7 +175,12 @@ fn date_first(tokens: &[DateToken]) -> Option<Written> {
 
 fn time_first(tokens: &[DateToken]) -> Option<Written> {
     // Alone, four digits are rather a year, and `09:00-12:00` is no offset.
-    let (seconds, rest) = time(tokens).filter(|_| !matches!(tokens, [Number(_, 3..), ..]))?;
+    if matches!(tokens, [Number(_, 3..), ..]) {
+        return None;
+    }
+
+    let (seconds, rest) = time(tokens)?;
+
     let (day, offset) = match (day(rest), rest) {
         (Some((day, [])), _) => (Some(day), None),
         (_, [Mark('-'), ..]) => return None,
@@ -172,10 +189,12 @@ fn time_first(tokens: &[DateToken]) -> Option<Written> {
     Some(Written { day, seconds: Some(seconds), offset })
 }
 
+/// Reads a date from the start of `tokens`, and returns it with the remaining tokens.
 fn day(tokens: &[DateToken]) -> Option<(ParsedDate, &[DateToken])> {
     let ordered = |year, month, day| ParsedDate::Ordered { year, month, day };
-    let full = |year: i64, digits: usize| if digits == 2 { 2000 + year } else { year };
+    let full_year = |year: i64, digits: usize| if digits == 2 { 2000 + year } else { year };
     let is_mark = |one: char, other: char| one == other && matches!(one, '.' | '/' | '-');
+
     Some(match *tokens {
         [
             Number(year, 4),
@@ -193,7 +212,7 @@ fn day(tokens: &[DateToken]) -> Option<(ParsedDate, &[DateToken])> {
             Number(year, digits @ (2 | 4)),
             ref rest @ ..,
         ] if is_mark(a, b) => {
-            let year = full(year, digits);
+            let year = full_year(year, digits);
             (ParsedDate::Unordered { first, second, year }, rest)
         }
         [Number(year, 4), Month(month), Number(day, 1..=2), ref rest @ ..] => {
@@ -201,7 +220,7 @@ fn day(tokens: &[DateToken]) -> Option<(ParsedDate, &[DateToken])> {
         }
         [Number(day, 1..=2), Month(month), Number(year, digits @ (2 | 4)), ref rest @ ..]
         | [Month(month), Number(day, 1..=2), Number(year, digits @ (2 | 4)), ref rest @ ..] => {
-            (ordered(full(year, digits), month, day), rest)
+            (ordered(full_year(year, digits), month, day), rest)
         }
         [Number(all, 8), ref rest @ ..] => {
             (ordered(all / 10_000, all / 100 % 100, all % 100), rest)
@@ -210,6 +229,8 @@ fn day(tokens: &[DateToken]) -> Option<(ParsedDate, &[DateToken])> {
     })
 }
 
+/// Reads a time from the start of `tokens`, and returns its seconds after midnight with the
+/// remaining tokens.
 fn time(tokens: &[DateToken]) -> Option<(i64, &[DateToken])> {
     let (hour, minute, second, rest) = match *tokens {
         [
@@ -232,16 +253,19 @@ fn time(tokens: &[DateToken]) -> Option<(i64, &[DateToken])> {
         [Number(all, 6), ref rest @ ..] => (all / 10_000, all / 100 % 100, all % 100, rest),
         _ => return None,
     };
+
     let (hour, rest) = match *rest {
         [Meridiem(added), ref rest @ ..] if hour <= 12 => (hour % 12 + added, rest),
         [Mark('h'), ref rest @ ..] => (hour, rest),
         _ => (hour, rest),
     };
+
     let seconds = hour * 3_600 + minute * 60 + second;
-    (minute < 60 && second < 60 && seconds <= DAY_SECONDS).then_some((seconds, rest))
+    let is_valid = minute < 60 && second < 60 && seconds <= DAY_SECONDS;
+    is_valid.then_some((seconds, rest))
 }
 
-/// `None` if the tokens are something else than an offset or nothing.
+/// Reads all of `tokens` as an offset. Returns `Some(None)` if there are none, and `None` if they are no offset.
 fn offset(tokens: &[DateToken]) -> Option<Option<Offset>> {
     let (sign, amount) = match tokens {
         [] => return Some(None),
@@ -251,21 +275,24 @@ fn offset(tokens: &[DateToken]) -> Option<Option<Offset>> {
         }
         _ => return None,
     };
+
     let (hours, minutes) = match *amount {
         [Number(hours, 1..=2)] => (hours, 0),
         [Number(hours, 1..=2), Mark(':'), Number(minutes, 2)] => (hours, minutes),
         [Number(all, 4)] => (all / 100, all % 100),
         _ => return None,
     };
-    let seconds = (hours * 3_600 + minutes * 60) * if sign == '-' { -1 } else { 1 };
-    let offset = Offset::from_seconds(seconds.try_into().ok()?).ok();
-    offset.filter(|_| hours <= 14 && minutes < 60).map(Some)
-}
 
-fn tokens(cell: &str) -> Option<Vec<DateToken>> {
-    if cell.len() > MAX_CELL_BYTES {
+    if hours > 14 || minutes >= 60 {
         return None;
     }
+
+    let seconds = (hours * 3_600 + minutes * 60) * if sign == '-' { -1 } else { 1 };
+    Offset::from_seconds(seconds.try_into().ok()?).ok().map(Some)
+}
+
+/// Folds a cell to lower case, and rewrites the phrases that span several words: `p. m.` and the Spanish `a las`.
+fn normalize(cell: &str) -> String {
     let mut text = if cell.is_ascii() { cell.to_ascii_lowercase() } else { text::fold(cell) };
     if text.contains("m.") || text.contains(".m") {
         text = text
@@ -277,6 +304,16 @@ fn tokens(cell: &str) -> Option<Vec<DateToken>> {
     if text.contains("a la") {
         text = text.replace("a las ", "").replace("a la ", "");
     }
+    text
+}
+
+/// Splits a cell into tokens. Returns `None` if it is too long or has an unknown word.
+fn tokens(cell: &str) -> Option<Vec<DateToken>> {
+    if cell.len() > MAX_CELL_BYTES {
+        return None;
+    }
+
+    let text = normalize(cell);
     let mut tokens = Vec::with_capacity(16);
     let mut rest = text.as_str();
     while let Some(first) = rest.chars().next() {
@@ -299,6 +336,7 @@ fn tokens(cell: &str) -> Option<Vec<DateToken>> {
                 "h" => tokens.push(Mark('h')),
                 _ if has(FILLERS, word) => {}
                 _ => {
+                    // The marks around a month's name, as in `15-Mar-2027`, are dropped.
                     tokens.pop_if(|last| matches!(last, Mark('.' | '-' | '/')));
                     tokens.push(Month(month(word)?));
                 }
@@ -315,9 +353,14 @@ fn tokens(cell: &str) -> Option<Vec<DateToken>> {
     Some(tokens)
 }
 
+/// Returns the number of the only month that has a name starting with `word`.
 fn month(word: &str) -> Option<i64> {
+    if word.chars().count() < 3 {
+        return None;
+    }
+
     let fits = |names: &str| names.split(' ').any(|name| name.starts_with(word));
     let mut months = (1..).zip(MONTHS).filter(|(_, names)| fits(names));
-    let (month, _) = months.next().filter(|_| word.chars().count() >= 3)?;
-    months.next().is_none().then_some(month)
+    let (month, _) = months.next()?;
+    if months.next().is_none() { Some(month) } else { None }
 }

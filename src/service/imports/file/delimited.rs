@@ -15,7 +15,7 @@ const USUAL_SEPARATORS: [u8; 4] = *b",;\t|";
 const RARE_SEPARATORS: [u8; 4] = *b":^~\x1f";
 /// The separator is found from this much of the text.
 const HEAD_BYTES: usize = 64 << 10;
-/// The width of a sheet; a program may write all its empty cells.
+/// The width of a worksheet; a program may write all its empty cells.
 const MAX_CELLS_IN_ROW: usize = 16_384;
 
 /// The cells and the separator.
@@ -23,15 +23,18 @@ pub(super) fn read(text: &str, kind: FileKind) -> Result<(Cells, u8), FileError>
     if text.bytes().all(|byte| byte.is_ascii_whitespace() || USUAL_SEPARATORS.contains(&byte)) {
         return Err(FileError::Empty);
     }
+
     let (text, separator) =
         stated_separator(text).unwrap_or_else(|| (text, find_separator(text, kind)));
     let (records, numbers) = tidy(text.as_bytes(), separator)?;
+
     let mut reader = reader(&records, separator);
     let mut cells = Cells::default();
     let mut record = csv::StringRecord::new();
     for number in numbers {
-        let read = reader.read_record(&mut record);
-        read.map_err(|_| FileError::Unreadable(format!("row {number} is not valid CSV")))?;
+        reader
+            .read_record(&mut record)
+            .map_err(|_| FileError::Unreadable(format!("row {number} is not valid CSV")))?;
         cells.push(number, record.iter().map(unguarded))?;
     }
     Ok((cells, separator))
@@ -57,24 +60,29 @@ fn stated_separator(text: &str) -> Option<(&str, u8)> {
 fn find_separator(text: &str, kind: FileKind) -> u8 {
     let text = text.trim_start_matches(['\r', '\n']);
     let head = &text.as_bytes()[..text.floor_char_boundary(HEAD_BYTES)];
+
     let rate = |separator: u8| {
-        let (mut known, mut widths) = (0, BTreeMap::<usize, usize>::new());
+        let mut known = 0;
+        let mut widths = BTreeMap::<usize, usize>::new();
         let records = reader(head, separator).into_records().flatten();
         let filled = records.filter(|record| record.iter().any(|cell| !cell.is_empty()));
         for record in filled.take(HEAD_ROWS) {
             known = known.max(headers::known(kind, record.iter()));
             *widths.entry(record.len()).or_default() += 1;
         }
+
+        // A row of one cell is no evidence for a separator.
         widths.remove(&1);
         let commonest = widths.into_iter().map(|(width, rows)| (rows, width)).max();
         (known, commonest)
     };
+
     let usual = USUAL_SEPARATORS.map(|separator| (rate(separator), separator));
     let best = usual.into_iter().min_by_key(|(rate, _)| Reverse(*rate));
-    let (known, usual) = best.map_or((0, b','), |(rate, separator)| (rate.0, separator));
-    let mut rare = RARE_SEPARATORS.into_iter();
-    let rare = rare.find(|separator| rate(*separator).0 > known.max(1));
-    rare.unwrap_or(usual)
+    let (known, best_usual) = best.map_or((0, b','), |((known, _), separator)| (known, separator));
+
+    let rare = RARE_SEPARATORS.into_iter().find(|separator| rate(*separator).0 > known.max(1));
+    rare.unwrap_or(best_usual)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -91,6 +99,7 @@ enum ParserState {
 /// quote after a space for text. This pass settles those three, and refuses a file past the limits before any cell is made.
 fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
     use ParserState::{AfterQuote, CellStart, Plain, Quoted};
+
     let mut out = Vec::with_capacity(text.len() + 1);
     let mut numbers = Vec::new();
     let mut state = CellStart;
@@ -99,6 +108,8 @@ fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
     let mut separators = 0;
     let mut spans_lines = false;
     let mut previous = 0;
+
+    // The added line break ends a last row that has none.
     for &byte in text.iter().chain(b"\n") {
         let follows_return = std::mem::replace(&mut previous, byte) == b'\r';
         state = match (state, byte) {
@@ -109,6 +120,7 @@ fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
             }
             (_, b'\n') if follows_return => continue,
             (_, b'\r' | b'\n') => {
+                // A row of nothing but separators is empty.
                 if out.len() - row_start > separators {
                     numbers.push(row);
                     out.push(b'\n');
@@ -118,7 +130,11 @@ fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
                 if numbers.len() > 2 * MAX_ROWS {
                     return Err(FileError::TooManyRows);
                 }
-                (state, row, row_start, separators) = (CellStart, row + 1, out.len(), 0);
+
+                state = CellStart;
+                row += 1;
+                row_start = out.len();
+                separators = 0;
                 continue;
             }
             _ if byte == separator => {
@@ -142,6 +158,7 @@ fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
         };
         out.push(byte);
     }
+
     if state == Quoted {
         return Err(FileError::UnclosedQuote { row });
     }

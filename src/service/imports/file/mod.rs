@@ -211,7 +211,7 @@ pub struct Options {
     pub columns: Vec<(usize, Option<Field>)>,
     /// The same by header or by letter, for callers who have no preview.
     pub named_columns: Vec<(String, Option<Field>)>,
-    /// The name of the workbook's sheet that is read.
+    /// The name of the worksheet that is read.
     pub sheet: Option<String>,
     /// The address of the member for bookings that name nobody, as in a personal calendar.
     pub email: Option<String>,
@@ -286,7 +286,7 @@ pub struct DeskRow {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BookingValues {
-    /// This, `name` or both are there, unless the row is for a guest without a host.
+    /// At least one of `email` and `name` is set, unless the row is for a guest without a host.
     pub email: Option<String>,
     pub name: Option<String>,
     pub desk: String,

@@ -19,7 +19,9 @@ const PARTS: [&str; 9] = [
 pub(super) fn physical(location: &str) -> impl Iterator<Item = &str> {
     location.split(';').filter(|part| {
         let part = part.trim().to_lowercase();
-        !(part.is_empty() || NAMES.contains(&&*part) || PARTS.iter().any(|it| part.contains(it)))
+        !(part.is_empty()
+            || NAMES.contains(&&*part)
+            || PARTS.iter().any(|marker| part.contains(marker)))
     })
 }
 

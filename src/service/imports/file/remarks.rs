@@ -12,9 +12,10 @@ const BRACKETS: [char; 6] = ['(', ')', '[', ']', '（', '）'];
 const MAX_HEADER_BYTES: usize = 400;
 
 /// Words that say nothing about the meaning of any column.
-const HARMLESS: &str = "optional required mandatory read upload only if any or and eg e g yes no y n true false text \
-    необязательно обязательно или да нет pflicht pflichtfeld erforderlich oder ja nein opcional obligatorio o si facultatif optionnel \
-    obligatoire ou oui non";
+const HARMLESS: &str = "optional required mandatory read upload only if any or and eg e g \
+    yes no y n true false text необязательно обязательно или да нет \
+    pflicht pflichtfeld erforderlich oder ja nein opcional obligatorio o si \
+    facultatif optionnel obligatoire ou oui non";
 const LOCAL: &str = "local местное ortszeit lokal locale";
 const DAYS: &str = "d dd t tt j jj дд";
 const MONTHS: &str = "m mm mmm мм";
@@ -55,8 +56,9 @@ fn split(header: &str) -> (String, &str) {
         let (remark, after) = rest.rsplit_once(BRACKETS).unwrap_or((rest, ""));
         return (key(before) + &key(after), remark);
     }
+
     let lower = header.to_ascii_lowercase();
-    match ["utc", "gmt", "local"].iter().find_map(|it| lower.rfind(it)) {
+    match ["utc", "gmt", "local"].iter().find_map(|word| lower.rfind(word)) {
         Some(at @ 1..) if lower[at..] == *"local" || zones::stated(&header[at..]).is_some() => {
             (key(&header[..at]), &header[at..])
         }
@@ -83,14 +85,18 @@ pub(super) fn recognise(
 }
 
 impl Remark {
+    /// Reads the remark in the header of `field`.
     pub(super) fn read(kind: FileKind, field: Field, text: &str) -> Self {
         let mut remark = Self::default();
         let is_time = times::FIELDS.contains(&field);
         // A header may be repeated in another language.
         let is_own_name = |text: &str| {
-            meaning(kind, &key(text), field == Field::Email).is_some_and(|it| it.0 == field)
+            meaning(kind, &key(text), field == Field::Email)
+                .is_some_and(|(named, _)| named == field)
         };
-        for piece in text.split(BRACKETS).flat_map(|it| it.split([',', ';'])) {
+
+        // A zone's name may contain spaces, so each piece is tried whole before it is split.
+        for piece in text.split(BRACKETS).flat_map(|part| part.split([',', ';'])) {
             if is_own_name(piece) || is_time && remark.take_zone(piece) {
                 continue;
             }
@@ -98,29 +104,40 @@ impl Remark {
                 if is_time && remark.take_zone(group) {
                     continue;
                 }
-                let words = group.split(|it: char| !it.is_alphanumeric() && it != '_').map(key);
-                let words: Vec<String> = words.filter(|it| !it.is_empty()).collect();
-                remark.order = remark.order.or(match &words[..] {
-                    [first, second, ..] if has(DAYS, first) && has(MONTHS, second) => {
-                        Some(DateOrder::DayFirst)
-                    }
-                    [first, second, ..] if has(MONTHS, first) && has(DAYS, second) => {
-                        Some(DateOrder::MonthFirst)
-                    }
-                    _ => None,
-                });
-                for word in &words {
-                    remark.is_local |= has(LOCAL, word);
-                    remark.is_unclear |= !(has(HARMLESS, word)
-                        || has(descriptions(field), word)
-                        || is_time && [LOCAL, DAYS, MONTHS].iter().any(|it| has(it, word))
-                        || rows::is_keyword(kind, field, word));
-                }
+                remark.take_words(kind, field, group);
             }
         }
         remark
     }
 
+    /// Reads the words of a group without spaces, such as `dd.mm.yyyy`. A word that is not known makes the remark unclear.
+    fn take_words(&mut self, kind: FileKind, field: Field, group: &str) {
+        let words = group.split(|character: char| !character.is_alphanumeric() && character != '_');
+        let words: Vec<String> = words.map(key).filter(|word| !word.is_empty()).collect();
+
+        self.order = self.order.or(match &words[..] {
+            [first, second, ..] if has(DAYS, first) && has(MONTHS, second) => {
+                Some(DateOrder::DayFirst)
+            }
+            [first, second, ..] if has(MONTHS, first) && has(DAYS, second) => {
+                Some(DateOrder::MonthFirst)
+            }
+            _ => None,
+        });
+
+        let is_time = times::FIELDS.contains(&field);
+        for word in &words {
+            let is_known = has(HARMLESS, word)
+                || has(descriptions(field), word)
+                || is_time && [LOCAL, DAYS, MONTHS].iter().any(|list| has(list, word))
+                || rows::is_keyword(kind, field, word);
+            self.is_local |= has(LOCAL, word);
+            self.is_unclear |= !is_known;
+        }
+    }
+
+    /// Takes `text` as the remark's time zone if it names one, and says whether it does. A second
+    /// zone makes the remark unclear.
     fn take_zone(&mut self, text: &str) -> bool {
         let Some(zone) = zones::stated(text) else {
             return false;

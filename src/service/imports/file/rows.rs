@@ -38,7 +38,7 @@ const KINDS: [(DeskKind, &str); 3] = [
 ];
 /// The words that begin a spreadsheet's line of totals.
 const TOTALS: &str = "total totals grandtotal subtotal totaldesks totalseats sum summe gesamt gesamtsumme gesamtergebnis insgesamt zwischensumme totalgeneral totaux somme suma итого итог всего общийитог";
-/// Yes and no in the column of guests. The lists of statuses will not do: they have names, such as Nan.
+/// Yes and no in the column of guests. The lists for statuses are not used, because they contain names such as Nan.
 const IS_GUEST: &str = "yes true 1 x ✓ да ja sí oui";
 const IS_NO_GUEST: &str = "no false 0 - – — none null n/a нет nein non";
 /// The error values that a failed formula leaves in its cell.
@@ -85,15 +85,19 @@ impl Iterator for Rows {
     }
 }
 
+/// Refuses a file whose worksheet or columns are ambiguous, or that lacks a column.
 fn check_columns(contents: &Contents) -> Result<(), FileError> {
-    if let Some(sheets) = contents.sheets.as_ref().filter(|it| it.rivals.len() > 1) {
-        return Err(FileError::SeveralSheets(sheets.rivals.clone()));
+    if let Some(worksheets) =
+        contents.worksheets.as_ref().filter(|worksheets| worksheets.rivals.len() > 1)
+    {
+        return Err(FileError::SeveralSheets(worksheets.rivals.clone()));
     }
-    if let Some(index) = contents.remarks.iter().position(|it| it.is_unclear) {
+    if let Some(index) = contents.remarks.iter().position(|remark| remark.is_unclear) {
         return Err(FileError::UnclearColumn(contents.columns[index].header.clone()));
     }
+
     for (index, column) in contents.columns.iter().enumerate() {
-        if let Some(field) = column.field.filter(|it| !it.may_repeat())
+        if let Some(field) = column.field.filter(|field| !field.may_repeat())
             && let Some(first) = contents.index_of(field).filter(|first| *first < index)
         {
             return Err(FileError::DuplicateColumn {
@@ -103,6 +107,7 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
             });
         }
     }
+
     let missing = headers::missing(contents.kind, &contents.columns, &contents.options);
     if missing.is_empty() { Ok(()) } else { Err(FileError::MissingColumns(missing)) }
 }
@@ -110,8 +115,8 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
 /// Whether a word is one of the values that a field takes.
 pub(super) fn is_keyword(kind: FileKind, field: Field, key: &str) -> bool {
     match field {
-        Field::Role => ROLES.iter().any(|it| has(it.1, key)),
-        Field::Kind => KINDS.iter().any(|it| has(it.1, key)),
+        Field::Role => ROLES.iter().any(|(_, words)| has(words, key)),
+        Field::Kind => KINDS.iter().any(|(_, words)| has(words, key)),
         Field::Status => statuses::of_word(kind, key).is_some(),
         _ => false,
     }
@@ -171,6 +176,8 @@ impl Values<'_> {
         cells.filter(|(_, cell)| !cell.is_empty())
     }
 
+    /// Reads the row's status. A row that would count is refused if a column that is not read
+    /// looks like a status.
     fn is_active(&self) -> Result<Option<bool>, RowProblem> {
         let is_active = statuses::is_active(self)?;
         if is_active != Some(false) {
@@ -185,7 +192,7 @@ impl Values<'_> {
 
     /// A problem in the column of the first of these fields that the file has.
     pub(super) fn problem(&self, fields: &[Field], code: &'static str, detail: &str) -> RowProblem {
-        let index = fields.iter().find_map(|it| self.contents.index_of(*it));
+        let index = fields.iter().find_map(|field| self.contents.index_of(*field));
         RowProblem {
             column: index.map(|index| self.contents.columns[index].header.clone()),
             code,
@@ -210,6 +217,7 @@ impl Values<'_> {
             let why = "the row has more cells than the header; put quotes around a text that contains the separator";
             return Err(self.problem(&[], "too_many_cells", why));
         }
+
         for (column, cell) in self.contents.columns.iter().zip(&self.cells) {
             if let Some(field) = column.field
                 && cell.starts_with('#')
@@ -218,6 +226,7 @@ impl Values<'_> {
                 return Err(self.wrong(field, "malformed", "is the error of a formula"));
             }
         }
+
         Ok(match self.contents.kind {
             FileKind::Members => RowValues::Member(self.member()?),
             FileKind::Desks => RowValues::Desk(self.desk()?),
@@ -226,18 +235,20 @@ impl Values<'_> {
     }
 
     fn member(&self) -> Result<MemberValues, RowProblem> {
-        if self.get(Field::Email).is_some_and(|it| it.contains("#EXT#")) {
+        if self.get(Field::Email).is_some_and(|email| email.contains("#EXT#")) {
             let why = "is a guest's name at Microsoft, and no email address";
             return Err(self.wrong(Field::Email, "malformed", why));
         }
+
         let phone = self.text(Field::Phone);
-        let is_rounded = |it: &String| {
-            it.to_lowercase().contains("e+") && it.replace(',', ".").parse::<f64>().is_ok()
+        let is_rounded = |cell: &String| {
+            cell.to_lowercase().contains("e+") && cell.replace(',', ".").parse::<f64>().is_ok()
         };
         if phone.as_ref().is_some_and(is_rounded) {
             let why = "is a number that a spreadsheet has rounded; format the column as text";
             return Err(self.wrong(Field::Phone, "malformed", why));
         }
+
         Ok(MemberValues {
             phone,
             team: self.text(Field::Team),
@@ -252,9 +263,10 @@ impl Values<'_> {
 
     fn desk(&self) -> Result<DeskRow, RowProblem> {
         let label = self.required(Field::Label)?;
+
         let is_total = |field: &Field| {
             let words = self.get(*field).unwrap_or_default().split_whitespace();
-            let words = Vec::from_iter(words.map(key).filter(|it| it.parse::<u32>().is_err()));
+            let words = Vec::from_iter(words.map(key).filter(|word| word.parse::<u32>().is_err()));
             has(TOTALS, &words.concat())
         };
         // An export gives every desk's kind, whatever its name.
@@ -265,9 +277,11 @@ impl Values<'_> {
                 "looks like a line of totals; remove the row, or give its kind if it is a desk";
             return Err(self.wrong(field, "malformed", why));
         }
+
         // A line of totals, or a cell merged with the one above, has no hall.
-        let hall =
-            self.contents.index_of(Field::Hall).map(|_| self.required(Field::Hall)).transpose()?;
+        let has_hall_column = self.contents.index_of(Field::Hall).is_some();
+        let hall = if has_hall_column { Some(self.required(Field::Hall)?) } else { None };
+
         let at = match (self.number(Field::X)?, self.number(Field::Y)?) {
             (Some(x), Some(y)) => Some((x, y)),
             (None, None) => None,
@@ -276,27 +290,34 @@ impl Values<'_> {
                 return Err(self.problem(&[absent], "missing", "give both x and y, or neither"));
             }
         };
-        let column = self.contents.index_of(Field::Features);
-        let lines = column.map(|it| self.contents.cells.lines(self.row, it));
-        let features = lines
-            .into_iter()
-            .flatten()
-            .flat_map(|line| line.split([',', ';']))
-            .map(str::trim)
-            .filter(|it| !it.is_empty());
-        // More than any desk may have, so the importer refuses the row.
-        let features = features.take(256).map(str::to_owned).collect();
+
         Ok(DeskRow {
             hall,
             label,
             zone: self.text(Field::Zone),
             kind: self.keyword(Field::Kind, &KINDS, "is not desk, room or parking")?,
             capacity: self.number(Field::Capacity)?,
-            features,
+            features: self.features(),
             at,
             is_active: self.is_active()?,
             space: self.text(Field::Space),
         })
+    }
+
+    /// Returns the entries of the features' cell, which are separated by commas, semicolons or line breaks.
+    fn features(&self) -> Vec<String> {
+        let Some(column) = self.contents.index_of(Field::Features) else {
+            return Vec::new();
+        };
+
+        let lines = self.contents.cells.lines(self.row, column);
+        let features = lines
+            .into_iter()
+            .flat_map(|line| line.split([',', ';']))
+            .map(str::trim)
+            .filter(|feature| !feature.is_empty());
+        // More than any desk may have, so the importer refuses the row.
+        features.take(256).map(str::to_owned).collect()
     }
 
     fn booking(&self, spelling: Spelling) -> Result<BookingValues, RowProblem> {
@@ -310,9 +331,11 @@ impl Values<'_> {
             let fields = [Field::Email, Field::Name, Field::LastName];
             return Err(self.problem(&fields, "missing", "the row names no member"));
         }
+
         let desk = places::without_meetings(self.required(Field::Desk)?);
         let (start, end, lone_offset) = times::interval(self, spelling)?;
         unread::check_recurrence(self)?;
+
         Ok(BookingValues {
             email,
             name,
@@ -329,8 +352,9 @@ impl Values<'_> {
     }
 
     fn guest(&self) -> Result<Option<GuestCells>, RowProblem> {
-        let email = self.text(Field::GuestEmail);
-        let email = email.filter(|cell| !has(IS_NO_GUEST, &cell.to_lowercase()));
+        let email =
+            self.text(Field::GuestEmail).filter(|cell| !has(IS_NO_GUEST, &cell.to_lowercase()));
+
         let (is_guest, name) = match self.get(Field::Guest) {
             Some(cell) if has(IS_NO_GUEST, &cell.to_lowercase()) => (false, None),
             Some(cell) if has(IS_GUEST, &cell.to_lowercase()) => (true, None),
@@ -338,12 +362,14 @@ impl Values<'_> {
                 return Err(self.wrong(Field::Guest, "malformed", "is not a name, yes or no"));
             }
             Some(cell) => {
-                let unquoted = cell.strip_prefix('“').and_then(|it| it.strip_suffix('”'));
-                (true, unquoted.filter(|it| is_no_name(it)).or(Some(cell)))
+                // Removes the quotes that `guest_cell` adds.
+                let unquoted = cell.strip_prefix('“').and_then(|rest| rest.strip_suffix('”'));
+                (true, unquoted.filter(|name| is_no_name(name)).or(Some(cell)))
             }
             None => (false, None),
         };
         let name = name.map(str::to_owned);
+
         // A title is erased with its guest's name, so it needs one too.
         if name.is_none() && (email.is_some() || is_guest && self.get(Field::Title).is_some()) {
             let fields = [Field::Guest, Field::GuestEmail];
@@ -352,10 +378,11 @@ impl Values<'_> {
         Ok(is_guest.then_some(GuestCells { name, email }))
     }
 
-    /// Beside a last name, the column "Name" often holds the first name only.
+    /// Returns the full name. Beside a last name, the column "Name" often holds the first name only.
     fn name(&self) -> Option<String> {
         let [name, first, last] =
-            [Field::Name, Field::FirstName, Field::LastName].map(|it| self.get(it));
+            [Field::Name, Field::FirstName, Field::LastName].map(|field| self.get(field));
+
         let has_word =
             |name: &str, word: &str| spelled_loosely(name).contains(&spelled_loosely(word));
         let parts = match (name, first, last) {
@@ -364,10 +391,13 @@ impl Values<'_> {
             (Some(name), ..) => [Some(name), None],
             (None, first, last) => [first, last],
         };
+
         let parts: Vec<&str> = parts.into_iter().flatten().collect();
         (!parts.is_empty()).then(|| parts.join(" "))
     }
 
+    /// Reads a cell as the value whose list in `words` contains it. `why` explains a cell that is
+    /// in no list.
     fn keyword<T: Copy>(
         &self,
         field: Field,
@@ -377,23 +407,30 @@ impl Values<'_> {
         let Some(key) = self.get(field).map(key) else {
             return Ok(None);
         };
-        let found = words.iter().find(|it| has(it.1, &key));
-        found.map(|it| Some(it.0)).ok_or_else(|| self.wrong(field, "malformed", why))
+        match words.iter().find(|(_, list)| has(list, &key)) {
+            Some((value, _)) => Ok(Some(*value)),
+            None => Err(self.wrong(field, "malformed", why)),
+        }
     }
 
     fn number(&self, field: Field) -> Result<Option<u16>, RowProblem> {
         let Some(cell) = self.get(field) else {
             return Ok(None);
         };
+
         let whole = match cell.rsplit_once(['.', ',']) {
             Some((whole, "0" | "00")) => whole,
             _ => cell,
         };
+
         // A spreadsheet's scientific format, as in 1.2E+01.
-        let scientific = Some(cell).filter(|it| it.to_lowercase().contains("e+"));
-        let scientific = scientific.and_then(|it| it.replace(',', ".").parse::<f64>().ok());
-        let scientific = scientific.map(|it| it.to_string());
+        let scientific = if cell.to_lowercase().contains("e+") {
+            cell.replace(',', ".").parse::<f64>().ok().map(|number| number.to_string())
+        } else {
+            None
+        };
         let whole = scientific.as_deref().unwrap_or(whole);
+
         let number = text::parse_number(whole, 0..=u16::MAX).map(Some);
         number.map_err(|error| self.wrong(field, "malformed", &error.detail))
     }

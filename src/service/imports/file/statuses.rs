@@ -10,8 +10,9 @@ const YES: &str = "yes y true 1 10 x on да истина ja j ein wahr si verda
 const NO: &str = "no n false 0 00 off null none na nan nat 00000000 00000000000000 нет ложь nein aus falsch falso non faux";
 const ACTIVE: &str =
     "active enabled активно активна активен активный действующий aktiv activo activa actif";
-const INACTIVE: &str = "inactive deactivated suspended deleted archived неактивен неактивно заблокирован удалено inaktiv deaktiviert \
-    gesperrt inactivo suspendido inactif suspendu";
+const INACTIVE: &str = "inactive deactivated suspended deleted archived \
+    неактивен неактивно заблокирован удалено inaktiv deaktiviert gesperrt \
+    inactivo suspendido inactif suspendu";
 
 /// The further words for a row of this kind that counts, and for one that does not.
 fn words(kind: FileKind) -> [&'static str; 2] {
@@ -22,16 +23,19 @@ fn words(kind: FileKind) -> [&'static str; 2] {
             "cancelled canceled former left expired",
         ],
         FileKind::Desks => [
-            "available free occupied booked reserved assigned inservice ok свободно занято frei belegt verfugbar libre ocupado \
-             disponible occupe",
+            "available free occupied booked reserved assigned inservice ok свободно занято \
+             frei belegt verfugbar libre ocupado disponible occupe",
             "disabled unavailable outofservice outoforder maintenance broken ausserbetrieb fueradeservicio horsservice",
         ],
         FileKind::Bookings => [
-            "confirmed approved booked reserved accepted completed finished past now upcoming checkedin checkedout tentative ok \
-             подтверждено подтверждена забронировано завершено завершена прошло сейчас bestatigt gebucht vergangen jetzt \
+            "confirmed approved booked reserved accepted completed finished past now upcoming \
+             checkedin checkedout tentative ok \
+             подтверждено подтверждена забронировано завершено завершена прошло сейчас \
+             bestatigt gebucht vergangen jetzt \
              confirmada confirmado pasada ahora confirme confirmee passee encours",
-            "cancelled canceled declined rejected noshow отменено отменена отменен отмена отклонено неявка \
-             storniert abgesagt abgelehnt cancelada cancelado anulada rechazada annule annulee refusee",
+            "cancelled canceled declined rejected noshow \
+             отменено отменена отменен отмена отклонено неявка storniert abgesagt abgelehnt \
+             cancelada cancelado anulada rechazada annule annulee refusee",
         ],
     }
 }
@@ -41,8 +45,10 @@ pub(super) fn of_word(kind: FileKind, key: &str) -> Option<bool> {
     let [active, inactive] = words(kind);
     if has(ACTIVE, key) || has(active, key) {
         Some(true)
+    } else if has(INACTIVE, key) || has(inactive, key) {
+        Some(false)
     } else {
-        (has(INACTIVE, key) || has(inactive, key)).then_some(false)
+        None
     }
 }
 
@@ -50,7 +56,9 @@ pub(super) fn yes_or_no(cell: &str) -> Option<bool> {
     match &*key(cell) {
         "" if cell.contains(['✓', '✔', '☑', '✅', '+']) => Some(true),
         "" => matches!(cell, "-" | "–" | "—").then_some(false),
-        key => (has(YES, key) || has(NO, key)).then(|| has(YES, key)),
+        key if has(YES, key) => Some(true),
+        key if has(NO, key) => Some(false),
+        _ => None,
     }
 }
 
@@ -60,7 +68,8 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, RowProblem>
     let mut all = None;
     for (column, cell) in values.filled() {
         let word = || of_word(kind, &key(cell));
-        let is_date = || dates::parse(cell).is_ok_and(|it| it.day.is_some());
+        let is_date = || dates::parse(cell).is_ok_and(|written| written.day.is_some());
+
         let (said, expected) = match (column.field, kind) {
             // No account is made for a member whose status is unknown, and one that exists keeps its own.
             (Some(Field::Status), FileKind::Members) => (word().or(Some(false)), ""),
@@ -73,6 +82,7 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, RowProblem>
             }
             _ => continue,
         };
+
         let unknown =
             || RowProblem::quoting(column, cell, "malformed", &format!("is not {expected}"));
         all = Some(said.ok_or_else(unknown)? && all.unwrap_or(true));

@@ -9,7 +9,7 @@ use super::{
     delimited, excerpt, headers,
     remarks::Remark,
     times,
-    workbook::{self, Sheets},
+    workbook::{self, Worksheets},
 };
 use crate::{
     exports::csv::{Csv, Dialect},
@@ -40,12 +40,12 @@ pub(super) struct Contents {
     pub(super) columns: Vec<Column>,
     /// One for each column.
     pub(super) remarks: Vec<Remark>,
-    pub(super) sheets: Option<Sheets>,
+    pub(super) worksheets: Option<Worksheets>,
     pub(super) cells: Cells,
     /// The rows of `cells` that are data.
     pub(super) data: Vec<usize>,
     pub(super) is_calendar: bool,
-    /// The rows that their format does not let be read, by number.
+    /// The rows that the reader of the file's format has refused, by number.
     pub(super) problems: BTreeMap<u32, RowProblem>,
     /// The separator of a CSV file.
     separator: Option<u8>,
@@ -55,18 +55,19 @@ pub(super) struct Contents {
 }
 
 impl FileTable {
-    /// Tells the format from the bytes. It succeeds even if columns are missing or dates are ambiguous.
+    /// Reads a file, whose format is recognised from its bytes. It succeeds even if columns are missing or dates are ambiguous.
     pub fn read(bytes: &[u8], kind: FileKind, options: &Options) -> Result<Self, FileError> {
         if bytes.len() > MAX_FILE_BYTES {
             return Err(FileError::TooLarge);
         }
+
         let mut problems = BTreeMap::new();
         let mut separator = None;
         let mut is_calendar = false;
-        let mut sheets = None;
+        let mut worksheets = None;
         let cells = if bytes.starts_with(b"PK\x03\x04") {
             let (cells, found) = workbook::read(bytes, kind, options, &mut problems)?;
-            sheets = Some(found);
+            worksheets = Some(found);
             cells
         } else {
             let bytes = calendar::join_folded_letters(bytes);
@@ -82,24 +83,32 @@ impl FileTable {
                 return Err(FileError::UnsupportedFormat("iCalendar"));
             }
         };
+
         if cells.len() == 0 {
             return Err(FileError::Empty);
         }
+
         let (header, first) = headers::find(kind, &cells);
         // Files that were joined repeat their header.
-        let is_header = |row: usize| header.is_some_and(|it| cells.row(row).eq(cells.row(it)));
+        let is_header =
+            |row: usize| header.is_some_and(|header| cells.row(row).eq(cells.row(header)));
         let data: Vec<usize> = (first..cells.len()).filter(|row| !is_header(*row)).collect();
         if data.len() > MAX_ROWS {
             return Err(FileError::TooManyRows);
         }
+
         let (columns, remarks) = headers::columns(kind, &cells, (header, first), options)?;
+        let width = match (separator, header) {
+            (Some(_), Some(header)) => cells.width(header),
+            _ => usize::MAX,
+        };
         Ok(Self(Arc::new(Contents {
             kind,
             options: options.clone(),
             columns,
             remarks,
-            sheets,
-            width: separator.and(header).map_or(usize::MAX, |it| cells.width(it)),
+            worksheets,
+            width,
             cells,
             data,
             is_calendar,
@@ -114,16 +123,16 @@ impl FileTable {
         &self.0.columns
     }
 
-    /// The name of the sheet that is read, if the file is a workbook.
+    /// The name of the worksheet that is read, if the file is a workbook.
     #[must_use]
     pub fn sheet(&self) -> Option<&str> {
-        Some(&self.0.sheets.as_ref()?.chosen)
+        Some(&self.0.worksheets.as_ref()?.chosen)
     }
 
-    /// The names of a workbook's sheets that are not empty.
+    /// The names of the worksheets that are not empty.
     #[must_use]
     pub fn sheets(&self) -> &[String] {
-        self.0.sheets.as_ref().map_or(&[], |it| &it.filled)
+        self.0.worksheets.as_ref().map_or(&[], |worksheets| &worksheets.filled)
     }
 
     /// The headers of the columns that are not imported.
@@ -134,6 +143,7 @@ impl FileTable {
             let rows = header.iter().chain(data.iter().take(HEAD_ROWS));
             rows.into_iter().any(|row| !cells.cell(*row, index).is_empty())
         };
+
         let columns = self.columns().iter().enumerate();
         let ignored = columns.filter(|(index, column)| column.field.is_none() && is_used(*index));
         ignored.map(|(_, column)| column.header.clone()).collect()
@@ -158,7 +168,7 @@ impl FileTable {
             let cells = self.0.shown(*row).into_iter().take(self.columns().len());
             PreviewRow {
                 number: self.0.cells.number(*row),
-                cells: cells.map(|it| excerpt(it, PREVIEW_CELL_CHARS)).collect(),
+                cells: cells.map(|cell| excerpt(cell, PREVIEW_CELL_CHARS)).collect(),
             }
         };
         self.0.data.iter().take(rows).map(show).collect()
@@ -178,6 +188,7 @@ impl FileTable {
         for (number, reason) in refused {
             reasons.entry(number).or_insert(reason);
         }
+
         let separator = if self.0.separator == Some(b';') { ';' } else { ',' };
         let mut csv = Csv::new(Dialect::Spreadsheet { separator });
         for column in self.columns().iter().filter(|column| !column.is_secret) {
@@ -185,10 +196,12 @@ impl FileTable {
         }
         csv.text("reason");
         csv.end();
+
         for row in &self.0.data {
             let Some(reason) = reasons.get(&self.0.cells.number(*row)) else {
                 continue;
             };
+
             let cells = self.0.shown(*row);
             for (column, cell) in self.columns().iter().zip(&cells) {
                 match column.field {
@@ -198,6 +211,7 @@ impl FileTable {
                 }
             }
             csv.text(reason);
+            // Cells beyond the header come after the reason, so that it stays under its own header.
             for surplus in &cells[self.columns().len()..] {
                 csv.name(surplus);
             }
@@ -209,18 +223,19 @@ impl FileTable {
 
 impl Contents {
     pub(super) fn index_of(&self, field: Field) -> Option<usize> {
-        self.columns.iter().position(|it| it.field == Some(field))
+        self.columns.iter().position(|column| column.field == Some(field))
     }
 
     /// The cells of a row without passwords, at least one for each column.
     fn shown(&self, row: usize) -> Vec<&str> {
         let mut cells: Vec<&str> = self.cells.row(row).collect();
         cells.resize(cells.len().max(self.columns.len()), "");
+
         // In a row with too many cells the password may have moved to the right.
         let is_shifted = self.cells.width(row) > self.width;
         let mut follows_secret = false;
         for (index, cell) in cells.iter_mut().enumerate() {
-            let is_secret = self.columns.get(index).is_some_and(|it| it.is_secret);
+            let is_secret = self.columns.get(index).is_some_and(|column| column.is_secret);
             follows_secret |= is_secret;
             if is_secret || (follows_secret && is_shifted) {
                 *cell = "";
@@ -230,13 +245,17 @@ impl Contents {
     }
 }
 
+/// Decodes a text file, and refuses the formats that are recognisably something else.
 fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
-    if let Some((_, name)) = OTHER_FORMATS.iter().find(|it| bytes.starts_with(it.0)) {
+    if let Some((_, name)) = OTHER_FORMATS.iter().find(|(magic, _)| bytes.starts_with(magic)) {
         return Err(FileError::UnsupportedFormat(name));
     }
-    let text = text::decode_table(bytes).map_err(|it| FileError::Unreadable(it.to_string()))?;
+
+    let text =
+        text::decode_table(bytes).map_err(|error| FileError::Unreadable(error.to_string()))?;
     let head = text[..text.floor_char_boundary(1_024)].trim_start();
     let controls = head.matches(|c: char| c < '\t' || ('\u{e}'..'\u{1a}').contains(&c));
+
     let lower = head.to_ascii_lowercase();
     let begins = |starts: &[&str]| starts.iter().any(|start| lower.starts_with(start));
     let other = if controls.count() > 4 + head.len() / 32 {

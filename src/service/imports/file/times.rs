@@ -31,10 +31,12 @@ pub(super) const FIELDS: [Field; 7] = [
 fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     let columns: Vec<usize> = FIELDS
         .iter()
-        .filter_map(|it| contents.index_of(*it))
-        .filter(|it| contents.remarks[*it].order.is_none())
+        .filter_map(|field| contents.index_of(*field))
+        .filter(|column| contents.remarks[*column].order.is_none())
         .collect();
-    let stated = contents.remarks.iter().find_map(|it| it.order);
+    let stated = contents.remarks.iter().find_map(|remark| remark.order);
+
+    // Finds the first row that proves each order, and the first that could be read in both.
     let mut day_first = None;
     let mut month_first = None;
     let mut ambiguous = None;
@@ -46,7 +48,8 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
             if matches!(cell.as_bytes(), [b'2', b'0', b'0'..=b'9', b'0'..=b'9', b'-', ..]) {
                 continue;
             }
-            let Ok(Some(day @ ParsedDate::Unordered { .. })) = dates::parse(cell).map(|it| it.day)
+            let Ok(Some(day @ ParsedDate::Unordered { .. })) =
+                dates::parse(cell).map(|written| written.day)
             else {
                 continue;
             };
@@ -58,6 +61,7 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
             }
         }
     }
+
     match (day_first, month_first, ambiguous) {
         (Some(day_first), Some(month_first), _) => {
             Err(FileError::MixedDates { day_first, month_first })
@@ -72,22 +76,26 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
 
 /// Whether the file writes its dates with `00:00`, as pandas does. Then the end is the last day, and not the midnight after it.
 fn has_dates_at_midnight(contents: &Contents) -> bool {
-    let columns = FIELDS.map(|it| contents.index_of(it));
+    let columns = FIELDS.map(|field| contents.index_of(field));
     let [start, end, date, None, _, None, None] = columns else {
         return false;
     };
+
     // Under "End", 00:00 may be meant, unless some row would then have no length.
     let mut is_shown = end.is_none();
     for row in &contents.data {
-        let cell = |column: Option<usize>| column.map(|it| contents.cells.cell(*row, it));
-        let mut cells = columns.into_iter().filter_map(cell);
-        if cells
-            .any(|it| dates::parse(it).is_ok_and(|it| it.seconds > Some(0) || it.offset.is_some()))
-        {
+        let cell = |column: Option<usize>| column.map(|column| contents.cells.cell(*row, column));
+
+        let has_time = |cell: &str| {
+            dates::parse(cell)
+                .is_ok_and(|written| written.seconds > Some(0) || written.offset.is_some())
+        };
+        if columns.into_iter().filter_map(cell).any(has_time) {
             return false;
         }
+
         is_shown |=
-            cell(end).is_some_and(|it| it.contains(':')) && cell(end) == cell(start.or(date));
+            cell(end).is_some_and(|text| text.contains(':')) && cell(end) == cell(start.or(date));
     }
     is_shown
 }
@@ -105,10 +113,11 @@ impl Spelling {
     pub(super) fn of(contents: &Contents) -> Result<Self, FileError> {
         let order = contents.options.date_order.map_or_else(|| date_order(contents), Ok)?;
         let columns =
-            [Field::End, Field::EndDate].into_iter().filter_map(|it| contents.index_of(it));
+            [Field::End, Field::EndDate].into_iter().filter_map(|field| contents.index_of(field));
         let mut ends = columns.flat_map(|column| {
             contents.data.iter().map(move |row| contents.cells.cell(*row, column))
         });
+
         let has_dates_at_midnight = !contents.is_calendar && has_dates_at_midnight(contents);
         let ends_have_times =
             !contents.is_calendar && !has_dates_at_midnight && ends.any(|cell| cell.contains(':'));
@@ -116,6 +125,7 @@ impl Spelling {
     }
 }
 
+/// The fields that may hold a part of the start or the end, in order of preference.
 const START: [Field; 4] = [Field::StartTime, Field::Start, Field::Date, Field::Time];
 const END: [Field; 4] = [Field::EndTime, Field::End, Field::EndDate, Field::Time];
 
@@ -137,7 +147,7 @@ impl TimeColumns {
         let mut parts = Self::default();
         for &field in fields {
             let is_complete = parts.date.is_some() && parts.seconds.is_some();
-            if let Some(cell) = values.get(field).filter(|_| !is_complete) {
+            if !is_complete && let Some(cell) = values.get(field) {
                 let written =
                     dates::parse(cell).map_err(|why| values.wrong(field, "invalid_date", why))?;
                 parts.add(values, field, written, spelling)?;
@@ -146,6 +156,7 @@ impl TimeColumns {
         Ok(parts)
     }
 
+    /// Fills in the parts that are still missing from one cell and its header.
     fn add(
         &mut self,
         values: &Values<'_>,
@@ -154,9 +165,10 @@ impl TimeColumns {
         spelling: Spelling,
     ) -> Result<(), RowProblem> {
         let contents = values.contents;
-        let remark = contents.index_of(field).map(|it| &contents.remarks[it]);
+        let remark = contents.index_of(field).map(|column| &contents.remarks[column]);
+
         if let (None, Some(day)) = (self.date, written.day) {
-            let stated = contents.options.date_order.or(remark.and_then(|it| it.order));
+            let stated = contents.options.date_order.or(remark.and_then(|remark| remark.order));
             let order = stated.unwrap_or(spelling.order);
             let why = match (day, order) {
                 (ParsedDate::Ordered { .. }, _) => "is not a day of the calendar from 1970 on",
@@ -166,18 +178,26 @@ impl TimeColumns {
             self.date =
                 Some(day.date(order).ok_or_else(|| values.wrong(field, "invalid_date", why))?);
         }
+
+        // A 00:00 that only pads a date is no time.
         let is_date = spelling.has_dates_at_midnight
             || field == Field::Date
                 && written.seconds == Some(0)
                 && written.offset.is_none()
                 && [Field::End, Field::EndDate, Field::EndTime]
                     .iter()
-                    .all(|it| values.get(*it).is_none());
+                    .all(|field| values.get(*field).is_none());
         if self.seconds.is_none() && !is_date {
-            (self.seconds, self.offset) = (written.seconds, written.offset);
+            self.seconds = written.seconds;
+            self.offset = written.offset;
         }
-        if let Some(remark) = remark.filter(|_| self.zone.is_none() && !self.is_local) {
-            (self.zone, self.is_local) = (remark.zone.clone(), remark.is_local);
+
+        if self.zone.is_none()
+            && !self.is_local
+            && let Some(remark) = remark
+        {
+            self.zone.clone_from(&remark.zone);
+            self.is_local = remark.is_local;
         }
         Ok(())
     }
@@ -193,11 +213,13 @@ fn check_dates_agree(
     start: &TimeColumns,
     spelling: Spelling,
 ) -> Result<(), RowProblem> {
-    if START[..2].iter().all(|it| values.get(*it).is_none()) {
+    if START[..2].iter().all(|field| values.get(*field).is_none()) {
         return Ok(());
     }
-    let stated = TimeColumns::read(values, &[Field::Date], spelling).ok();
-    if stated.and_then(|it| it.date).is_some_and(|it| Some(it) != start.date) {
+
+    let stated =
+        TimeColumns::read(values, &[Field::Date], spelling).ok().and_then(|parts| parts.date);
+    if stated.is_some() && stated != start.date {
         let why = "is not the date that the start has in its own cell; correct one of them, or set this column to be ignored";
         return Err(values.wrong(Field::Date, "invalid_date", why));
     }
@@ -212,35 +234,53 @@ fn start_and_end(
     let mut start = TimeColumns::read(values, &START[..3], spelling)?;
     let mut end = TimeColumns::read(values, &END[..3], spelling)?;
     check_dates_agree(values, &start, spelling)?;
-    let cell = |fields: [Field; 4]| fields[..2].iter().find_map(|it| values.get(*it));
+
+    let cell = |fields: [Field; 4]| fields[..2].iter().find_map(|field| values.get(*field));
     if let (Some(first), Some(last)) = (cell(START).zip(start.seconds), cell(END).zip(end.seconds))
         && end.date.is_none()
     {
         start.seconds = Some(dates::with_meridiem_of_end(first, last));
     }
+
+    apply_time_column(values, &mut start, &mut end, spelling)?;
+    Ok((start, end))
+}
+
+/// Takes the times that are still missing from the column "Time", which holds a range or the start.
+fn apply_time_column(
+    values: &Values<'_>,
+    start: &mut TimeColumns,
+    end: &mut TimeColumns,
+    spelling: Spelling,
+) -> Result<(), RowProblem> {
     let is_all_day = |cell: &str| {
         let meaning = vocabulary::meaning(values.contents.kind, &vocabulary::key(cell), false);
-        meaning.is_some_and(|it| it.0 == Field::AllDay)
+        meaning.is_some_and(|(field, _)| field == Field::AllDay)
     };
-    let lacks_times = start.seconds.unwrap_or(0) == 0
-        && (end.seconds.unwrap_or(0) == 0 || start.seconds.is_none());
-    if let Some(cell) = values.get(Field::Time).filter(|it| lacks_times && !is_all_day(it)) {
-        start.seconds = None;
-        match dates::parse_range(cell).filter(|_| end.seconds.unwrap_or(0) == 0) {
-            Some((first, last)) => {
-                end.seconds = None;
-                start.add(values, Field::Time, first, spelling)?;
-                end.add(values, Field::Time, last, spelling)?;
-            }
-            None => {
-                let why = "is not a time, or two like 09:00-10:00";
-                let first = dates::parse(cell).ok().filter(|it| it.seconds.is_some());
-                let first = first.ok_or_else(|| values.wrong(Field::Time, "invalid_date", why))?;
-                start.add(values, Field::Time, first, spelling)?;
-            }
+    let lacks_end = end.seconds.unwrap_or(0) == 0;
+    let lacks_times = start.seconds.unwrap_or(0) == 0 && (lacks_end || start.seconds.is_none());
+    let Some(cell) = values.get(Field::Time) else {
+        return Ok(());
+    };
+    if !lacks_times || is_all_day(cell) {
+        return Ok(());
+    }
+
+    // `add` keeps a time that is set, so a midnight must be cleared first.
+    start.seconds = None;
+    if lacks_end && let Some((first, last)) = dates::parse_range(cell) {
+        end.seconds = None;
+        start.add(values, Field::Time, first, spelling)?;
+        return end.add(values, Field::Time, last, spelling);
+    }
+
+    match dates::parse(cell) {
+        Ok(first) if first.seconds.is_some() => start.add(values, Field::Time, first, spelling),
+        _ => {
+            let why = "is not a time, or two like 09:00-10:00";
+            Err(values.wrong(Field::Time, "invalid_date", why))
         }
     }
-    Ok((start, end))
 }
 
 /// Drops the times of a row that is marked as lasting all day. An end at midnight is then that of the day before.
@@ -251,16 +291,19 @@ fn apply_all_day(
 ) -> Result<(), RowProblem> {
     match values.get(Field::AllDay).map(statuses::yes_or_no) {
         Some(Some(true)) => {
-            let is_midnight =
-                |it: &TimeColumns| it.seconds.is_none_or(|at| at == 0 || at >= 24 * 3_600 - 60);
+            let is_midnight = |parts: &TimeColumns| {
+                parts.seconds.is_none_or(|at| at == 0 || at >= 24 * 3_600 - 60)
+            };
             if !is_midnight(start) || !is_midnight(end) {
                 let why = "says all day, but the row has times; empty either";
                 return Err(values.wrong(Field::AllDay, "malformed", why));
             }
+
             if end.seconds == Some(0) && end.date > start.date {
-                end.date = end.date.and_then(|it| it.yesterday().ok());
+                end.date = end.date.and_then(|date| date.yesterday().ok());
             }
-            (start.seconds, end.seconds) = (None, None);
+            start.seconds = None;
+            end.seconds = None;
         }
         Some(Some(false)) if start.seconds.is_none() && end.seconds.is_none() => {
             return Err(values.problem(
@@ -289,18 +332,20 @@ fn apply_zone(
         )
     };
     let lacks_zone = start.names_no_zone() || end.names_no_zone();
-    let of_row = values
-        .get(Field::TimeZone)
-        .filter(|_| lacks_zone)
-        .map(|it| zones::stated(it).ok_or_else(unknown));
+    let of_row = match values.get(Field::TimeZone) {
+        Some(cell) if lacks_zone => Some(zones::stated(cell).ok_or_else(unknown)?),
+        _ => None,
+    };
     let of_date = values
         .contents
         .index_of(Field::Date)
-        .and_then(|it| values.contents.remarks[it].zone.clone());
-    let zone = of_row.transpose()?.or(of_date);
-    for parts in [&mut *start, &mut *end].into_iter().filter(|it| it.names_no_zone()) {
+        .and_then(|column| values.contents.remarks[column].zone.clone());
+    let zone = of_row.or(of_date);
+
+    for parts in [&mut *start, &mut *end].into_iter().filter(|parts| parts.names_no_zone()) {
         parts.zone.clone_from(&zone);
     }
+
     for (fields, parts, other) in [(START, &*start, &*end), (END, &*end, &*start)] {
         if parts.names_no_zone() && other.zone.is_some() {
             let why = "only one of the headers of the start and the end names a time zone; name it in both, or write (local)";
@@ -321,7 +366,10 @@ pub(super) fn interval(
         let fields = [Field::Date, Field::Start, Field::StartTime];
         return Err(values.problem(&fields, "missing", "the date of the start is missing"));
     };
+
     apply_all_day(values, &mut start, &mut end)?;
+
+    // Where a time or the last day is absent, a column that is not read may hold it.
     let is_marked = values.get(Field::AllDay).is_some();
     if !is_marked
         && (end.seconds.is_none() || start.seconds.unwrap_or(0) == 0 && end.seconds == Some(0))
@@ -331,8 +379,43 @@ pub(super) fn interval(
     if end.date.is_none() && end.seconds.is_none() {
         unread::check_last_day(values, first)?;
     }
+
     let last = end.date.unwrap_or(first);
-    let end_seconds = match (start.seconds, end.seconds) {
+    let end_seconds = end_seconds(values, spelling, first, &start, &end)?;
+
+    if start.seconds.is_none() && end.seconds.is_none() {
+        // A date is the same in every zone.
+        start = TimeColumns::default();
+        end = TimeColumns::default();
+    } else {
+        apply_zone(values, &mut start, &mut end)?;
+        if start.offset.is_none() || end.offset.is_none() {
+            unread::check_time_zone(values)?;
+        }
+    }
+
+    let is_lone = (start.names_no_zone() || end.names_no_zone()) && !values.contents.is_calendar;
+    let lone_offset = if is_lone { start.offset.or(end.offset) } else { None };
+    let wrong = |fields: [Field; 4]| move |(code, why)| values.problem(&fields, code, why);
+    Ok((
+        moment(first, start.seconds.unwrap_or(0), &start).map_err(wrong(START))?,
+        moment(last, end_seconds, &end).map_err(wrong(END))?,
+        lone_offset,
+    ))
+}
+
+/// Returns the exclusive end of a booking that starts on the day `first`, in seconds after the beginning of its last day.
+fn end_seconds(
+    values: &Values<'_>,
+    spelling: Spelling,
+    first: Date,
+    start: &TimeColumns,
+    end: &TimeColumns,
+) -> Result<i64, RowProblem> {
+    let is_marked = values.get(Field::AllDay).is_some();
+    let last = end.date.unwrap_or(first);
+
+    Ok(match (start.seconds, end.seconds) {
         (None, None) if spelling.ends_have_times && !is_marked && last > first => {
             let why = "other ends have a time, so this one could be the start or the end of its day; add 00:00 or 24:00";
             return Err(values.problem(&END, "invalid_date", why));
@@ -353,26 +436,10 @@ pub(super) fn interval(
         // Other systems write the last minute of a day, or the last second, where Mesto has the moment after it.
         (_, Some(seconds)) if seconds >= DAY_SECONDS - 60 => DAY_SECONDS,
         (_, Some(seconds)) => seconds + i64::from(seconds % 60 == 59),
-    };
-    if start.seconds.is_none() && end.seconds.is_none() {
-        // A date is the same in every zone.
-        (start, end) = Default::default();
-    } else {
-        apply_zone(values, &mut start, &mut end)?;
-        if start.offset.is_none() || end.offset.is_none() {
-            unread::check_time_zone(values)?;
-        }
-    }
-    let is_lone = (start.names_no_zone() || end.names_no_zone()) && !values.contents.is_calendar;
-    let wrong = |fields: [Field; 4]| move |(code, why)| values.problem(&fields, code, why);
-    Ok((
-        moment(first, start.seconds.unwrap_or(0), &start).map_err(wrong(START))?,
-        moment(last, end_seconds, &end).map_err(wrong(END))?,
-        start.offset.or(end.offset).filter(|_| is_lone),
-    ))
+    })
 }
 
-/// The error is a code and its detail.
+/// Combines a date and a time with the offset or zone of `parts`. The error is a code and its detail.
 fn moment(
     date: Date,
     seconds: i64,
@@ -381,7 +448,8 @@ fn moment(
     let beyond = |_| ("invalid_date", "the date is too late");
     let midnight = date.to_datetime(Time::midnight());
     let local = midnight.checked_add(SignedDuration::from_secs(seconds)).map_err(beyond)?;
-    let in_zone = parts.zone.as_ref().map(|it| it.to_ambiguous_timestamp(local).offset());
+
+    let in_zone = parts.zone.as_ref().map(|zone| zone.to_ambiguous_timestamp(local).offset());
     let offset = match (parts.offset, in_zone) {
         (Some(offset), _) | (None, Some(AmbiguousOffset::Unambiguous { offset })) => offset,
         (None, Some(AmbiguousOffset::Gap { .. })) => {

@@ -21,35 +21,41 @@ const STAMP: &str = "creat updat modif chang stamp export созда измен 
 /// Parts of the headers of a column that is filled only in cancelled rows.
 const CANCELLED: &str = "cancelled canceled отмен storniert cancelad annule";
 const REPEATS: &str = "recur repeat повтор wiederhol repet";
-const FREQUENCIES: &str = "daily weekly biweekly fortnightly monthly weekdays everyday everyweek ежедневно еженедельно taglich wochentlich \
-    diario semanal quotidien hebdomadaire";
+const FREQUENCIES: &str = "daily weekly biweekly fortnightly monthly weekdays everyday everyweek \
+    ежедневно еженедельно taglich wochentlich diario semanal quotidien hebdomadaire";
 /// Headers of a number of days.
 const DAYS: &str = "days nights дней дни tage nachte dias noches jours nuits";
-const PARTS_OF_DAY: &str = "am pm morning afternoon evening halfday утро вечер полдня vormittag vormittags nachmittag nachmittags abend \
-    halbtags manana tarde mediodia matin apresmidi soir demijournee";
+const PARTS_OF_DAY: &str = "am pm morning afternoon evening halfday утро вечер полдня \
+    vormittag vormittags nachmittag nachmittags abend halbtags \
+    manana tarde mediodia matin apresmidi soir demijournee";
 
+/// Whether the column's header contains one of the space-separated `parts`.
 fn mentions(column: &Column, parts: &str) -> bool {
     let header = key(&column.header.replace(['(', '['], " "));
     parts.split_ascii_whitespace().any(|part| header.contains(part))
 }
 
+/// Refuses the row if `matters` holds for a filled cell in a column that is not read. `what` names
+/// what the cell looks like.
 fn refuse(
     values: &Values<'_>,
     what: &str,
     matters: impl Fn(&Column, &str) -> bool,
 ) -> Result<(), RowProblem> {
-    let mut unread =
-        values.filled().filter(|(it, _)| it.field.is_none() && !it.is_assigned && !it.is_secret);
+    let mut unread = values
+        .filled()
+        .filter(|(column, _)| column.field.is_none() && !column.is_assigned && !column.is_secret);
     let Some((column, cell)) = unread.find(|(column, cell)| matters(column, cell)) else {
         return Ok(());
     };
+
     let why = format!(
         "looks like {what}, but its column is not read; rename the column, assign it, or set it to be ignored"
     );
     Err(RowProblem::quoting(column, cell, "unread_column", &why))
 }
 
-/// For a row that would count.
+/// Looks for a status that would exclude a row which otherwise counts.
 pub(super) fn check_status(values: &Values<'_>) -> Result<(), RowProblem> {
     let kind = values.contents.kind;
     refuse(values, "a status", |column, cell| {
@@ -58,8 +64,9 @@ pub(super) fn check_status(values: &Values<'_>) -> Result<(), RowProblem> {
         if kind != FileKind::Bookings {
             return is_word && is_inactive(cell) && mentions(column, STATUS);
         }
+
         let is_phrase = || {
-            let mut words = cell.split(|it: char| !it.is_alphabetic());
+            let mut words = cell.split(|character: char| !character.is_alphabetic());
             words.any(|word| is_inactive(word) || key(word) == "cancellation")
                 && mentions(column, STATUS)
         };
@@ -76,7 +83,7 @@ pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), RowProblem> {
     })
 }
 
-/// For a booking with a time that has no offset.
+/// Looks for the time zone of a booking with a time that has no offset.
 pub(super) fn check_time_zone(values: &Values<'_>) -> Result<(), RowProblem> {
     refuse(values, "a time zone", |_, cell| {
         cell.contains('/')
@@ -85,30 +92,34 @@ pub(super) fn check_time_zone(values: &Values<'_>) -> Result<(), RowProblem> {
     })
 }
 
+/// The dates that a cell can mean, with the day or the month first.
 fn days(cell: &str) -> impl Iterator<Item = Date> {
-    let day = dates::parse(cell).ok().and_then(|it| it.day);
+    let day = dates::parse(cell).ok().and_then(|written| written.day);
     [DateOrder::DayFirst, DateOrder::MonthFirst]
         .into_iter()
         .filter_map(move |order| day?.date(order))
 }
 
-/// For a booking on the day `first` whose start or end has no time.
+/// Looks for a time of a booking on the day `first` whose start or end has no time.
 pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), RowProblem> {
     refuse(values, "a time", |column, cell| {
-        let has_digits = cell.contains(|it: char| it.is_ascii_digit());
+        let has_digits = cell.contains(|character: char| character.is_ascii_digit());
         if has(PARTS_OF_DAY, &key(&column.header)) {
             return statuses::yes_or_no(cell) != Some(false);
         }
         if !has_digits {
             return cell.len() <= MAX_WORD_BYTES && has(PARTS_OF_DAY, &key(cell));
         }
+
         let is_time = match dates::parse(cell) {
             Ok(written) if written.day.is_some() => {
-                written.seconds.is_some_and(|it| it > 0) && days(cell).any(|day| day == first)
+                written.seconds.is_some_and(|seconds| seconds > 0)
+                    && days(cell).any(|day| day == first)
             }
             // `9` and `4.50` may as well be a count and a price.
             Ok(_) => {
-                cell.contains(|it: char| it == ':' || it.is_alphabetic()) || mentions(column, TIME)
+                cell.contains(|character: char| character == ':' || character.is_alphabetic())
+                    || mentions(column, TIME)
             }
             Err(_) => {
                 dates::parse_range(cell).is_some()
@@ -120,10 +131,10 @@ pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), RowPro
     })
 }
 
-/// For a booking on the day `first` that has no end at all.
+/// Looks for the last day of a booking on the day `first` that has no end at all.
 pub(super) fn check_last_day(values: &Values<'_>, first: Date) -> Result<(), RowProblem> {
     refuse(values, "the last day", |column, cell| {
         days(cell).any(|day| day > first) && !mentions(column, STAMP)
-            || cell.parse::<u32>().is_ok_and(|it| it > 1) && has(DAYS, &key(&column.header))
+            || cell.parse::<u32>().is_ok_and(|count| count > 1) && has(DAYS, &key(&column.header))
     })
 }

@@ -6,20 +6,23 @@ use crate::text;
 const MAX_KEY_BYTES: usize = 400;
 
 /// Headers of a column that holds either addresses or names.
-const PERSON: &str = "user member owner person bookedby employee пользователь участник сотрудник резидент клиент mitglied benutzer \
-    mitarbeiter membre utilisateur miembro usuario";
+const PERSON: &str = "user member owner person bookedby employee \
+    пользователь участник сотрудник резидент клиент \
+    mitglied benutzer mitarbeiter membre utilisateur miembro usuario";
 /// Headers of a column that counts only if it holds addresses.
-const LOGIN: &str = "userprincipalname upn username login логин имяпользователя имяучастникапользователя benutzerprinzipalname \
-    benutzername nombreprincipaldeusuario nombredeusuario nomdutilisateurprincipal nomdutilisateur";
+const LOGIN: &str = "userprincipalname upn username login \
+    логин имяпользователя имяучастникапользователя benutzerprinzipalname benutzername \
+    nombreprincipaldeusuario nombredeusuario nomdutilisateurprincipal nomdutilisateur";
 
 /// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that count, in this order,
 /// only if the file has none of the first.
 fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
     match field {
         Field::Email => (
-            "email emailaddress mail useremail memberemail почта электроннаяпочта элпочта адресэлектроннойпочты емейл имейл \
-             emailadresse mailadresse courriel adresseemail adressemail adresseelectronique correo correoelectronico \
-             direcciondecorreo direcciondecorreoelectronico",
+            "email emailaddress mail useremail memberemail \
+             почта электроннаяпочта элпочта адресэлектроннойпочты емейл имейл \
+             emailadresse mailadresse courriel adresseemail adressemail adresseelectronique \
+             correo correoelectronico direcciondecorreo direcciondecorreoelectronico",
             "workemail primaryemail",
         ),
         Field::Name => (
@@ -50,9 +53,9 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
         ),
         Field::Label => (
             "label desklabel метка обозначение",
-            "desk deskname desknumber seat место рабочееместо стол name название space resource resourcename number номер \
-             deskno arbeitsplatz platz poste puesto bezeichnung etiqueta libelle schreibtisch tisch escritorio bureau nummer numero \
-             nombre nom",
+            "desk deskname desknumber seat место рабочееместо стол name название space resource \
+             resourcename number номер deskno arbeitsplatz platz poste puesto bezeichnung \
+             etiqueta libelle schreibtisch tisch escritorio bureau nummer numero nombre nom",
         ),
         Field::Zone => ("zone zonename зона zona", ""),
         Field::Kind => ("kind вид", "type тип resourcetype desktype art typ tipo"),
@@ -68,8 +71,9 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
         Field::Y => ("y positiony posiciony координатаy", ""),
         Field::Desk => (
             "desk desklabel deskname место рабочееместо стол",
-            "label desknumber seat resourcenames resourcename resource resources space room ресурс переговорная комната \
-             deskno arbeitsplatz platz poste puesto schreibtisch tisch raum ressource escritorio recurso bureau",
+            "label desknumber seat resourcenames resourcename resource resources space room \
+             ресурс переговорная комната deskno arbeitsplatz platz poste puesto \
+             schreibtisch tisch raum ressource escritorio recurso bureau",
         ),
         Field::Start => (
             "start starts startsat begin enter начало beginn debut inicio",
@@ -124,8 +128,10 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
                 FileKind::Members => "memberstatus membershipstatus accountstatus userstatus",
                 FileKind::Desks => "deskstatus resourcestatus",
                 FileKind::Bookings => {
-                    "bookingstatus reservationstatus state bookingstate статусбронирования статусброни состояние buchungsstatus \
-                     reservierungsstatus estadodelareserva estadodereserva statutdelareservation statutdereservation etat"
+                    "bookingstatus reservationstatus state bookingstate \
+                     статусбронирования статусброни состояние buchungsstatus reservierungsstatus \
+                     estadodelareserva estadodereserva \
+                     statutdelareservation statutdereservation etat"
                 }
             },
         ),
@@ -145,8 +151,9 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
                 }
                 FileKind::Desks => "disabled outofservice archived",
                 FileKind::Bookings => {
-                    "cancelled canceled iscancelled iscanceled cancelledat canceledat cancelledon canceledon cancellationdate noshow \
-                     отменено отменена датаотмены storniert storniertam cancelada cancelado annule annulee"
+                    "cancelled canceled iscancelled iscanceled cancelledat canceledat \
+                     cancelledon canceledon cancellationdate noshow отменено отменена датаотмены \
+                     storniert storniertam cancelada cancelado annule annulee"
                 }
             },
         ),
@@ -162,6 +169,7 @@ pub(super) fn key(cell: &str) -> String {
     if cell.len() > MAX_KEY_BYTES {
         return String::new();
     }
+
     let folded = if cell.is_ascii() { cell.to_ascii_lowercase() } else { text::code(cell) };
     let plain = |letter| match letter {
         'á' | 'à' | 'â' | 'ä' => 'a',
@@ -174,8 +182,9 @@ pub(super) fn key(cell: &str) -> String {
         'ё' => 'е',
         other => other,
     };
+
     let name = folded.split(['(', '[']).next().unwrap_or_default();
-    name.chars().filter(|it| it.is_alphanumeric()).map(plain).collect()
+    name.chars().filter(|character| character.is_alphanumeric()).map(plain).collect()
 }
 
 /// Returns the position of a key in a space-separated list of keys.
@@ -198,6 +207,8 @@ pub(super) fn meaning(kind: FileKind, key: &str, holds_addresses: bool) -> Optio
     if named.is_some() || kind == FileKind::Desks {
         return named;
     }
+
+    // A header such as "User" names an address or a person, depending on the column's cells.
     match (position(PERSON, key), position(LOGIN, key)) {
         (Some(at), _) if holds_addresses => Some((Field::Email, LAST + at)),
         (_, Some(at)) if holds_addresses => Some((Field::Email, 2 * LAST + at)),

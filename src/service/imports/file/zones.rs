@@ -6,10 +6,16 @@ use windows_timezones::WindowsTimezone;
 const MAX_NAME_BYTES: usize = 200;
 
 pub(super) fn named(name: &str) -> Option<TimeZone> {
-    let name = Some(name.trim_matches(['"', ' '])).filter(|it| it.len() <= MAX_NAME_BYTES)?;
+    let name = name.trim_matches(['"', ' ']);
+    if name.len() > MAX_NAME_BYTES {
+        return None;
+    }
+
     if let Ok(windows) = name.parse::<WindowsTimezone>() {
         return TimeZone::get(windows.tzdb_id()).ok();
     }
+
+    // A vendor's prefix ends with a slash, so the name is also tried from each slash on.
     let tails = name.match_indices('/').map(|(at, _)| &name[at + 1..]);
     std::iter::once(name).chain(tails).find_map(|tail| TimeZone::get(tail).ok())
 }
@@ -20,6 +26,7 @@ pub(super) fn stated(text: &str) -> Option<TimeZone> {
     match super::dates::parse_offset(text) {
         Some(offset) => Some(TimeZone::fixed(offset)),
         None if matches!(text, "MSK" | "МСК" | "мск") => named("Europe/Moscow"),
-        None => named(text).filter(|_| text.contains(['/', ' '])),
+        None if text.contains(['/', ' ']) => named(text),
+        None => None,
     }
 }

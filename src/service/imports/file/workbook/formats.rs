@@ -37,15 +37,20 @@ enum NumberDisplay {
 impl CellFormat {
     fn of(code: &str) -> Self {
         let is_plain = code.is_empty() || code == "@" || code.eq_ignore_ascii_case("general");
+
         // The library's arithmetic overflows with the long runs of digits that fractions and seconds can have.
-        let digits = code.split(';').map(|it| it.matches(['0', '#', '?']).count()).max();
+        let digits = code.split(';').map(|section| section.matches(['0', '#', '?']).count()).max();
         let most_digits = if code.contains(['/', 's', 'S']) { 8 } else { 15 };
         let is_bounded = code.len() <= MAX_CODE_BYTES && digits <= Some(most_digits);
-        let shown = match is_bounded.then(|| NumberFormat::parse(code)) {
-            _ if is_plain => NumberDisplay::AsItIs,
-            Some(Ok(format)) => NumberDisplay::By(format),
-            _ => NumberDisplay::Unknown,
+
+        let shown = if is_plain {
+            NumberDisplay::AsItIs
+        } else if is_bounded && let Ok(format) = NumberFormat::parse(code) {
+            NumberDisplay::By(format)
+        } else {
+            NumberDisplay::Unknown
         };
+
         Self { shows_time: code.contains(':'), shown }
     }
 }
@@ -60,11 +65,11 @@ impl Formats {
         }
     }
 
-    /// All sheets have the same styles, so only the first call does anything.
+    /// All worksheets have the same styles, so only the first call does anything.
     pub(super) fn load(&mut self, styles: &[Style]) {
         let mut known = HashMap::new();
         for style in styles.iter().skip(self.of_style.len()) {
-            let code = style.number_format.as_ref().map_or("", |it| &it.format_code);
+            let code = style.number_format.as_ref().map_or("", |format| &format.format_code);
             self.of_style.push(*known.entry(code).or_insert_with(|| {
                 self.formats.push(CellFormat::of(code));
                 self.formats.len() - 1
@@ -89,7 +94,7 @@ impl Formats {
             DataRef::Bool(value) => value.to_string(),
             DataRef::Error(error) => error.to_string(),
             DataRef::DateTime(at) => {
-                let shows_time = self.get(style).is_some_and(|it| it.shows_time);
+                let shows_time = self.get(style).is_some_and(|format| format.shows_time);
                 let is_1904 = self.options.date_system == DateSystem::Date1904;
                 date_text(at.as_f64(), shows_time, is_1904)
                     .unwrap_or_else(|| at.as_f64().to_string())
@@ -97,7 +102,7 @@ impl Formats {
         })
     }
 
-    /// The text that the sheet shows; `None` if the cell's format is not understood.
+    /// The text that the worksheet shows; `None` if the cell's format is not understood.
     pub(super) fn shown<'a>(&self, value: &DataRef<'a>, style: usize) -> Option<Cow<'a, str>> {
         let number = match value {
             DataRef::Int(number) => Some(*number as f64),
@@ -105,15 +110,18 @@ impl Formats {
             DataRef::DateTime(at) => Some(at.as_f64()),
             _ => None,
         };
+
         let plain = self.value(value, style);
-        match (self.get(style).map(|it| &it.shown), number) {
+        match (self.get(style).map(|format| &format.shown), number) {
             (Some(NumberDisplay::Unknown), Some(_)) => None,
             (Some(NumberDisplay::By(format)), Some(number)) => {
                 let range =
                     if format.is_date_format() { 0.0..MAX_DAYS } else { -MAX_EXACT..MAX_EXACT };
-                let text =
-                    format.try_format(Some(number).filter(|it| range.contains(it))?, &self.options);
-                text.ok().filter(|it| !it.trim().is_empty()).map(Cow::Owned)
+                if !range.contains(&number) {
+                    return None;
+                }
+                let text = format.try_format(number, &self.options).ok()?;
+                if text.trim().is_empty() { None } else { Some(Cow::Owned(text)) }
             }
             (Some(NumberDisplay::By(format)), None)
                 if matches!(value, DataRef::SharedString(_) | DataRef::String(_)) =>
@@ -125,20 +133,24 @@ impl Formats {
     }
 }
 
-/// A text under a format such as `"A-"@`.
+/// Shows a text under a format such as `"A-"@`. Returns `None` if the format repeats the text.
 fn with_literals<'a>(format: &NumberFormat, text: Cow<'a, str>) -> Option<Cow<'a, str>> {
-    let section = format.sections().iter().find(|it| it.has_text_placeholder());
-    let Some(section) = section.filter(|_| !text.is_empty()) else {
+    if text.is_empty() {
+        return Some(text);
+    }
+    let Some(section) = format.sections().iter().find(|section| section.has_text_placeholder())
+    else {
         return Some(text);
     };
+
     let mut shown = String::new();
-    let mut texts = 0;
+    let mut has_text = false;
     for part in &section.parts {
         match part {
-            FormatPart::TextPlaceholder if texts == 1 => return None,
+            FormatPart::TextPlaceholder if has_text => return None,
             FormatPart::TextPlaceholder => {
                 shown += &text;
-                texts += 1;
+                has_text = true;
             }
             FormatPart::Literal(literal) | FormatPart::EscapedLiteral(literal) => shown += literal,
             _ => {}
@@ -150,8 +162,9 @@ fn with_literals<'a>(format: &NumberFormat, text: Cow<'a, str>) -> Option<Cow<'a
 /// A serial number of days as a time, a date or both. A date has no time only if its cell shows none.
 fn date_text(days: f64, shows_time: bool, is_1904: bool) -> Option<String> {
     let exact = SignedDuration::try_from_secs_f64((days * 86_400.0).round());
-    let seconds = exact.ok().filter(|it| !it.is_negative())?.as_secs();
+    let seconds = exact.ok().filter(|exact| !exact.is_negative())?.as_secs();
     let of_day = if seconds <= DAY_SECONDS { seconds } else { seconds % DAY_SECONDS };
+
     let time = match (of_day / 3_600, of_day / 60 % 60, of_day % 60) {
         (hour, minute, 0) => format!("{hour:02}:{minute:02}"),
         (hour, minute, second) => format!("{hour:02}:{minute:02}:{second:02}"),
@@ -159,6 +172,7 @@ fn date_text(days: f64, shows_time: bool, is_1904: bool) -> Option<String> {
     if seconds <= DAY_SECONDS {
         return Some(time);
     }
+
     let epoch = if is_1904 { civil::date(1904, 1, 1) } else { civil::date(1899, 12, 30) };
     let date = epoch.checked_add(SignedDuration::from_secs(seconds)).ok()?;
     Some(if of_day == 0 && !shows_time { date.to_string() } else { format!("{date} {time}") })

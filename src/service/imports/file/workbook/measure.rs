@@ -8,7 +8,7 @@ use super::damaged;
 use crate::imports::file::{FileError, MAX_UNPACKED_BYTES};
 
 const MAX_PARTS: usize = 2_000;
-/// The library keeps a sheet's merged ranges in memory.
+/// The library keeps a worksheet's merged ranges in memory.
 const MAX_MERGES: usize = 1_000_000;
 
 /// The remaining limit on the unpacked size of some parts of a workbook. Tags are counted too, since each costs more than its
@@ -20,8 +20,8 @@ struct UnpackLimit {
 
 impl UnpackLimit {
     fn spend(&mut self, bytes: usize, tags: usize) -> Result<(), FileError> {
-        let left = self.bytes.checked_sub(bytes).zip(self.tags.checked_sub(tags));
-        (self.bytes, self.tags) = left.ok_or(FileError::UnpacksTooLarge)?;
+        self.bytes = self.bytes.checked_sub(bytes).ok_or(FileError::UnpacksTooLarge)?;
+        self.tags = self.tags.checked_sub(tags).ok_or(FileError::UnpacksTooLarge)?;
         Ok(())
     }
 }
@@ -29,15 +29,18 @@ impl UnpackLimit {
 /// Unpacks every part once without keeping it, because the sizes that an archive states can be false.
 pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
     const MAX_COPIED_BYTES: usize = 128 << 20;
+
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     if archive.len() > MAX_PARTS {
         return Err(FileError::UnpacksTooLarge);
     }
     check_format(&archive)?;
+
     let mut all = UnpackLimit { bytes: MAX_UNPACKED_BYTES, tags: 16_000_000 };
     // The library keeps these parts in memory.
     let mut strings = UnpackLimit { bytes: 48 << 20, tags: 4_000_000 };
     let mut descriptions = UnpackLimit { bytes: 8 << 20, tags: 200_000 };
+
     let mut described = Vec::new();
     let mut buffer = vec![0; 64 << 10];
     let mut counter = Counter::default();
@@ -47,8 +50,10 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
         if !usize::try_from(part.size()).is_ok_and(|stated| stated <= all.bytes) {
             return Err(FileError::UnpacksTooLarge);
         }
-        let describes =
-            ["styles.xml", ".rels", "workbook", "theme1.xml"].iter().any(|it| name.contains(it));
+
+        let describes = ["styles.xml", ".rels", "workbook", "theme1.xml"]
+            .iter()
+            .any(|known| name.contains(known));
         loop {
             let chunk = match part.read(&mut buffer) {
                 Ok(0) => break,
@@ -56,6 +61,7 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
                 Err(error) => return Err(damaged(error)),
             };
+
             let tags = counter.feed(chunk);
             all.spend(chunk.len(), tags)?;
             if name.ends_with("sharedstrings.xml") {
@@ -66,10 +72,10 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
             }
         }
     }
+
     // The library copies a number format or a font's name into every style that refers to it.
-    if longest_attribute(&described).saturating_mul(Counter::default().feed(&described))
-        > MAX_COPIED_BYTES
-    {
+    let description_tags = Counter::default().feed(&described);
+    if longest_attribute(&described).saturating_mul(description_tags) > MAX_COPIED_BYTES {
         return Err(FileError::UnpacksTooLarge);
     }
     if counter.merges > MAX_MERGES {
@@ -78,10 +84,12 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
     Ok(counter)
 }
 
-/// Counts the contents of all sheets, from XML that arrives in chunks.
+/// Counts the contents of all worksheets, from XML that arrives in chunks.
 #[derive(Default)]
 pub(super) struct Counter {
+    /// The last eight bytes, so that a tag is recognised even if it spans two chunks.
     last_bytes: u64,
+    /// Whether the current row has a value.
     has_value: bool,
     /// The rows with values.
     pub(super) rows: usize,
@@ -98,6 +106,7 @@ impl Counter {
             if byte == b'<' {
                 tags += 1;
             } else if byte == b'>' {
+                // `f` is a formula, `v` a value, `t` a text and `c` a cell.
                 match self.last_bytes.to_be_bytes() {
                     [b'f', b'>', b'<', b'v', b'>', b'<', b'/', b'v'] => self.lacks_results = true,
                     [.., b'>', b'<', b'/', b'v' | b't'] => {}
@@ -121,6 +130,7 @@ impl Counter {
     }
 }
 
+/// Returns the length of the longest attribute value, in bytes.
 fn longest_attribute(xml: &[u8]) -> usize {
     let longest = |quote: u8| {
         let pieces = || xml.split(move |byte| *byte == quote);
@@ -131,6 +141,7 @@ fn longest_attribute(xml: &[u8]) -> usize {
     longest(b'"').max(longest(b'\''))
 }
 
+/// Refuses a ZIP archive that is recognisably not XLSX.
 fn check_format(archive: &ZipArchive<Cursor<&[u8]>>) -> Result<(), FileError> {
     let has = |end: &str| {
         archive.file_names().flatten().any(|name| name.to_ascii_lowercase().ends_with(end))
@@ -141,6 +152,7 @@ fn check_format(archive: &ZipArchive<Cursor<&[u8]>>) -> Result<(), FileError> {
         ("word/document.xml", "Word"),
         (".iwa", "Numbers"),
     ];
+
     match others.into_iter().find(|(part, _)| has(part)) {
         _ if has("workbook.xml") => Ok(()),
         Some((_, format)) => Err(FileError::UnsupportedFormat(format)),

@@ -1,16 +1,16 @@
-//! Reading XLSX: one sheet of a workbook, with its cells as the sheet shows them.
+//! Reading XLSX: one worksheet of a workbook, with its cells as the worksheet shows them.
 
 mod choice;
 mod formats;
 mod measure;
-mod sheet;
+mod worksheet;
 
 use std::{collections::BTreeMap, io::Cursor};
 
 use calamine::{Reader, Xlsx};
 
-pub(super) use self::choice::Sheets;
-use self::{formats::Formats, sheet::WorksheetLayout};
+pub(super) use self::choice::Worksheets;
+use self::{formats::Formats, worksheet::WorksheetLayout};
 use super::{FileError, FileKind, MAX_ROWS, Options, RowProblem, cells::Cells, headers};
 
 struct Workbook<'a> {
@@ -26,15 +26,17 @@ pub(super) fn read(
     kind: FileKind,
     options: &Options,
     problems: &mut BTreeMap<u32, RowProblem>,
-) -> Result<(Cells, Sheets), FileError> {
+) -> Result<(Cells, Worksheets), FileError> {
     let counts = measure::measure(bytes)?;
     let file = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
     let formats = Formats::new(file.has_1904_epoch());
     let mut workbook = Workbook { file, formats, text_bytes_left: super::MAX_UNPACKED_BYTES };
-    let sheets = choice::choose(&mut workbook, kind, options)?;
-    let mut layout = WorksheetLayout::of(&mut workbook, &sheets.chosen, &counts)?;
+
+    let worksheets = choice::choose(&mut workbook, kind, options)?;
+    let mut layout = WorksheetLayout::of(&mut workbook, &worksheets.chosen, &counts)?;
+
     // The fields of the columns decide how their numbers are read.
-    let head = workbook.head(&sheets.chosen, &layout)?;
+    let head = workbook.head(&worksheets.chosen, &layout)?;
     if head.len() > 0 {
         let (header, first) = headers::find(kind, &head);
         // Reading the cells up to the limit would take much longer than counting the rows did.
@@ -43,10 +45,12 @@ pub(super) fn read(
         {
             return Err(FileError::TooManyRows);
         }
+
         layout.header_number = header.map_or(0, |row| head.number(row));
         layout.columns = headers::columns(kind, &head, (header, first), options)?.0;
     }
-    Ok((workbook.cells(&sheets.chosen, &layout, Some(problems))?, sheets))
+
+    Ok((workbook.cells(&worksheets.chosen, &layout, Some(problems))?, worksheets))
 }
 
 /// The library's message may quote a cell, so it is not passed on.

@@ -1,4 +1,4 @@
-//! Streaming the cells of one sheet, with merged cells repeated in each of their rows.
+//! Streaming the cells of one worksheet, with merged cells repeated in each of their rows.
 
 use std::{
     borrow::Cow,
@@ -15,12 +15,16 @@ use crate::imports::file::{
     times,
 };
 
-/// A sheet's header is searched for among this many cells, with the empty ones.
+/// A worksheet's header is searched for among this many cells, with the empty ones.
 const MAX_HEAD_CELLS: usize = 100_000;
 /// Excel allows 32,767 characters in a cell.
 const MAX_CELL_BYTES: usize = 128 << 10;
 
-/// The structure of a sheet, known before its cells are read. Positions are a row and a column, from 0.
+const NO_RESULT: &str =
+    "the formula has no stored result; open the workbook in a spreadsheet and save it again";
+const UNKNOWN_FORMAT: &str = "the cell's number format is not understood; enter the value as text";
+
+/// The structure of a worksheet, known before its cells are read. Positions are a row and a column, from 0.
 #[derive(Default)]
 pub(super) struct WorksheetLayout {
     /// The last row of each merged range, by the position of its first cell.
@@ -32,7 +36,7 @@ pub(super) struct WorksheetLayout {
 }
 
 impl WorksheetLayout {
-    /// Each of these takes a pass over the sheet, so `counts` says whether it is needed.
+    /// Finds the merged ranges and the formulas without a result. Each takes a pass over the worksheet, which is skipped if `counts` has none.
     pub(super) fn of(
         workbook: &mut Workbook<'_>,
         name: &str,
@@ -41,9 +45,10 @@ impl WorksheetLayout {
         let mut layout = Self::default();
         if counts.merges > 0 {
             let ranges = workbook.file.merge_cells_by_sheet_name(name).map_err(damaged)?;
-            let tall = ranges.into_iter().filter(|it| it.end.0 > it.start.0);
-            layout.merges = tall.map(|it| (it.start, it.end.0)).collect();
+            let tall = ranges.into_iter().filter(|range| range.end.0 > range.start.0);
+            layout.merges = tall.map(|range| (range.start, range.end.0)).collect();
         }
+
         if counts.lacks_results {
             let mut reader = workbook.file.worksheet_cells_reader(name).map_err(damaged)?;
             while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged)? {
@@ -56,7 +61,7 @@ impl WorksheetLayout {
     }
 }
 
-/// Names are read as the sheet shows them. Numbers and times are read by their values, since a format may round them.
+/// Names are read as the worksheet shows them. Numbers and times are read by their values, since a format may round them.
 fn is_name(field: Field) -> bool {
     !(times::FIELDS.contains(&field)
         || field.may_repeat()
@@ -65,9 +70,8 @@ fn is_name(field: Field) -> bool {
 
 /// A spreadsheet that opens an exported CSV file keeps its apostrophes as text, and saves them in the workbook.
 fn without_guards(text: Cow<'_, str>) -> Cow<'_, str> {
-    let plain = Some(unguarded(&text)).filter(|plain| *plain != text);
-    let plain = plain.map(Cow::into_owned);
-    plain.map_or(text, Cow::Owned)
+    let plain = unguarded(&text);
+    if plain == text { text } else { Cow::Owned(plain.into_owned()) }
 }
 
 /// The row that is being read.
@@ -87,11 +91,12 @@ impl<'a> OpenRow<'a> {
         self.cells[column] = text;
     }
 
-    /// A row without a value of its own only makes the row above taller.
+    /// Adds the row to `cells`, with the merged cells from above. A row without a value of its own only makes the row above taller.
     fn close(&mut self, cells: &mut Cells) -> Result<(), FileError> {
         if self.cells.is_empty() {
             return Ok(());
         }
+
         let mut merged = std::mem::take(&mut self.merged);
         merged.retain(|_, (last, _)| self.number - 1 <= *last);
         for (column, (_, text)) in &merged {
@@ -103,7 +108,7 @@ impl<'a> OpenRow<'a> {
 }
 
 impl Workbook<'_> {
-    /// The first rows of a sheet.
+    /// The first rows of a worksheet.
     pub(super) fn head(
         &mut self,
         name: &str,
@@ -112,7 +117,7 @@ impl Workbook<'_> {
         self.cells(name, layout, None)
     }
 
-    /// Reads only the first rows unless it is given `problems`.
+    /// Reads the cells of a worksheet, and adds to `problems` the rows with an unreadable one. Without `problems`, reads only the first rows.
     pub(super) fn cells(
         &mut self,
         name: &str,
@@ -121,6 +126,7 @@ impl Workbook<'_> {
     ) -> Result<Cells, FileError> {
         let mut reader = self.file.worksheet_cells_reader(name).map_err(damaged)?;
         self.formats.load(reader.styles());
+
         let mut cells = Cells::default();
         let mut row = OpenRow::default();
         let mut seen = 0;
@@ -129,14 +135,17 @@ impl Workbook<'_> {
             let value = cell.get_value();
             let number = position.0.saturating_add(1);
             let index = position.1 as usize;
+
             if number != row.number {
                 row.close(&mut cells)?;
                 row.number = number;
             }
+
             seen += 1;
             if problems.is_none() && (cells.len() > HEAD_ROWS || seen > MAX_HEAD_CELLS) {
                 break;
             }
+
             let stored_bytes = match value {
                 DataRef::SharedString(text) => text.len(),
                 DataRef::String(text) => text.len(),
@@ -145,23 +154,21 @@ impl Workbook<'_> {
             if stored_bytes > MAX_CELL_BYTES {
                 return Err(FileError::UnpacksTooLarge);
             }
+
             let column = layout
                 .columns
                 .get(index)
-                .filter(|it| it.field.is_some() && number > layout.header_number);
-            let text = match column.and_then(|it| it.field) {
-                Some(_) if layout.formulas.contains(&position) => Err(
-                    "the formula has no stored result; open the workbook in a spreadsheet and save it again",
-                ),
-                Some(field) if is_name(field) => self
-                    .formats
-                    .shown(value, style)
-                    .ok_or("the cell's number format is not understood; enter the value as text"),
+                .filter(|column| column.field.is_some() && number > layout.header_number);
+            let text = match column.and_then(|column| column.field) {
+                Some(_) if layout.formulas.contains(&position) => Err(NO_RESULT),
+                Some(field) if is_name(field) => {
+                    self.formats.shown(value, style).ok_or(UNKNOWN_FORMAT)
+                }
                 _ => Ok(self.formats.value(value, style)),
             };
             let text = text.unwrap_or_else(|why| {
                 if let Some(problems) = &mut problems {
-                    let column = column.map(|it| it.header.clone());
+                    let column = column.map(|column| column.header.clone());
                     problems.insert(
                         number,
                         RowProblem { column, code: "malformed", detail: why.to_owned() },
@@ -170,8 +177,10 @@ impl Workbook<'_> {
                 // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.
                 Cow::Borrowed("#VALUE!")
             });
+
             let left = self.text_bytes_left.checked_sub(text.len().max(stored_bytes));
             self.text_bytes_left = left.ok_or(FileError::UnpacksTooLarge)?;
+
             let text = without_guards(text);
             // A stray cell far to the right has no header, so nothing that could be imported is lost with it.
             if text.is_empty() || (index >= MAX_COLUMNS && row.cells.len() < MAX_COLUMNS) {
@@ -180,11 +189,13 @@ impl Workbook<'_> {
             if index >= MAX_COLUMNS {
                 return Err(FileError::TooManyColumns);
             }
+
             if let Some(last) = layout.merges.get(&position) {
                 row.merged.insert(index, (*last, text.clone()));
             }
             row.set(index, text);
         }
+
         row.close(&mut cells)?;
         Ok(cells)
     }
