@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// How long a command is sent again while the cluster has no leader. An election is much shorter.
-const PATIENCE: Duration = Duration::from_secs(10);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(10);
 const RETRY_PAUSE: Duration = Duration::from_millis(100);
 /// The longest pause after a command, in which other requests have the log to themselves.
 const PAUSE_MAX: Duration = Duration::from_millis(20);
@@ -34,7 +34,7 @@ pub(super) trait RowResolver: Send + 'static {
     type Row;
     const BATCH_ROWS: usize;
 
-    /// For how many of [`Self::BATCH_ROWS`] a record counts. The last one of a batch may go past that number.
+    /// Returns how much of [`Self::BATCH_ROWS`] a record uses up. The last record of a batch may exceed that limit.
     fn size_in_rows(_record: &RowValues) -> usize {
         1
     }
@@ -59,9 +59,10 @@ pub(super) trait RowResolver: Send + 'static {
 
     fn batch(&self, rows: Vec<Self::Row>) -> Batch;
 
+    /// Turns the state machine's refusal of a row into the error that the report shows.
     fn explain(refusal: &Refusal) -> RowError;
 
-    /// A doubt about a row of a batch that has created something.
+    /// Returns a warning, if any, about the row at `index`, which has created a record.
     fn warning_about_new(&self, _batch: &Batch, _index: usize) -> Option<RowError> {
         None
     }
@@ -117,11 +118,12 @@ struct ImportState<R> {
     /// The parts of the last row that did not fit into the batch.
     waiting: VecDeque<RowPart>,
     dry_run: Option<DryRun>,
-    /// Whether the last batch changed something. If it did not, the next one is looked at first, so that a repeated import writes
+    /// Whether the last batch changed something. If it did not, the next one gets a dry run first, so that a repeated import writes
     /// nothing to the log.
     is_changing: bool,
 }
 
+/// A batch whose rows are resolved, and which is ready to be proposed.
 struct Prepared {
     batch: Batch,
     /// The row numbers of the batch, with the dates of parts.
@@ -144,6 +146,7 @@ impl<R: RowResolver> ImportState<R> {
         if self.records.is_empty() {
             return Ok(None);
         }
+
         let mut rows = Vec::new();
         let mut numbers = Vec::new();
         let mut refused = Vec::new();
@@ -157,10 +160,11 @@ impl<R: RowResolver> ImportState<R> {
                 Err(Unresolved::Failed(failure)) => return Err(failure),
             }
         }
+
         let batch = self.resolver.batch(rows);
-        let unproven = self.service.read_local(|view| unproven::accounts_of(view, &batch));
+        let unproven = self.service.read_local(|view| unproven::accounts_of(view, &batch))?.value;
         Ok(Some(Prepared {
-            unproven: unproven?.value,
+            unproven,
             outcome: self.outcome_without_log(&batch)?,
             batch,
             numbers,
@@ -168,6 +172,8 @@ impl<R: RowResolver> ImportState<R> {
         }))
     }
 
+    /// Fills `records` with the next batch of the file. Rows that cannot be read or split are
+    /// reported at once.
     fn read_records(&mut self) -> Result<(), Failure> {
         let mut size = 0;
         while size < R::BATCH_ROWS {
@@ -176,10 +182,11 @@ impl<R: RowResolver> ImportState<R> {
                 self.records.push(part);
                 continue;
             }
+
             let Some(FileRow { number, record }) = self.rows.next() else {
                 break;
             };
-            match record.map(|it| self.resolver.split(&self.service, number, it)) {
+            match record.map(|values| self.resolver.split(&self.service, number, values)) {
                 Ok(Ok(parts)) => self.waiting.extend(parts),
                 Ok(Err(Unresolved::Row(error))) => self.tally.refuse(number, error),
                 Ok(Err(Unresolved::Failed(failure))) => return Err(failure),
@@ -189,6 +196,8 @@ impl<R: RowResolver> ImportState<R> {
         Ok(())
     }
 
+    /// Returns the outcome of a batch that need not be proposed: in a dry run, or if it would
+    /// change nothing.
     fn outcome_without_log(
         &mut self,
         batch: &Batch,
@@ -197,28 +206,37 @@ impl<R: RowResolver> ImportState<R> {
         if self.is_changing && !is_dry_run {
             return Ok(None);
         }
+
         let mut only_this = DryRun::default();
         let dry_run = self.dry_run.as_mut().unwrap_or(&mut only_this);
         let Indexed { value, index } = self.service.read_local(|view| {
             let stamp = Stamp { now: view.now, ..view.stamp() };
             dry_run.run(view.store, stamp, self.actor, batch)
         })?;
+
         let value = value.map_err(|refusal| Failure::refused(refusal, index))?;
-        Ok((is_dry_run || !value.changes_anything()).then_some(Indexed { value, index }))
+        if is_dry_run || !value.changes_anything() {
+            Ok(Some(Indexed { value, index }))
+        } else {
+            Ok(None)
+        }
     }
 
+    /// Adds the outcome of a batch to the report.
     fn count(&mut self, prepared: Prepared, outcome: BatchOutcome) {
         self.records.clear();
         self.is_changing = outcome.changes_anything();
         self.tally.report.invited += usize::from(outcome.invited);
+
         for (number, error) in prepared.refused {
             self.tally.refuse(number, error);
         }
+
         let rows = prepared.numbers.into_iter().zip(outcome.rows);
         for (index, ((number, date), row)) in rows.enumerate() {
             if !matches!(row, RowOutcome::Refused(_)) {
                 let unproven = prepared.unproven[index].as_ref();
-                if let Some(warning) = unproven.and_then(|it| self.warned.warning_about(it)) {
+                if let Some(warning) = unproven.and_then(|user| self.warned.warning_about(user)) {
                     self.tally.warn(number, warning);
                 }
                 self.tally.preview(number, || {
@@ -226,9 +244,10 @@ impl<R: RowResolver> ImportState<R> {
                         .service
                         .read_local(|view| preview::of_batch(view, &prepared.batch, index));
                     // The rows are stored, so a failed read must not fail the import.
-                    read.map(|it| it.value).unwrap_or_default()
+                    read.map(|indexed| indexed.value).unwrap_or_default()
                 });
             }
+
             match row {
                 RowOutcome::Created => {
                     self.tally.report.created += 1;
@@ -247,6 +266,7 @@ impl<R: RowResolver> ImportState<R> {
 }
 
 impl Job<'_> {
+    /// Imports all rows, one batch at a time, and returns the report.
     pub(super) async fn run_batches<R: RowResolver>(
         &self,
         resolver: R,
@@ -266,46 +286,51 @@ impl Job<'_> {
             dry_run: self.import.dry_run.then(DryRun::default),
             is_changing: false,
         });
+
         let mut index = *self.service.replica.applied().borrow();
         let mut has_written = false;
-        let mut tries = 0;
+        let mut stale_retries = 0;
         let mut done = 0;
         loop {
-            let step = self.turn.blocking(move || (work.prepare(), work));
-            let (prepared, back) = step.await?;
-            work = back;
+            let (prepared, returned) = self.turn.blocking(move || (work.prepare(), work)).await?;
+            work = returned;
             let decided = match prepared {
                 Ok(Some(prepared)) => self.decide(prepared).await,
                 Ok(None) => break,
                 Err(failure) => Err(failure),
             };
+
             match decided {
                 Ok((prepared, outcome)) => {
                     work.count(prepared, outcome.value);
                     has_written |= work.is_changing && !self.import.dry_run;
-                    (index, tries) = (outcome.index, 0);
+                    index = outcome.index;
+                    stale_retries = 0;
+
                     let counted = work.tally.counted();
                     self.turn.advance(counted - done);
                     done = counted;
                 }
                 Err(Failure::Refused(stale))
                     if matches!(stale.refusal, Refusal::StaleSchedule { .. })
-                        && tries < SCHEDULE_RETRIES =>
+                        && stale_retries < SCHEDULE_RETRIES =>
                 {
-                    tries += 1;
+                    stale_retries += 1;
                     // If this node is still behind, the next attempt is stale too.
-                    let _ = self.service.replica.wait_applied(stale.index, PATIENCE).await;
+                    let _ = self.service.replica.wait_applied(stale.index, RETRY_TIMEOUT).await;
                 }
                 Err(failure) if has_written => return Err(failure.after()),
                 Err(failure) => return Err(failure),
             }
         }
+
         // Dropping the tables of a large import takes a while too.
         let finish = move || std::mem::take(&mut work.tally).finish();
         let value = self.turn.blocking(finish).await?;
         Ok(Indexed { value, index })
     }
 
+    /// Returns the outcome of a batch, and proposes the batch if that is not known yet.
     async fn decide(
         &self,
         mut prepared: Prepared,
@@ -324,16 +349,18 @@ impl Job<'_> {
         let dedup = service.node_key();
         let fingerprint = Fingerprint::of(&[]);
         let began = Instant::now();
+
+        // Every attempt carries the same key, so the command is applied at most once.
         let mut may_have_applied = false;
         let proposed = loop {
-            let sent = service.propose_as(self.context, actor, dedup, fingerprint, command.clone());
-            match sent.await {
+            match service.propose_as(self.context, actor, dedup, fingerprint, command.clone()).await
+            {
                 Ok(proposed) => break proposed,
                 Err(Failure::Propose(
                     error @ (ProposeError::NoLeader
                     | ProposeError::Overloaded
                     | ProposeError::Unknown),
-                )) if began.elapsed() < PATIENCE => {
+                )) if began.elapsed() < RETRY_TIMEOUT => {
                     may_have_applied |= error == ProposeError::Unknown;
                     tokio::time::sleep(RETRY_PAUSE).await;
                 }
@@ -343,8 +370,10 @@ impl Job<'_> {
                 Err(failure) => return Err(failure),
             }
         };
-        let applied = service.replica.wait_applied(proposed.index, PATIENCE).await;
+
+        let applied = service.replica.wait_applied(proposed.index, RETRY_TIMEOUT).await;
         applied.map_err(|error| Failure::from(error).after())?;
+
         tokio::time::sleep(PAUSE_MAX.min(began.elapsed() / 2)).await;
         Ok(proposed)
     }

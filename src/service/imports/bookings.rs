@@ -31,13 +31,10 @@ pub(super) async fn import(
 ) -> Result<Indexed<ImportReport>, Failure> {
     let service = job.service.clone();
     let space = job.space().await?.id;
-    let places = job.turn.blocking(move || Places::read(&service, space));
-    let bookings = Bookings {
-        places: places.await??,
-        people: None,
-        first_rows: HashMap::new(),
-        days_left: MAX_ROWS,
-    };
+    let places = job.turn.blocking(move || Places::read(&service, space)).await??;
+
+    let bookings =
+        Bookings { places, people: None, first_rows: HashMap::new(), days_left: MAX_ROWS };
     job.run_batches(bookings, rows, tally).await
 }
 
@@ -45,7 +42,7 @@ struct Bookings {
     places: Places,
     /// The members by name; read on first use.
     people: Option<NameIndex<UserId>>,
-    /// By user, desk, start and end.
+    /// The first row of each booking, by user, desk, start and end.
     first_rows: HashMap<(UserId, DeskId, u64, u64), u32>,
     /// Bounds the bookings that rows of several days add.
     days_left: usize,
@@ -72,14 +69,17 @@ impl RowResolver for Bookings {
         let RowValues::Booking(row) = &record else {
             return Ok(vec![RowPart::whole(number, record)]);
         };
+
         let stretches = self.places.stretches(row, &mut self.days_left);
         if stretches.as_ref().is_ok_and(Vec::is_empty) {
             return Ok(vec![RowPart::whole(number, record)]);
         }
-        // A fault of the whole row is reported once.
+
+        // Checked before the row is divided, so that a fault of the whole row is reported once.
         self.holder(service, row)?;
         guest(service, row)?;
         let stretches = stretches?;
+
         let is_divided = stretches.len() > 1;
         let parts = stretches.into_iter().map(|(date, [start, end])| RowPart {
             number,
@@ -98,9 +98,11 @@ impl RowResolver for Bookings {
         let RowValues::Booking(row) = record else {
             return Err(Failure::Internal("a file of bookings has another record").into());
         };
+
         let (user, title) = self.holder(service, row)?;
         let guest = guest(service, row)?;
         let booking = self.places.place(user, row)?;
+
         let starts = booking.interval.starts();
         let ends = booking.interval.ends();
         let key = (user, booking.desk, starts.as_ms(), ends.as_ms());
@@ -149,6 +151,8 @@ impl RowResolver for Bookings {
     }
 }
 
+/// Reads a row's guest: `None` if it is no guest's booking, and `Some(None)` for a guest without a
+/// name.
 fn guest(
     service: &Service,
     row: &file::BookingValues,
@@ -160,10 +164,9 @@ fn guest(
         let why = "a guest's booking can be imported once all nodes are upgraded";
         return Err(RowError::new(Field::Guest, "upgrade_pending", why));
     }
-    let name = cells.name.as_deref().map(|it| parse(Field::Guest, it));
-    let email = cells.email.as_deref().map(|it| parse(Field::GuestEmail, it));
-    let name = name.transpose()?;
-    let email = email.transpose()?;
+
+    let name = cells.name.as_deref().map(|cell| parse(Field::Guest, cell)).transpose()?;
+    let email = cells.email.as_deref().map(|cell| parse(Field::GuestEmail, cell)).transpose()?;
     Ok(Added(Some(name.map(|name| Guest { name, email }))))
 }
 
@@ -184,10 +187,12 @@ impl Bookings {
         Ok((user, title.transpose()?))
     }
 
+    /// Finds a row's member by address, or else by name. A guest's row may name no member.
     fn user(&mut self, service: &Service, row: &file::BookingValues) -> Result<UserId, Unresolved> {
         if row.email.is_none() && row.name.is_none() && row.guest.is_some() {
             return Ok(UserId::NOBODY);
         }
+
         let name = row.name.as_deref().unwrap_or_default();
         // Some systems list a user without a name by their address.
         let in_name = name.contains('@').then_some((Field::Name, name));
@@ -198,6 +203,7 @@ impl Bookings {
             let unknown = || RowError::unknown(field, "unknown_member", "member", cell).into();
             return user?.value.map(|user| user.id).ok_or_else(unknown);
         }
+
         if self.people.is_none() {
             let mut people = NameIndex::default();
             for_each_user(service, |_, user| {
@@ -207,6 +213,7 @@ impl Bookings {
             })?;
             self.people = Some(people);
         }
+
         // Two people are not told apart by letter case.
         match self.people.get_or_insert_default().equal(name) {
             [(_, user)] => Ok(*user),

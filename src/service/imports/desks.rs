@@ -1,14 +1,14 @@
 //! Importing desks: the rows are merged into the floors of a space in memory, and the changed floors are then saved.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Command,
     format::Added,
-    ids::{HallId, SpaceId},
+    ids::{HallId, SpaceId, ZoneId},
     query,
     spaces::layout::{
-        Desk, DeskKind, FloorDesk, FloorDraft, FloorPlan, HallDraft, MAX_DESKS_PER_HALL,
+        Desk, DeskKind, FloorDesk, FloorDraft, FloorPlan, Hall, HallDraft, MAX_DESKS_PER_HALL,
         MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, Point, Space, ZoneDraft, ZoneRules,
         digest_of_names,
     },
@@ -39,12 +39,14 @@ pub(super) async fn import(
 ) -> Result<Indexed<ImportReport>, Failure> {
     let service = job.service.clone();
     let space = job.space().await?;
-    let (id, mut index) = (space.id, *service.replica.applied().borrow());
+    let space_id = space.id;
+    let mut index = *service.replica.applied().borrow();
+
     let merge = move || {
         let mut floors = Floors::read(&service, space)?;
         floors.merge(rows, &mut tally);
-        // Found now, so that no hall is saved before another is refused.
-        if !floors.floors.iter().all(|floor| floor.fits(id)) {
+        // Checked now, so that no hall is saved before another is refused.
+        if !floors.floors.iter().all(|floor| floor.fits(space_id)) {
             return Err(hall_too_large("/hall"));
         }
         Ok::<_, Failure>((floors.floors, tally.finish()))
@@ -53,15 +55,17 @@ pub(super) async fn import(
     if job.import.dry_run {
         return Ok(Indexed { value, index });
     }
+
     job.turn.advance(value.refused + value.unchanged);
+
     let stored = floors.iter().filter(|floor| floor.id.is_some());
     let mut names: Vec<Name> = stored.map(|floor| floor.hall.name.clone()).collect();
     let mut has_written = false;
     for mut floor in floors {
         let changed: Vec<FloorDesk> = floor.changed().cloned().collect();
         for desks in changed.chunks(DESKS_PER_COMMAND) {
-            let saved = floor.save(job, id, desks, &mut names).await;
-            index = saved.map_err(|it| if has_written { it.after() } else { it })?;
+            let saved = floor.save(job, space_id, desks, &mut names).await;
+            index = saved.map_err(|failure| if has_written { failure.after() } else { failure })?;
             has_written = true;
             job.turn.advance(desks.len());
         }
@@ -76,6 +80,7 @@ struct Floors {
     by_name: NameIndex<usize>,
 }
 
+/// A hall as it will be after the import.
 struct PlannedHall {
     /// `None` until a new hall is saved.
     id: Option<HallId>,
@@ -86,7 +91,7 @@ struct PlannedHall {
     by_label: NameIndex<usize>,
 }
 
-/// A desk as it is to be.
+/// A desk as it will be after the import.
 struct PlannedDesk {
     stored: Option<Desk>,
     draft: FloorDesk,
@@ -98,41 +103,20 @@ struct PlannedDesk {
 
 impl Floors {
     fn read(service: &Service, space: Space) -> Result<Self, Failure> {
-        let read = service.read_local(|view| {
-            let rules = query::zone_rules_of_space(view.store, space.id);
-            (query::halls(view.store, space.id), rules)
-        });
-        let (halls, rules) = read?.value;
+        let (halls, rules) = service
+            .read_local(|view| {
+                let rules = query::zone_rules_of_space(view.store, space.id);
+                (query::halls(view.store, space.id), rules)
+            })?
+            .value;
+
         let mut floors = Vec::new();
         for hall in halls {
             // If the hall changes in between, its version is refused later.
-            let desks = service.read_local(|view| query::desks_of_hall(view.store, &hall));
-            let zone_of = |desk: &Desk| {
-                let at = hall.zones.iter().position(|it| Some(it.id) == desk.zone)?;
-                u8::try_from(at).ok()
-            };
-            let desks = desks?.value.into_iter();
-            let desks: Vec<PlannedDesk> =
-                desks.map(|it| PlannedDesk::stored(zone_of(&it), it)).collect();
-            let labels = desks.iter().map(|desk| desk.draft.label.to_string());
-            floors.push(PlannedHall {
-                id: Some(hall.id),
-                version: Some(hall.version),
-                is_archived: hall.is_archived(),
-                by_label: labels.zip(0..).collect(),
-                desks,
-                hall: HallDraft {
-                    name: hall.name,
-                    plan: hall.plan,
-                    zones: Vec::from_iter(hall.zones.into_iter().map(|zone| ZoneDraft {
-                        id: Some(zone.id),
-                        rules: rules.get(&zone.id).cloned().unwrap_or_default(),
-                        name: zone.name,
-                        kind: zone.kind,
-                    })),
-                },
-            });
+            let desks = service.read_local(|view| query::desks_of_hall(view.store, &hall))?.value;
+            floors.push(PlannedHall::stored(hall, desks, &rules));
         }
+
         let names = floors.iter().map(|floor| floor.hall.name.to_string());
         Ok(Self { by_name: names.zip(0..).collect(), space, floors })
     }
@@ -147,10 +131,12 @@ impl Floors {
                 Err(problem) => tally.unreadable(number, problem),
             }
         }
+
         // These come last, so that they see the same halls when the import is repeated.
         for (number, row) in without_hall {
             self.add(number, &row, tally);
         }
+
         for floor in &mut self.floors {
             floor.finish(tally);
         }
@@ -162,6 +148,8 @@ impl Floors {
         }
     }
 
+    /// Adds a row to its hall, which is created if it is new. A row may leave the hall out if only
+    /// one is in use.
     fn try_add(&mut self, number: u32, row: &DeskRow) -> Result<(), RowError> {
         check_space(row.space.as_deref(), self.space.details.slug.as_str())?;
         let Some(name) = &row.hall else {
@@ -171,9 +159,11 @@ impl Floors {
                 _ => Err(RowError::new(Field::Hall, "missing", "name the desk's hall")),
             };
         };
+
         if let Some(at) = self.by_name.one(Field::Hall, name)? {
             return self.floors[*at].add(number, row);
         }
+
         if self.floors.len() >= MAX_HALLS_PER_SPACE {
             let why = format!("a space has at most {MAX_HALLS_PER_SPACE} halls");
             return Err(RowError::new(Field::Hall, "full", why));
@@ -187,6 +177,34 @@ impl Floors {
 }
 
 impl PlannedHall {
+    fn stored(hall: Hall, desks: Vec<Desk>, rules: &BTreeMap<ZoneId, ZoneRules>) -> Self {
+        let zone_of = |desk: &Desk| {
+            let at = hall.zones.iter().position(|zone| Some(zone.id) == desk.zone)?;
+            u8::try_from(at).ok()
+        };
+        let desks: Vec<PlannedDesk> =
+            desks.into_iter().map(|desk| PlannedDesk::stored(zone_of(&desk), desk)).collect();
+        let labels = desks.iter().map(|desk| desk.draft.label.to_string());
+
+        Self {
+            id: Some(hall.id),
+            version: Some(hall.version),
+            is_archived: hall.is_archived(),
+            by_label: labels.zip(0..).collect(),
+            desks,
+            hall: HallDraft {
+                name: hall.name,
+                plan: hall.plan,
+                zones: Vec::from_iter(hall.zones.into_iter().map(|zone| ZoneDraft {
+                    id: Some(zone.id),
+                    rules: rules.get(&zone.id).cloned().unwrap_or_default(),
+                    name: zone.name,
+                    kind: zone.kind,
+                })),
+            },
+        }
+    }
+
     fn new(name: Name) -> Self {
         let plan = FloorPlan {
             width: NEW_PLAN.0,
@@ -210,6 +228,7 @@ impl PlannedHall {
         let found = self.by_label.one(Field::Label, &row.label)?.copied();
         let old = found.map(|at| &self.desks[at]);
         let stored = old.and_then(|old| old.stored.as_ref());
+
         if self.is_archived || stored.is_some_and(Desk::is_archived) {
             let why = "the desk or its hall is archived; restore it first";
             return Err(RowError::new(Field::Label, "archived", why));
@@ -221,6 +240,7 @@ impl PlannedHall {
             let why = format!("a hall has at most {MAX_DESKS_PER_HALL} desks");
             return Err(RowError::new(Field::Label, "full", why));
         }
+
         let mut draft = match old {
             Some(old) => old.draft.clone(),
             None => FloorDesk::new(parse(Field::Label, &row.label)?, Point { x: 0, y: 0 }),
@@ -230,10 +250,12 @@ impl PlannedHall {
         if let Some(name) = &row.zone {
             draft.zone = Some(self.zone(name)?);
         }
+
         if let Some(at) = found {
-            let item = &mut self.desks[at];
-            (item.is_changed, item.row) = (draft != item.draft, Some(number));
-            item.draft = draft;
+            let desk = &mut self.desks[at];
+            desk.is_changed = draft != desk.draft;
+            desk.row = Some(number);
+            desk.draft = draft;
         } else {
             self.by_label.insert(row.label.clone(), self.desks.len());
             self.desks.push(PlannedDesk {
@@ -253,6 +275,7 @@ impl PlannedHall {
         if let Some(at) = text::named(name, zones.zip(0..)).first() {
             return Ok(*at);
         }
+
         let kind = text::parse_tag(name).or_else(|_| text::parse_tag("zone"));
         self.hall.zones.push(ZoneDraft {
             id: None,
@@ -260,6 +283,7 @@ impl PlannedHall {
             kind: kind.map_err(|error| RowError::of_field(Field::Zone, error))?,
             rules: ZoneRules::default(),
         });
+
         if let Err(invalid) = self.hall.validate() {
             self.hall.zones.pop();
             return Err(RowError::new(Field::Zone, "full", invalid.to_string()));
@@ -267,53 +291,68 @@ impl PlannedHall {
         Ok(u8::try_from(self.hall.zones.len() - 1).expect("a valid hall has few zones"))
     }
 
-    /// Gives every new desk a place on the plan, and counts the rows.
+    /// Completes the hall after its last row, and adds its rows to the report.
     fn finish(&mut self, tally: &mut Tally) {
-        let (placed, mut new): (Vec<_>, Vec<_>) =
-            self.desks.iter_mut().partition(|it| it.has_position);
-        let in_use = placed.iter().filter(|it| !it.stored.as_ref().is_some_and(Desk::is_archived));
-        let taken: Vec<Area> = in_use.map(|item| item.area()).collect();
-        let plan = &mut self.hall.plan;
-        for item in placed.iter().filter(|item| item.is_changed) {
-            // A desk at the edge of a stored plan does not enlarge it: a picture may lie under it.
-            if self.id.is_none() || !plan.holds(item.draft.at) {
-                item.area().fit_on(plan);
+        self.place_desks();
+        self.count_rows(tally);
+
+        let (changed, staying): (Vec<_>, Vec<_>) =
+            self.desks.iter_mut().partition(|desk| desk.is_changed);
+        text::unify_amenities(
+            staying.iter().flat_map(|desk| &desk.draft.features),
+            changed.into_iter().map(|desk| &mut desk.draft.features),
+        );
+
+        for desk in self.desks.iter().filter(|desk| desk.has_position) {
+            if let Some(row) = desk.row {
+                tally.preview(row, || desk.values(&self.hall));
             }
         }
-        let kinds: Vec<DeskKind> = new.iter().map(|item| item.kind()).collect();
-        for (item, at) in new.iter_mut().zip(lay_out(plan, &taken, &kinds)) {
-            (item.draft.at, item.has_position) = (at, true);
+    }
+
+    /// Enlarges the plan for the desks that have a position, and gives the others one, as far as there is room.
+    fn place_desks(&mut self) {
+        let (placed, mut new): (Vec<_>, Vec<_>) =
+            self.desks.iter_mut().partition(|desk| desk.has_position);
+        let in_use =
+            placed.iter().filter(|desk| !desk.stored.as_ref().is_some_and(Desk::is_archived));
+        let taken: Vec<Area> = in_use.map(|desk| desk.area()).collect();
+
+        let plan = &mut self.hall.plan;
+        for desk in placed.iter().filter(|desk| desk.is_changed) {
+            // A desk at the edge of a stored plan does not enlarge it: a picture may lie under it.
+            if self.id.is_none() || !plan.holds(desk.draft.at) {
+                desk.area().fit_on(plan);
+            }
         }
-        for item in &mut self.desks {
-            let Some(row) = item.row else { continue };
-            if !item.has_position {
-                item.is_changed = false;
+
+        let kinds: Vec<DeskKind> = new.iter().map(|desk| desk.kind()).collect();
+        for (desk, at) in new.iter_mut().zip(lay_out(plan, &taken, &kinds)) {
+            desk.draft.at = at;
+            desk.has_position = true;
+        }
+    }
+
+    /// Counts the row of each desk. A desk that found no room is refused, and is not saved.
+    fn count_rows(&mut self, tally: &mut Tally) {
+        for desk in &mut self.desks {
+            let Some(row) = desk.row else { continue };
+            if !desk.has_position {
+                desk.is_changed = false;
                 let why = "the floor plan has no room left; give the desk x and y";
                 tally.refuse(row, RowError::new(None, "full", why));
-            } else if item.stored.is_none() {
+            } else if desk.stored.is_none() {
                 tally.report.created += 1;
-            } else if item.is_changed {
+            } else if desk.is_changed {
                 tally.report.updated += 1;
             } else {
                 tally.report.unchanged += 1;
             }
         }
-        let (changed, staying): (Vec<_>, Vec<_>) =
-            self.desks.iter_mut().partition(|it| it.is_changed);
-        text::unify_amenities(
-            staying.iter().flat_map(|item| &item.draft.features),
-            changed.into_iter().map(|item| &mut item.draft.features),
-        );
-        for item in self.desks.iter().filter(|item| item.has_position) {
-            if let Some(row) = item.row {
-                tally.preview(row, || item.values(&self.hall));
-            }
-        }
     }
 
     fn changed(&self) -> impl Iterator<Item = &FloorDesk> {
-        let changed = self.desks.iter().filter(|item| item.is_changed);
-        changed.map(|item| &item.draft)
+        self.desks.iter().filter(|desk| desk.is_changed).map(|desk| &desk.draft)
     }
 
     /// Whether every command that saves the hall is short enough.
@@ -344,13 +383,19 @@ impl PlannedHall {
         let is_new = self.id.is_none();
         let digest = || digest_of_names(names.iter().map(Name::as_str));
         // The version of a stored hall covers its labels.
-        let names_seen = Added(job.service.names_seen(digest).filter(|_| is_new));
+        let names_seen = if is_new { job.service.names_seen(digest) } else { Added(None) };
+
         let command = self.command(space, desks, names_seen);
         let proposed = job.commit(command).await?;
         let (id, zones, version) =
             outcome!(proposed, Hall { id, zones, version } => (id, zones, version))?.value;
-        names.extend(is_new.then(|| self.hall.name.clone()));
-        (self.id, self.version) = (Some(id), Some(version));
+
+        // The next command for this hall must name the hall and the zones that this one created.
+        if is_new {
+            names.push(self.hall.name.clone());
+        }
+        self.id = Some(id);
+        self.version = Some(version);
         for (draft, id) in self.hall.zones.iter_mut().zip(zones) {
             draft.id = Some(id);
         }
@@ -366,6 +411,7 @@ fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(
     spec.validate()
         .map_err(|why| RowError::new(Field::Capacity, "out_of_range", why.to_string()))?;
     spec.retain_changes(stored);
+
     if let Some((x, y)) = row.at {
         if x.max(y) > MAX_PLAN_SIDE {
             let field = if x > y { Field::X } else { Field::Y };
@@ -374,6 +420,7 @@ fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(
         }
         draft.at = Point { x, y };
     }
+
     draft.active = row.is_active.unwrap_or(draft.active);
     if !row.features.is_empty() {
         draft.features = amenities(&row.features, &draft.features)?;
@@ -385,8 +432,8 @@ fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(
 fn amenities(names: &[String], old: &BTreeSet<Amenity>) -> Result<BTreeSet<Amenity>, RowError> {
     let mut all = BTreeSet::new();
     for name in names {
-        let amenity = text::parse_amenity(name);
-        let amenity = amenity.map_err(|error| RowError::of_field(Field::Features, error))?;
+        let amenity = text::parse_amenity(name)
+            .map_err(|error| RowError::of_field(Field::Features, error))?;
         let known = text::stored_amenity(old.iter().chain(&all), &amenity).cloned();
         all.insert(known.unwrap_or(amenity));
         if all.len() > MAX_FEATURES {
@@ -413,18 +460,20 @@ impl PlannedDesk {
         self.draft.spec.kind.or(stored).unwrap_or_default()
     }
 
+    /// Returns the desk's values for the preview.
     fn values(&self, hall: &HallDraft) -> Vec<(Field, PreviewValue)> {
         let draft = &self.draft;
         let zone = draft.zone.and_then(|at| hall.zones.get(usize::from(at)));
         let stored = self.stored.as_ref().and_then(|desk| desk.capacity.get());
         let features = Vec::from_iter(draft.features.iter().map(ToString::to_string)).join(", ");
+
         let values = [
             preview::text(Field::Hall, Some(&hall.name)),
             preview::text(Field::Label, Some(&draft.label)),
             preview::text(Field::Zone, zone.map(|zone| &zone.name)),
             preview::text(Field::Kind, Some(self.kind().name())),
             preview::text(Field::Capacity, draft.spec.capacity.unwrap_or(stored)),
-            preview::text(Field::Features, Some(features).filter(|it| !it.is_empty())),
+            preview::text(Field::Features, Some(features).filter(|features| !features.is_empty())),
             preview::text(Field::X, Some(draft.at.x)),
             preview::text(Field::Y, Some(draft.at.y)),
             preview::text(Field::Status, (!draft.active).then_some("inactive")),

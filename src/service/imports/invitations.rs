@@ -6,7 +6,7 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
-    accounts::token::Purpose,
+    accounts::{account::User, token::Purpose},
     format::{Added, Since},
     gate,
     ids::UserId,
@@ -33,7 +33,7 @@ impl Service {
         !self.mail_queue.is_off()
     }
 
-    /// Emails their invitation to those of these members who have no password and have not been sent one. Returns how many that were.
+    /// Emails their invitation to those of these members who have no password and have not been sent one. Returns their number.
     #[crate::boxed]
     pub async fn invite_members(
         &self,
@@ -44,24 +44,25 @@ impl Service {
         if !self.sends_email() {
             return Err(Failure::MailOff);
         }
-        let rows = self.read_as_admin(admin, |view| {
-            let row = |email| MemberRow {
-                email,
-                name: None,
-                role: None,
-                plan: None,
-                phone: Added(None),
-                team: Added(None),
-            };
-            let users = users.iter().filter_map(|id| query::user(view.store, *id));
-            Vec::from_iter(
-                users
-                    .filter(mesto_booking::accounts::account::User::is_active)
-                    .filter_map(|it| it.email)
-                    .map(row),
-            )
-        });
-        let batch = Batch::Members { rows: rows.await?.value, invite: true };
+
+        let rows = self
+            .read_as_admin(admin, |view| {
+                let row = |email| MemberRow {
+                    email,
+                    name: None,
+                    role: None,
+                    plan: None,
+                    phone: Added(None),
+                    team: Added(None),
+                };
+                let users = users.iter().filter_map(|id| query::user(view.store, *id));
+                users.filter(User::is_active).filter_map(|user| user.email).map(row).collect()
+            })
+            .await?
+            .value;
+
+        // The invitations are sent by importing the members again, with nothing but their addresses.
+        let batch = Batch::Members { rows, invite: true };
         let proposed =
             self.propose(admin.actor(), write, Command::Import { since: Since, batch }).await?;
         Ok(outcome!(proposed, Batch)?.value.invited)
@@ -80,12 +81,12 @@ impl Service {
         context: &Context,
         user: UserId,
     ) -> Result<Secret, Failure> {
-        let found = self.read_as_admin(admin, |view| query::user(view.store, user));
-        let found = found.await?;
+        let found = self.read_as_admin(admin, |view| query::user(view.store, user)).await?;
         if found.value.is_some_and(|user| user.is_admin()) {
             return Err(Failure::refused(Refusal::Forbidden, found.index));
         }
         self.require_passwords().await?;
+
         let maker = admin.actor();
         let token = if self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
             self.copied_token(maker, context, user).await?
@@ -104,25 +105,28 @@ impl Service {
         user: UserId,
     ) -> Result<Secret, Failure> {
         let key = self.newest_key(context).await?.secret;
-        let read = self.read_local(|view| {
-            let long_enough = view.now.plus_ms(u64::from(INVITATION_DAYS) * DAY_MS);
-            let hash_of = |at| TokenHash::new(derive_copy(&key, maker, user, at).hash());
-            let mut copies = query::copied_invitations(view.store, user, maker).into_iter();
-            let present = copies
-                .find(|(hash, it)| it.expires_at >= long_enough && *hash == hash_of(it.expires_at));
-            present.map_or_else(
-                || {
-                    // A link that has ended stays stored, and may have been made in this very millisecond.
-                    let mut at = view.now.plus_ms(Purpose::Invitation.ttl_ms());
-                    while query::one_time_token(view.store, hash_of(at)).is_some() {
-                        at = at.minus_ms(1);
-                    }
-                    at
-                },
-                |(_, it)| it.expires_at,
-            )
-        });
-        let expires_at = read?.value;
+        let expires_at = self
+            .read_local(|view| {
+                let long_enough = view.now.plus_ms(u64::from(INVITATION_DAYS) * DAY_MS);
+                let hash_of = |at| TokenHash::new(derive_copy(&key, maker, user, at).hash());
+                let present = query::copied_invitations(view.store, user, maker).into_iter().find(
+                    |(hash, copy)| {
+                        copy.expires_at >= long_enough && *hash == hash_of(copy.expires_at)
+                    },
+                );
+                if let Some((_, copy)) = present {
+                    return copy.expires_at;
+                }
+
+                // A link that has ended stays stored, and may have been made in this very millisecond.
+                let mut at = view.now.plus_ms(Purpose::Invitation.ttl_ms());
+                while query::one_time_token(view.store, hash_of(at)).is_some() {
+                    at = at.minus_ms(1);
+                }
+                at
+            })?
+            .value;
+
         let token = derive_copy(&key, maker, user, expires_at);
         self.put_invitation_token(maker, context, user, token, expires_at).await
     }
@@ -135,19 +139,25 @@ impl Service {
         user: UserId,
     ) -> Result<Secret, Failure> {
         let key = self.newest_key(context).await?.secret;
-        let read = self.read_local(|view| {
-            let long_enough = view.now.plus_ms(u64::from(INVITATION_DAYS) * DAY_MS);
-            let stored = query::one_time_tokens_of_user(view.store, user).into_iter();
-            let present = stored
-                .filter(|it| it.purpose == Purpose::Invitation && it.expires_at >= long_enough)
-                .map(|it| derive(&key, user, it.expires_at))
-                .find(|it| query::one_time_token(view.store, TokenHash::new(it.hash())).is_some());
-            (present, view.now.plus_ms(Purpose::Invitation.ttl_ms()))
-        });
-        let (present, expires_at) = read?.value;
+        let (present, expires_at) = self
+            .read_local(|view| {
+                let long_enough = view.now.plus_ms(u64::from(INVITATION_DAYS) * DAY_MS);
+                let stored = query::one_time_tokens_of_user(view.store, user).into_iter();
+                let present = stored
+                    .filter(|token| {
+                        token.purpose == Purpose::Invitation && token.expires_at >= long_enough
+                    })
+                    .map(|token| derive(&key, user, token.expires_at))
+                    .find(|token| {
+                        query::one_time_token(view.store, TokenHash::new(token.hash())).is_some()
+                    });
+                (present, view.now.plus_ms(Purpose::Invitation.ttl_ms()))
+            })?
+            .value;
         if let Some(token) = present {
             return Ok(Secret::new(token.reveal()));
         }
+
         let token = derive(&key, user, expires_at);
         self.put_invitation_token(actor, context, user, token, expires_at).await
     }

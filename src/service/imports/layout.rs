@@ -68,6 +68,7 @@ pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) 
     let labels = plan.labels.iter();
     let labels = labels.map(|label| Area::around(label.at, 2 * GAP, GAP / 2, GAP / 2));
     let taken: Vec<Area> = desks.iter().copied().chain(walls).chain(labels).collect();
+
     let mut width = i32::from(plan.width);
     let placed = loop {
         // A plan that must grow gets wider too, so that it does not become a strip.
@@ -77,6 +78,7 @@ pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) 
         }
         width = SIDE_MAX.min(width + width / 4 + GAP);
     };
+
     for (at, kind) in placed.iter().zip(kinds) {
         Area::of_desk(*at, *kind, None, 0).fit_on(plan);
     }
@@ -93,6 +95,8 @@ fn in_rows((width, height): (i32, i32), taken: &[Area], kinds: &[DeskKind]) -> V
         let shape = Area::of_desk(Point { x: 0, y: 0 }, *kind, None, 0);
         let wide = shape.right - shape.left;
         let high = shape.bottom - shape.top;
+
+        // Move right past whatever is in the way, and down at the end of a row.
         loop {
             if top + high + GAP > height {
                 return placed;
@@ -104,13 +108,16 @@ fn in_rows((width, height): (i32, i32), taken: &[Area], kinds: &[DeskKind]) -> V
                 bottom: top + high + GAP,
             };
             if wanted.right > width {
-                (left, top, row_height) = (GAP, top + row_height + GAP, 0);
+                top += row_height + GAP;
+                left = GAP;
+                row_height = 0;
             } else if let Some(other) = taken.iter().find(|other| other.overlaps(wanted)) {
                 left = other.right + GAP;
             } else {
                 break;
             }
         }
+
         placed.push(Point { x: side(left - shape.left), y: side(top - shape.top) });
         left += wide + GAP;
         row_height = row_height.max(high);

@@ -33,26 +33,33 @@ pub(super) async fn import(
         let why = "the cluster sends no email; set up [mail], or import without invitations";
         return Err(Failure::field("/invite", "mail_off", why));
     }
-    let members = job.service.read_as_admin(job.admin, |view| {
-        let plans = query::membership_plans(view.store).into_iter();
-        MemberResolver {
-            invite: job.import.invite,
-            is_operator: *job.admin == Admin::Operator,
-            plans: plans.map(|plan| (plan.name.into(), plan.id)).collect(),
-            teams: query::teams(view.store)
-                .into_iter()
-                .map(|team| (team.name.to_string(), team.name))
-                .collect(),
-            only_space: only_space(view).map(|space| space.id),
-            first_rows: HashMap::new(),
-            administrators: None,
-            namesakes: HashMap::new(),
-        }
-    });
-    let mut members = members.await?.value;
+
+    let mut members = job
+        .service
+        .read_as_admin(job.admin, |view| {
+            let plans = query::membership_plans(view.store).into_iter();
+            MemberResolver {
+                invite: job.import.invite,
+                is_operator: *job.admin == Admin::Operator,
+                plans: plans.map(|plan| (plan.name.into(), plan.id)).collect(),
+                teams: query::teams(view.store)
+                    .into_iter()
+                    .map(|team| (team.name.to_string(), team.name))
+                    .collect(),
+                only_space: only_space(view).map(|space| space.id),
+                first_rows: HashMap::new(),
+                administrators: None,
+                namesakes: HashMap::new(),
+            }
+        })
+        .await?
+        .value;
+
     for_each_user(job.service, |_, user| {
-        for mark in marks(user.display_name.as_ref(), user.phone.as_ref()) {
-            members.namesakes.extend(user.email.clone().map(|it| (mark, it)));
+        for identifier in identifiers(user.display_name.as_ref(), user.phone.as_ref()) {
+            if let Some(email) = &user.email {
+                members.namesakes.insert(identifier, email.clone());
+            }
         }
     })?;
     job.run_batches(members, rows, tally).await
@@ -66,10 +73,11 @@ struct MemberResolver {
     /// The spelling of each team that exists, or that an earlier row has named.
     teams: NameIndex<Name>,
     only_space: Option<SpaceId>,
+    /// The first row of each address.
     first_rows: HashMap<Email, u32>,
     /// The administrators who can sign in and whom no row has demoted; read on first use.
     administrators: Option<BTreeSet<UserId>>,
-    /// The addresses of the accounts before the import, by their [`marks`].
+    /// The addresses of the accounts before the import, by their [`identifiers`].
     namesakes: HashMap<String, Email>,
 }
 
@@ -77,9 +85,11 @@ struct MemberResolver {
 pub(super) const POSSIBLE_DUPLICATE: &str = "possible_duplicate";
 
 /// The name and the phone number, which identify a member after a change of address.
-fn marks(name: Option<&impl ToString>, phone: Option<&impl ToString>) -> Vec<String> {
-    let digits = phone.map(|it| it.to_string().replace(|it: char| !it.is_ascii_digit(), ""));
-    name.map(|it| text::fold(&it.to_string())).into_iter().chain(digits).collect()
+fn identifiers(name: Option<&impl ToString>, phone: Option<&impl ToString>) -> Vec<String> {
+    let name = name.map(|name| text::fold(&name.to_string()));
+    let digits = phone
+        .map(|phone| phone.to_string().replace(|character: char| !character.is_ascii_digit(), ""));
+    name.into_iter().chain(digits).collect()
 }
 
 impl RowResolver for MemberResolver {
@@ -96,22 +106,24 @@ impl RowResolver for MemberResolver {
         let RowValues::Member(row) = record else {
             return Err(Failure::Internal("a file of members has another record").into());
         };
+
         let email: Email = parse(Field::Email, &row.email)?;
-        let name = row.name.as_deref().map(|name| parse(Field::Name, name));
-        let name = name.transpose()?;
-        let phone = row
-            .phone
-            .as_deref()
-            .filter(|_| gate::HAS_PHONE_NUMBERS.is_enabled(service.replica.format()));
-        let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
-        let plan = row.plan.as_deref().map(|name| self.plan(name));
-        let plan = plan.transpose()?;
-        let team = row
-            .team
-            .as_deref()
-            .filter(|_| gate::HAS_ALLOWANCES.is_enabled(service.replica.format()));
-        let team = team.map(|name| self.team(name)).transpose()?.flatten();
-        if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
+        let name = row.name.as_deref().map(|name| parse(Field::Name, name)).transpose()?;
+        let phone = match row.phone.as_deref() {
+            Some(phone) if gate::HAS_PHONE_NUMBERS.is_enabled(service.replica.format()) => {
+                Some(parse(Field::Phone, phone)?)
+            }
+            _ => None,
+        };
+        let plan = row.plan.as_deref().map(|name| self.plan(name)).transpose()?;
+        let team = match row.team.as_deref() {
+            Some(name) if gate::HAS_ALLOWANCES.is_enabled(service.replica.format()) => {
+                self.team(name)?
+            }
+            _ => None,
+        };
+
+        if let Some(first) = self.first_rows.get(&email).filter(|first| **first != number) {
             return Err(RowError::duplicate(Field::Email, "address", *first).into());
         }
         let exists = |view: &ReadView<'_>| query::user_by_email(view.store, &email).is_some();
@@ -119,8 +131,8 @@ impl RowResolver for MemberResolver {
             let why = "the status is not `active`, so no account is made; change or empty the cell to import this member";
             return Err(RowError::new(Field::Status, "member_suspended", why).into());
         }
-        let role = row.role.map(|kind| self.role(service, &email, kind, row));
-        let role = role.transpose()?;
+
+        let role = row.role.map(|kind| self.role(service, &email, kind, row)).transpose()?;
         self.first_rows.insert(email.clone(), number);
         Ok(MemberRow { email, name, role, plan, phone: Added(phone), team: Added(team) })
     }
@@ -134,10 +146,12 @@ impl RowResolver for MemberResolver {
         let Batch::Members { rows, .. } = batch else {
             return None;
         };
-        let marks = marks(rows[index].name.as_ref(), rows[index].phone.as_ref());
-        let mut known = marks.iter().filter_map(|it| self.namesakes.get(it));
+
+        let identifiers = identifiers(rows[index].name.as_ref(), rows[index].phone.as_ref());
+        let mut known = identifiers.iter().filter_map(|identifier| self.namesakes.get(identifier));
         // Two rows of one file are two people.
-        let other = known.find(|it| !self.first_rows.contains_key(*it))?;
+        let other = known.find(|email| !self.first_rows.contains_key(*email))?;
+
         let detail = format!(
             "{other} has the same name or phone number; if this member has changed their address, the row makes a second account"
         );
@@ -169,6 +183,7 @@ impl MemberResolver {
         self.plans.one(Field::Plan, name)?.copied().ok_or_else(unknown)
     }
 
+    /// Returns the team's name in its known spelling, or `None` for a placeholder such as `N/A`.
     fn team(&mut self, name: &str) -> Result<Option<Name>, RowError> {
         if let Some(known) = self.teams.one(Field::Team, name)? {
             return Ok(Some(known.clone()));
@@ -188,12 +203,14 @@ impl MemberResolver {
         kind: RoleKind,
         row: &file::MemberValues,
     ) -> Result<Role, Unresolved> {
-        let read = service.read_local(|view| {
-            let named = |slug: &String| query::space_id(view.store, &slug.to_lowercase());
-            let space = row.space.as_ref().and_then(named);
-            (query::user_by_email(view.store, email), space)
-        });
-        let (user, named_space) = read?.value;
+        let (user, named_space) = service
+            .read_local(|view| {
+                let named = |slug: &String| query::space_id(view.store, &slug.to_lowercase());
+                let space = row.space.as_ref().and_then(named);
+                (query::user_by_email(view.store, email), space)
+            })?
+            .value;
+
         let role = match (kind, &row.space, user.as_ref().map(|user| user.role)) {
             (RoleKind::Member, ..) => Role::Member,
             (RoleKind::Admin, ..) => Role::Admin,
@@ -208,6 +225,7 @@ impl MemberResolver {
                 Role::FrontDesk(self.only_space.ok_or_else(missing)?)
             }
         };
+
         if let Some(user) = user.filter(User::is_admin)
             && role != Role::Admin
             && self.is_operator
@@ -217,6 +235,8 @@ impl MemberResolver {
         Ok(role)
     }
 
+    /// Notes that an administrator loses the role, or refuses that for the last one who can sign
+    /// in.
     fn demote(&mut self, service: &Service, user: UserId) -> Result<(), Unresolved> {
         if self.administrators.is_none() {
             let mut all = BTreeSet::new();
@@ -227,6 +247,7 @@ impl MemberResolver {
             })?;
             self.administrators = Some(all);
         }
+
         let left = self.administrators.get_or_insert_default();
         if left.iter().all(|other| *other == user) {
             let why = "no other administrator can sign in, so this one keeps the role";
@@ -260,7 +281,9 @@ pub(super) fn for_each_user(
 
 /// Whether a company's cell only says that there is none, as `-` and `N/A` do.
 fn is_placeholder(cell: &str) -> bool {
-    let letters: String =
-        cell.chars().filter(|it| it.is_alphanumeric() || "&+".contains(*it)).collect();
+    let letters: String = cell
+        .chars()
+        .filter(|character| character.is_alphanumeric() || "&+".contains(*character))
+        .collect();
     ["", "na", "none", "null"].contains(&letters.to_lowercase().as_str())
 }

@@ -203,7 +203,7 @@ impl Service {
         job.run_table(Arc::clone(table)).await
     }
 
-    /// Imports desks that come from no file; the report counts them from 1. Missing halls are made, and desks without a position are
+    /// Imports desks that are given directly, without a file; the report counts them from 1. Missing halls are made, and desks without a position are
     /// laid out in rows.
     #[crate::boxed]
     pub async fn import_desks(
@@ -223,6 +223,7 @@ impl Service {
             .into_iter()
             .zip(1..)
             .map(|(desk, number)| FileRow { number, record: Ok(RowValues::Desk(desk)) });
+
         let job = self.import_job(admin, context, &import).await;
         desks::import(&job, rows, Tally::default()).await
     }
@@ -257,6 +258,7 @@ impl Job<'_> {
         let kind = self.import.kind;
         *self.turn.0.progress.lock() =
             Some(ImportProgress { kind, rows: table.row_count(), done: 0 });
+
         let tally = Tally::of(&table, kind);
         let rows = self.turn.blocking(move || table.rows()).await??;
         let report = match kind {
@@ -280,8 +282,9 @@ impl Job<'_> {
     }
 }
 
+/// Returns the one space that is not archived, if there is exactly one.
 fn only_space(view: &ReadView<'_>) -> Option<Space> {
     let mut spaces = all_spaces(view);
     spaces.retain(|space| !space.is_archived());
-    spaces.pop().filter(|_| spaces.is_empty())
+    if spaces.len() == 1 { spaces.pop() } else { None }
 }

@@ -58,6 +58,7 @@ impl Places {
             Some((query::space(view.store, space)?, rules, halls))
         });
         let (space, rules, halls) = read?.value.ok_or(Failure::NotFound("space"))?;
+
         let mut desks = NameIndex::default();
         for hall in &halls {
             let of_hall = service.read_local(|view| query::desks_of_hall(view.store, hall));
@@ -71,13 +72,14 @@ impl Places {
                 desks.insert(desk.label.into(), place);
             }
         }
+
         let unknown = |_| Failure::Internal("the space's time zone is not known to this node");
         let variant = |(zone, own)| (zone, space.clone().for_zone(Some(&own)));
         Ok(Self {
             format: service.replica.format(),
             time_zone: TimeZone::get(space.details.time_zone.as_str()).map_err(unknown)?,
             zones: rules.into_iter().map(variant).collect(),
-            halls: halls.into_iter().map(|it| (it.name.into(), it.id)).collect(),
+            halls: halls.into_iter().map(|hall| (hall.name.into(), hall.id)).collect(),
             desks,
             space,
         })
@@ -95,17 +97,21 @@ impl Places {
         row: &file::BookingValues,
         days_left: &mut usize,
     ) -> Result<Vec<(LocalDate, [Moment; 2])>, Unresolved> {
-        let date = |moment| {
+        let date_at_midnight = |moment| {
             let local = match moment {
                 Moment::Local(local) => local,
                 Moment::Exact(at) => self.time_zone.to_datetime(at),
             };
             (local == local.start_of_day()).then_some(local.date())
         };
-        let Some((first, after)) = date(row.start).zip(date(row.end)).filter(|it| it.0 < it.1)
+        let (Some(first), Some(after)) = (date_at_midnight(row.start), date_at_midnight(row.end))
         else {
             return Ok(Vec::new());
         };
+        if first >= after {
+            return Ok(Vec::new());
+        }
+
         let days = first.duration_until(after).as_hours() / 24;
         let days = usize::try_from(days).unwrap_or(usize::MAX);
         let schedule = self.schedule(self.desk(row)?)?;
@@ -117,9 +123,14 @@ impl Places {
             return Err(RowError::new(Field::End, "too_long", why).into());
         }
         *days_left -= days - 1;
-        let first = schedule.date_of(self.instant(Field::Start, row.start)?).into_iter();
+
+        let Some(first_day) = schedule.date_of(self.instant(Field::Start, row.start)?) else {
+            return Ok(Vec::new());
+        };
+
+        // A slot that begins where the last stretch ends extends that stretch.
         let mut stretches: Vec<(LocalDate, [Instant; 2])> = Vec::new();
-        for date in first.flat_map(|first| schedule.days_from(first).take(days)) {
+        for date in schedule.days_from(first_day).take(days) {
             for slot in schedule.slots(date) {
                 let starts = slot.interval.starts();
                 let ends = slot.interval.ends();
@@ -129,10 +140,12 @@ impl Places {
                 }
             }
         }
+
         let exact = |at| Moment::Exact(timestamp(at));
         Ok(Vec::from_iter(stretches.into_iter().map(|(date, ends)| (date, ends.map(exact)))))
     }
 
+    /// Finds a row's desk, and matches its times to the slots of that desk's schedule.
     pub(super) fn place(
         &self,
         user: UserId,
@@ -142,6 +155,7 @@ impl Places {
         let schedule = self.schedule(place)?;
         let starts = self.instant(Field::Start, row.start)?;
         let ends = self.instant(Field::End, row.end)?;
+
         let is_local = |offset| {
             [starts, ends].into_iter().any(|at| self.time_zone.to_offset(timestamp(at)) == offset)
         };
@@ -153,6 +167,7 @@ impl Places {
             let why = "the end must be after the start";
             return Err(RowError::new(Field::End, "out_of_range", why).into());
         }
+
         let (interval, slots, local) = on_grid(&schedule, starts, Some(ends)).map_err(off_grid)?;
         Ok(ImportRow {
             user,
@@ -163,27 +178,31 @@ impl Places {
         })
     }
 
+    /// Finds a row's desk by its label, or else by reading the cell as a location such as
+    /// `Main/D-1`.
     fn desk(&self, row: &file::BookingValues) -> Result<DeskLocation, RowError> {
-        let hall = row.hall.as_deref().map(|name| {
-            let unknown = || RowError::unknown(Field::Hall, "unknown_hall", "hall", name);
-            self.halls.one(Field::Hall, name)?.ok_or_else(unknown)
-        });
-        let hall = hall.transpose()?;
-        let hall = hall.copied();
+        let hall = match row.hall.as_deref() {
+            Some(name) => {
+                let unknown = || RowError::unknown(Field::Hall, "unknown_hall", "hall", name);
+                Some(*self.halls.one(Field::Hall, name)?.ok_or_else(unknown)?)
+            }
+            None => None,
+        };
+
         let mut found = self.labelled(&row.desk, hall);
         if found.is_empty() {
             found = self.located(&row.desk, hall, 2);
             found.sort_by_key(|place| place.desk);
             found.dedup_by_key(|place| place.desk);
         }
-        let mut listed = row
-            .desk
-            .split([';', ','])
-            .take(MAX_JOINTS)
-            .filter(|it| !self.labelled(it, hall).is_empty());
+
+        let lists_a_desk = || {
+            let mut parts = row.desk.split([';', ',']).take(MAX_JOINTS);
+            parts.any(|part| !self.labelled(part, hall).is_empty())
+        };
         match found[..] {
             [place] => Ok(place),
-            [] if listed.next().is_some() => {
+            [] if lists_a_desk() => {
                 let why = "the cell names a desk and something else; give each booking one desk";
                 Err(RowError::new(Field::Desk, "unknown_desk", why))
             }
@@ -199,6 +218,7 @@ impl Places {
     fn labelled(&self, label: &str, hall: Option<HallId>) -> Vec<DeskLocation> {
         let mut found: Vec<_> = self.desks.equal(label).iter().collect();
         found.retain(|(_, place)| hall.is_none_or(|hall| place.hall == hall));
+
         if found.iter().any(|(_, place)| !place.is_archived) {
             found.retain(|(_, place)| !place.is_archived);
         }
@@ -208,17 +228,20 @@ impl Places {
         found.into_iter().map(|(_, place)| *place).collect()
     }
 
-    /// The desks that a location can mean which has a label and up to `depth` names: those of its hall and of the space.
+    /// Returns the desks that a location can mean. A location is a label joined with up to `depth` names, in any order: those of its hall
+    /// and of the space.
     fn located(&self, location: &str, hall: Option<HallId>, depth: u8) -> Vec<DeskLocation> {
         let mut found = Vec::new();
-        let joints = JOINERS.iter().flat_map(|it| location.match_indices(it));
+        let joints = JOINERS.iter().flat_map(|joiner| location.match_indices(joiner));
         for (at, joiner) in joints.take(if depth == 0 { 0 } else { MAX_JOINTS }) {
             let left = location[..at].trim();
             let right = location[at + joiner.len()..].trim();
-            let right = right.strip_suffix(')').filter(|_| joiner == "(").unwrap_or(right);
+            let right =
+                if joiner == "(" { right.strip_suffix(')').unwrap_or(right) } else { right };
+
             for (name, rest) in [(left, right), (right, left)] {
-                let halls = self.halls.equal(name).iter().map(|it| Some(it.1));
-                let halls = halls.filter(|it| hall.is_none() || *it == hall);
+                let halls = self.halls.equal(name).iter().map(|(_, id)| Some(*id));
+                let halls = halls.filter(|named| hall.is_none() || *named == hall);
                 let is_space = fold(name) == fold(self.space.details.name.as_str());
                 for hall in halls.chain(is_space.then_some(hall)) {
                     found.extend(self.labelled(rest, hall));
@@ -229,6 +252,8 @@ impl Places {
         found
     }
 
+    /// Converts a time of the file to an instant. A local time that is skipped or repeated by a
+    /// clock change is refused.
     fn instant(&self, field: Field, moment: Moment) -> Result<Instant, RowError> {
         let stamp = match moment {
             Moment::Exact(stamp) => Some(stamp),
@@ -254,12 +279,14 @@ impl Places {
                 found.compatible().ok()
             }
         };
+
         let ms = stamp.and_then(|stamp| u64::try_from(stamp.as_millisecond()).ok());
         let beyond = || RowError::new(field, "out_of_range", "that is beyond the calendar");
         ms.map(Instant::from_ms).ok_or_else(beyond)
     }
 }
 
+/// Turns a failure of [`on_grid`] about a field into an error of the row's start or end.
 fn off_grid(failure: Failure) -> Unresolved {
     match &failure {
         Failure::Fields(errors) if !errors.is_empty() => {

@@ -63,37 +63,41 @@ pub(super) fn of_batch(
                 None => (None, None),
             };
             let plan = row.plan.and_then(|id| query::membership_plan(view.store, id));
+
             vec![
                 text(Field::Email, Some(&row.email)),
                 text(Field::Name, row.name.as_ref()),
                 text(Field::Role, role),
-                text(Field::Plan, plan.map(|it| it.name)),
+                text(Field::Plan, plan.map(|plan| plan.name)),
                 text(Field::Team, row.team.as_ref()),
                 text(Field::Phone, row.phone.as_ref()),
-                text(Field::Space, space.map(|it| it.details.slug)),
+                text(Field::Space, space.map(|space| space.details.slug)),
             ]
         }
         Batch::Bookings { space, rows, .. } => {
             let booking = &rows[index].booking;
             let title = &rows[index].title;
             let user = query::user(view.store, booking.user);
-            let (email, name) = user.map(|it| (it.email, it.display_name)).unwrap_or_default();
+            let (email, name) =
+                user.map(|user| (user.email, user.display_name)).unwrap_or_default();
             let desk = query::desk(view.store, booking.desk);
-            let hall = desk.as_ref().and_then(|it| query::hall(view.store, it.hall));
-            let zone = query::space(view.store, *space).map(|it| it.details.time_zone);
+            let hall = desk.as_ref().and_then(|desk| query::hall(view.store, desk.hall));
+            let zone = query::space(view.store, *space).map(|space| space.details.time_zone);
             let time = |field, at| Some((field, PreviewValue::Time(at, zone.clone()?)));
             let guest = rows[index].guest.as_ref().map(Option::as_ref);
-            let guest_name = guest.map(|it| it.map_or(UNNAMED_GUEST, |it| it.name.as_str()));
+            let guest_name =
+                guest.map(|named| named.map_or(UNNAMED_GUEST, |guest| guest.name.as_str()));
+
             vec![
                 text(Field::Email, email),
                 text(Field::Name, name),
-                text(Field::Desk, desk.map(|it| it.label)),
-                text(Field::Hall, hall.map(|it| it.name)),
+                text(Field::Desk, desk.map(|desk| desk.label)),
+                text(Field::Hall, hall.map(|hall| hall.name)),
                 time(Field::Start, booking.interval.starts()),
                 time(Field::End, booking.interval.ends()),
                 text(Field::Title, title.as_ref()),
                 text(Field::Guest, guest_name),
-                text(Field::GuestEmail, guest.flatten().and_then(|it| it.email.as_ref())),
+                text(Field::GuestEmail, guest.flatten().and_then(|guest| guest.email.as_ref())),
             ]
         }
     };

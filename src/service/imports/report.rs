@@ -24,11 +24,11 @@ pub struct ImportReport {
     pub refused: usize,
     /// Members who are emailed an invitation.
     pub invited: usize,
-    /// The sheet that was read, if the file is a workbook.
+    /// The worksheet that was read, if the file is a workbook.
     pub sheet: Option<String>,
-    /// The ignored sheets and columns, and then one for each refused row, in the order of the file.
+    /// The ignored worksheets and columns, and then one for each refused row, in the order of the file.
     pub problems: Vec<ImportProblem>,
-    /// Doubts about rows that are not refused, in the order of the file.
+    /// Warnings about rows that are not refused, in the order of the file.
     pub warnings: Vec<ImportProblem>,
     /// The first rows that are not refused, as they are stored.
     pub preview: Vec<StoredRow>,
@@ -36,7 +36,7 @@ pub struct ImportReport {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportProblem {
-    /// As a spreadsheet shows it, from 1; `None` for an ignored sheet or column.
+    /// As a spreadsheet shows it, from 1; `None` for an ignored worksheet or column.
     pub row: Option<u32>,
     /// The column's header, unless the whole row is at fault.
     pub column: Option<String>,
@@ -104,29 +104,32 @@ fn cut(text: &str) -> String {
     text.chars().take(QUOTED_CHARS).collect()
 }
 
-/// A report in the making.
+/// A report under construction.
 #[derive(Debug, Default)]
 pub(super) struct Tally {
     pub(super) report: ImportReport,
+    /// The file's header of each field, by which a problem names its column.
     headers: Vec<(Field, String)>,
 }
 
 impl Tally {
     pub(super) fn of(table: &FileTable, kind: FileKind) -> Self {
         let header = |field: &Field| Some((*field, cut(table.header_of(*field)?)));
+
         let ignored = |header: String| ImportProblem {
             row: None,
             column: Some(cut(&header)),
             code: "ignored_column",
             detail: format!("the column “{}” is ignored", cut(&header)),
         };
-        let others = table.sheets().iter().filter(|it| Some(it.as_str()) != table.sheet());
-        let others = others.map(|sheet| ImportProblem {
+        let others = table.sheets().iter().filter(|name| Some(name.as_str()) != table.sheet());
+        let others = others.map(|name| ImportProblem {
             row: None,
             column: None,
             code: "ignored_sheet",
-            detail: format!("the sheet “{}” is not read", cut(sheet)),
+            detail: format!("the sheet “{}” is not read", cut(name)),
         });
+
         Self {
             headers: kind.fields().iter().filter_map(header).collect(),
             report: ImportReport {
@@ -138,7 +141,7 @@ impl Tally {
     }
 
     pub(super) fn refuse(&mut self, row: u32, error: RowError) {
-        let header = self.headers.iter().find(|it| Some(it.0) == error.field);
+        let header = self.headers.iter().find(|(field, _)| Some(*field) == error.field);
         let problem = file::RowProblem {
             column: header.map(|(_, header)| header.clone()),
             code: error.code,
@@ -148,7 +151,7 @@ impl Tally {
     }
 
     pub(super) fn warn(&mut self, row: u32, warning: RowError) {
-        let header = self.headers.iter().find(|it| Some(it.0) == warning.field);
+        let header = self.headers.iter().find(|(field, _)| Some(*field) == warning.field);
         self.report.warnings.push(ImportProblem {
             row: Some(row),
             column: header.map(|(_, header)| header.clone()),
@@ -174,7 +177,7 @@ impl Tally {
         values: impl FnOnce() -> Vec<(Field, PreviewValue)>,
     ) {
         let preview = &mut self.report.preview;
-        let at = preview.partition_point(|it| it.row <= row);
+        let at = preview.partition_point(|stored| stored.row <= row);
         if at < PREVIEW_ROWS {
             preview.insert(at, StoredRow { row, values: values() });
             preview.truncate(PREVIEW_ROWS);

@@ -34,7 +34,11 @@ pub(super) struct Warned(HashSet<UserId>);
 
 impl Warned {
     pub(super) fn warning_about(&mut self, user: &User) -> Option<RowError> {
-        let email = user.email.as_ref().filter(|_| self.0.insert(user.id))?;
+        let email = user.email.as_ref()?;
+        if !self.0.insert(user.id) {
+            return None;
+        }
+
         let detail = format!(
             "{email} is unverified, so somebody other than its owner may have registered it; the row is not refused for that"
         );
