@@ -73,8 +73,9 @@ pub struct Analytics {
     pub space: Space,
     pub from: Month,
     pub to: Month,
-    /// The kind that was asked for, and all that the space has.
+    /// The kind that was asked for.
     pub kind: Option<DeskKind>,
+    /// All kinds that the space has.
     pub kinds: BTreeSet<DeskKind>,
     pub total: Utilisation,
     pub months: Vec<(Month, Utilisation)>,
@@ -94,6 +95,7 @@ impl Analytics {
             };
             compare(one.hall_name.as_str(), other.hall_name.as_str()).then(zones)
         });
+
         sort_by_name(&mut self.desks, |row| row.desk.label.as_str());
         let zones = &self.zones;
         self.desks
@@ -133,11 +135,13 @@ impl Service {
         space: &str,
         wanted: &AnalyticsQuery,
     ) -> Result<Indexed<Analytics>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| layout(view.store, space));
-        let Indexed { value, index } = indexed.await?;
+        let Indexed { value, index } = self
+            .read_as_admin_at(admin, consistency, |view| read_inputs(view.store, space))
+            .await?;
         let mut inputs = value.ok_or(Failure::NotFound("space"))?;
+
         let schedule = Schedule::of(&inputs.space)?;
-        // Commits wait for the viewer at the state, so each month is a look of its own, never an older one than the last. A
+        // An open view holds up commits, so each month is read in a view of its own, never an older one than the last. A
         // booking that is moved from one month to another in between may be counted in both, or in neither.
         for month in wanted.months() {
             let reader = |view: &ReadView<'_>| {
@@ -146,6 +150,7 @@ impl Service {
             let row = self.read_local(reader)?.value;
             inputs.months.push((month, row));
         }
+
         Ok(Indexed { value: add_up(inputs, wanted)?, index })
     }
 }
@@ -159,7 +164,7 @@ pub fn analyse(
     space: &str,
     wanted: &AnalyticsQuery,
 ) -> Result<Analytics, Failure> {
-    let mut inputs = layout(store, space).ok_or(Failure::NotFound("space"))?;
+    let mut inputs = read_inputs(store, space).ok_or(Failure::NotFound("space"))?;
     let schedule = Schedule::of(&inputs.space)?;
     for month in wanted.months() {
         let row = minutes::of_month(store, inputs.space.id, &schedule, month);
@@ -168,15 +173,19 @@ pub fn analyse(
     add_up(inputs, wanted)
 }
 
-fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
+/// Reads the inputs of a report, except for its months.
+fn read_inputs(store: &dyn Store, space: &str) -> Option<Inputs> {
     let space = query::space_by_id_or_slug(store, space)?;
-    let earlier = BookingFilter {
+
+    let before_creation = BookingFilter {
         from: Some(Instant::EPOCH),
         to: Some(space.created_at),
         ..BookingFilter::default()
     };
-    let earlier = query::bookings_by_start(store, space.id, &earlier, None, 1, space.created_at);
+    let earlier =
+        query::bookings_by_start(store, space.id, &before_creation, None, 1, space.created_at);
     let first = earlier.items.first();
+
     Some(Inputs {
         since: first.map_or(space.created_at, |booking| booking.interval.starts()),
         months: Vec::new(),
@@ -185,18 +194,20 @@ fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
     })
 }
 
+/// Sums the usage of the wanted desks by month, by zone and by desk.
 fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure> {
     let Inputs { space, layout, since, months } = inputs;
     let halls = layout.halls();
-    let mut kinds = layout.kinds();
     let in_halls = wanted.hall.as_deref().map(|name| halls_named(&halls, name));
     let in_zones = wanted.zone.as_deref().map(|name| zones_named(&halls, name));
     let is_wanted = |desk: &Desk| {
         let in_zone = |zones: &Vec<ZoneId>| desk.zone.is_some_and(|zone| zones.contains(&zone));
-        (in_halls.as_ref()).is_none_or(|halls| halls.iter().any(|hall| hall.id == desk.hall))
+        in_halls.as_ref().is_none_or(|halls| halls.iter().any(|hall| hall.id == desk.hall))
             && in_zones.as_ref().is_none_or(in_zone)
             && wanted.kind.is_none_or(|kind| kind == desk.kind())
     };
+
+    let mut kinds = layout.kinds();
     let mut total = Utilisation::default();
     let mut of_months = Vec::new();
     let mut of_desks = BTreeMap::new();
@@ -208,22 +219,27 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
             if !is_wanted(&desk) {
                 continue;
             }
+
             of_month.add(&usage);
             let (ids, of_zone) = of_zones.entry((desk.hall, desk.zone)).or_default();
             ids.insert(desk.id);
             of_zone.add(&usage);
-            (of_desks.entry(desk.id))
-                .and_modify(|it: &mut DeskUsage| it.usage.add(&usage))
+            of_desks
+                .entry(desk.id)
+                .and_modify(|row: &mut DeskUsage| row.usage.add(&usage))
                 .or_insert(DeskUsage { desk, usage });
         }
         total.add(&of_month);
+        // The months arrive in reverse order.
         of_months.insert(0, (month, of_month));
     }
+
     let mut desks = Vec::from_iter(of_desks.into_values());
     desks.sort_by(|a, b| {
         let busy = b.usage.counts.minutes.cmp(&a.usage.counts.minutes);
         busy.then_with(|| a.desk.label.cmp(&b.desk.label)).then(a.desk.id.cmp(&b.desk.id))
     });
+
     Ok(Analytics {
         zones: by_zone(&halls, &of_zones),
         space,
@@ -244,11 +260,11 @@ fn by_zone(halls: &[Hall], used: &ByZone) -> Vec<ZoneUsage> {
     let mut rows = Vec::new();
     for hall in halls {
         for zone in hall.zones.iter().map(Some).chain([None]) {
-            if let Some((desks, usage)) = used.get(&(hall.id, zone.map(|it| it.id))) {
+            if let Some((desks, usage)) = used.get(&(hall.id, zone.map(|zone| zone.id))) {
                 rows.push(ZoneUsage {
                     hall: hall.id,
                     hall_name: hall.name.clone(),
-                    zone: zone.map(|it| (it.id, it.name.clone())),
+                    zone: zone.map(|zone| (zone.id, zone.name.clone())),
                     desks: desks.len(),
                     usage: *usage,
                 });
@@ -278,14 +294,14 @@ impl Utilisation {
         permille(cancelled.into(), u64::from(kept) + u64::from(cancelled))
     }
 
-    /// How many of the bookings that were kept nobody came to, in thousandths.
+    /// The share of no-shows among the bookings that were not cancelled, in thousandths.
     #[must_use]
     pub fn no_show_permille(&self) -> Option<u64> {
         permille(self.counts.no_shows.into(), self.counts.bookings.into())
     }
 }
 
-/// A share in thousandths, rounded to the nearest; `None` of nothing.
+/// A share in thousandths, rounded to the nearest; `None` if `whole` is zero.
 #[must_use]
 pub fn permille(part: u64, whole: u64) -> Option<u64> {
     (whole > 0).then(|| (part.saturating_mul(1_000) + whole / 2) / whole)

@@ -6,7 +6,10 @@ use mesto_booking::{
     ids::BookingId,
     ledger::{Break, EventKind, LedgerHead, LedgerRecord, Walked},
     query::{self, AuditFilter, LedgerPosition, MAX_WALKED, Page},
-    spaces::{layout::Desk, removal::RemovalTarget},
+    spaces::{
+        layout::{Desk, Hall},
+        removal::RemovalTarget,
+    },
     text::{Name, Slug, TimeZoneName},
 };
 use mesto_booking::{memberships::terms::team_grant, statistics::Month};
@@ -33,7 +36,7 @@ pub struct AuditQuery {
     pub from: Option<u64>,
     /// Up to this log index.
     pub to: Option<u64>,
-    /// The last one that was looked at for the page before.
+    /// The position of the last record that was examined for the previous page.
     pub before: Option<LedgerPosition>,
     pub limit: usize,
 }
@@ -93,11 +96,12 @@ impl Service {
         consistency: Consistency,
         wanted: &AuditQuery,
     ) -> Result<Indexed<Page<ShownRecord, LedgerPosition>>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| list(view, admin, wanted));
-        indexed.await?.transpose()
+        self.read_as_admin_at(admin, consistency, |view| list(view, admin, wanted))
+            .await?
+            .transpose()
     }
 
-    /// Recomputes the chain from where a walk has come to, over a bounded number of records.
+    /// Recomputes the chain from the position that an earlier walk has reached, over a bounded number of records.
     ///
     /// # Errors
     /// Fails if the state is not available at that consistency. A broken chain is a result, not an error.
@@ -144,6 +148,7 @@ fn list(
         None => None,
         Some(name) => Some(user_named(view, name).ok_or(Failure::NotFound("user"))?.id),
     };
+
     let filter = AuditFilter {
         account,
         space,
@@ -153,70 +158,82 @@ fn list(
         from: wanted.from,
         to: wanted.to,
     };
+
     let page = query::audit(view.store, &filter, wanted.before, wanted.limit);
-    let items = page.items.into_iter().map(|record| {
-        let space = record.event.space;
-        let space = space.and_then(|space| query::space(view.store, space));
-        let space = space.map(|space| space.details);
-        let user = match record.event.actor {
-            Actor::Member(user) => query::user(view.store, user),
-            Actor::Operator | Actor::System => None,
-        };
-        let account = record.event.kind.account();
-        let (hall, desk) = match record.event.kind {
-            EventKind::HallChanged { hall }
-            | EventKind::Archived(RemovalTarget::Hall(hall))
-            | EventKind::Restored(RemovalTarget::Hall(hall)) => {
-                (query::hall(view.store, hall), None)
-            }
-            EventKind::DeskChanged { desk }
-            | EventKind::Booked { desk, .. }
-            | EventKind::Moved { to_desk: desk, .. }
-            | EventKind::Cancelled { desk, .. }
-            | EventKind::CheckedIn { desk, .. }
-            | EventKind::Identity(
-                AccountEvent::DeskAssigned { desk, .. }
-                | AccountEvent::DeskUnassigned { desk, .. }
-                | AccountEvent::DeskReleased { desk, .. }
-                | AccountEvent::DeskTakenBack { desk, .. },
-            )
-            | EventKind::Archived(RemovalTarget::Desk(desk))
-            | EventKind::Restored(RemovalTarget::Desk(desk)) => {
-                (None, query::desk(view.store, desk))
-            }
-            _ => (None, None),
-        };
-        let booking = record.event.kind.booking().and_then(|id| query::booking(view.store, id));
-        let plan_or_team = match record.event.kind {
-            EventKind::Identity(
-                AccountEvent::PlanSaved { plan }
-                | AccountEvent::PlanSet { plan: Some(plan), .. }
-                | AccountEvent::NextPlanSet { plan: Some(plan), .. },
-            ) => query::membership_plan(view.store, plan).map(|it| it.name),
-            EventKind::Identity(
-                AccountEvent::TeamSaved { team }
-                | AccountEvent::TeamDeleted { team }
-                | AccountEvent::TeamSet { team: Some(team), .. }
-                | AccountEvent::NextTeamSet { team: Some(team), .. }
-                | AccountEvent::TeamInvitationMade { team, .. }
-                | AccountEvent::TeamInvitationRemoved { team, .. },
-            ) => team_grant(view.store, team, Month::LAST).map(|it| it.name),
-            _ => None,
-        };
-        ShownRecord {
-            booking: booking.map(|booking| ListedBooking {
-                user: query::user(view.store, booking.user),
-                shown: view.show(&booking, admin.actor()),
-            }),
-            plan_or_team,
-            user,
-            account: account.and_then(|user| query::user(view.store, user)),
-            time_zone: space.as_ref().map(|space| space.time_zone.clone()),
-            space: space.map(|space| (space.slug, space.name)),
-            hall: hall.map(|hall| hall.name),
-            desk,
-            record,
-        }
-    });
-    Ok(Page { items: items.collect(), next: page.next })
+    let items = page.items.into_iter().map(|record| show(view, admin, record)).collect();
+    Ok(Page { items, next: page.next })
+}
+
+/// Adds the current state of everything that a record refers to.
+fn show(view: &ReadView<'_>, admin: &Admin, record: LedgerRecord) -> ShownRecord {
+    let space =
+        record.event.space.and_then(|id| query::space(view.store, id)).map(|space| space.details);
+    let user = match record.event.actor {
+        Actor::Member(user) => query::user(view.store, user),
+        Actor::Operator | Actor::System => None,
+    };
+
+    let kind = &record.event.kind;
+    let account = kind.account();
+    let (hall, desk) = hall_and_desk(view, kind);
+    let booking = kind.booking().and_then(|id| query::booking(view.store, id));
+    let plan_or_team = plan_or_team(view, kind);
+
+    ShownRecord {
+        booking: booking.map(|booking| ListedBooking {
+            user: query::user(view.store, booking.user),
+            shown: view.show(&booking, admin.actor()),
+        }),
+        plan_or_team,
+        user,
+        account: account.and_then(|user| query::user(view.store, user)),
+        time_zone: space.as_ref().map(|space| space.time_zone.clone()),
+        space: space.map(|space| (space.slug, space.name)),
+        hall: hall.map(|hall| hall.name),
+        desk,
+        record,
+    }
+}
+
+/// Returns the hall or the desk that an event is about.
+fn hall_and_desk(view: &ReadView<'_>, kind: &EventKind) -> (Option<Hall>, Option<Desk>) {
+    match *kind {
+        EventKind::HallChanged { hall }
+        | EventKind::Archived(RemovalTarget::Hall(hall))
+        | EventKind::Restored(RemovalTarget::Hall(hall)) => (query::hall(view.store, hall), None),
+        EventKind::DeskChanged { desk }
+        | EventKind::Booked { desk, .. }
+        | EventKind::Moved { to_desk: desk, .. }
+        | EventKind::Cancelled { desk, .. }
+        | EventKind::CheckedIn { desk, .. }
+        | EventKind::Identity(
+            AccountEvent::DeskAssigned { desk, .. }
+            | AccountEvent::DeskUnassigned { desk, .. }
+            | AccountEvent::DeskReleased { desk, .. }
+            | AccountEvent::DeskTakenBack { desk, .. },
+        )
+        | EventKind::Archived(RemovalTarget::Desk(desk))
+        | EventKind::Restored(RemovalTarget::Desk(desk)) => (None, query::desk(view.store, desk)),
+        _ => (None, None),
+    }
+}
+
+/// Returns the name of the plan or the team that an event is about.
+fn plan_or_team(view: &ReadView<'_>, kind: &EventKind) -> Option<Name> {
+    match *kind {
+        EventKind::Identity(
+            AccountEvent::PlanSaved { plan }
+            | AccountEvent::PlanSet { plan: Some(plan), .. }
+            | AccountEvent::NextPlanSet { plan: Some(plan), .. },
+        ) => query::membership_plan(view.store, plan).map(|plan| plan.name),
+        EventKind::Identity(
+            AccountEvent::TeamSaved { team }
+            | AccountEvent::TeamDeleted { team }
+            | AccountEvent::TeamSet { team: Some(team), .. }
+            | AccountEvent::NextTeamSet { team: Some(team), .. }
+            | AccountEvent::TeamInvitationMade { team, .. }
+            | AccountEvent::TeamInvitationRemoved { team, .. },
+        ) => team_grant(view.store, team, Month::LAST).map(|grant| grant.name),
+        _ => None,
+    }
 }

@@ -51,6 +51,7 @@ impl Minutes {
             let Some(clock) = schedule.clock(from) else {
                 return;
             };
+
             let mut left = to.ms_since(from) / MINUTE_MS;
             let mut weekday = usize::from(clock.date.weekday());
             let mut minute = clock.minute;
@@ -63,7 +64,8 @@ impl Minutes {
                 left -= part;
                 minute += rest_of_hour;
                 if minute == DAY_MINUTES {
-                    (minute, weekday) = (0, (weekday + 1) % 7);
+                    minute = 0;
+                    weekday = (weekday + 1) % 7;
                 }
             }
             from = to;
@@ -92,12 +94,14 @@ pub(super) fn of_month(
     let Some(whole) = dates.and_then(|(first, last)| schedule.days(first, last)) else {
         return desks;
     };
+
     let moments = schedule.clock_changes(whole);
     let moments = moments.chain([whole.starts(), whole.ends()]);
     let running: BTreeSet<_> = moments.flat_map(|at| running_at(store, space, at)).collect();
-    for booking in
-        running.iter().filter_map(|id| query::booking(store, *id)).filter(|it| it.space == space)
-    {
+    let bookings = running.iter().filter_map(|id| query::booking(store, *id));
+
+    for booking in bookings.filter(|booking| booking.space == space) {
+        // The minutes that the state machine counted are taken out, and those that lie in this month are put in.
         if Month::of(booking.local.date) == month {
             let Some(counts) = desks.get_mut(&booking.desk) else {
                 continue;
@@ -107,6 +111,7 @@ pub(super) fn of_month(
             // It was counted under an earlier time zone, in a month that does not find it here and so keeps it.
             continue;
         }
+
         if let Some(part) = booking.interval.intersection(whole) {
             let mut minutes = Minutes::default();
             minutes.count(schedule, part);

@@ -1,4 +1,4 @@
-//! Closing months, and the steps that it and the upgrade to format 9 take.
+//! Closing months, and the background steps of closing and of the upgrade to format 9.
 
 use std::time::Duration;
 
@@ -38,6 +38,7 @@ impl Service {
         if !first.value.has_ended {
             return Err(Failure::refused(Refusal::MonthNotEnded, first.index));
         }
+
         if first.value.closed_at.is_none() {
             let begun = self
                 .propose(admin.actor(), write, StatementCommand::Close { month }.into())
@@ -48,9 +49,12 @@ impl Service {
                 tokio::time::timeout(time, self.finish_closing(write, month, begun.index)).await;
             finished.unwrap_or(Err(Failure::Busy)).map_err(Failure::after)?;
         }
+
         self.statement(admin, Consistency::LOCAL, Some(month)).await
     }
 
+    /// Proposes the remaining steps, each after the one at `index` is applied, until the month is
+    /// closed.
     async fn finish_closing(
         &self,
         write: &Write,
@@ -59,10 +63,10 @@ impl Service {
     ) -> Result<(), Failure> {
         loop {
             self.replica.wait_applied(index, self.read_deadline()).await?;
-            let is_open = |view: &ReadView<'_>| !ClosedMonths::get(view.store).has(month);
-            let Some(step) =
-                self.read_local(|view| is_open(view).then(|| next_step(view)).flatten())?.value
-            else {
+            let step = self.read_local(|view| {
+                if ClosedMonths::get(view.store).has(month) { None } else { next_step(view) }
+            })?;
+            let Some(step) = step.value else {
                 return Ok(());
             };
             index = self.propose(Actor::System, &Write::unkeyed(&write.context), step).await?.index;
@@ -78,23 +82,27 @@ impl Service {
     /// The last month that has ended, if it or an earlier one waits to be closed.
     #[crate::boxed]
     pub async fn month_to_close(&self, admin: &Admin) -> Result<Option<Month>, Failure> {
-        let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
-            let last = earliest_running(view)
-                .previous()
-                .filter(|_| gate::HAS_STATEMENTS.is_enabled(view.format))?;
-            let first = first_to_close(view.store).filter(|it| *it <= last)?;
-            let payers = std::iter::successors(next_payer(view.store, last, None), |it| {
-                next_payer(view.store, last, Some(*it))
-            });
-            let has_lines = |payer| {
-                payer_month(view.judged(), payer, last).is_some_and(|it| !it.lines.is_empty())
-            };
-            let mut payers = payers.enumerate();
-            (first < last || payers.any(|(at, it)| at == PAYERS_LOOKED_AT || has_lines(it)))
-                .then_some(last)
-        });
-        Ok(read.await?.value)
+        Ok(self.read_as_admin_at(admin, Consistency::LOCAL, month_to_close).await?.value)
     }
+}
+
+fn month_to_close(view: &ReadView<'_>) -> Option<Month> {
+    let last = earliest_running(view).previous()?;
+    if !gate::HAS_STATEMENTS.is_enabled(view.format) {
+        return None;
+    }
+    let first = first_to_close(view.store).filter(|first| *first <= last)?;
+
+    // If only the last month is open, it waits only if it has something to invoice.
+    let payers = std::iter::successors(next_payer(view.store, last, None), |payer| {
+        next_payer(view.store, last, Some(*payer))
+    });
+    let has_lines = |payer| {
+        payer_month(view.judged(), payer, last).is_some_and(|figures| !figures.lines.is_empty())
+    };
+    let is_waiting = first < last
+        || payers.enumerate().any(|(at, payer)| at == PAYERS_LOOKED_AT || has_lines(payer));
+    is_waiting.then_some(last)
 }
 
 /// The earliest month that still runs in some space.
@@ -106,6 +114,8 @@ pub(super) fn has_ended(view: &ReadView<'_>, month: Month) -> bool {
     month < earliest_running(view)
 }
 
+/// Returns the next background command. The history is indexed first, then the sales are recorded,
+/// and then closing goes on.
 fn next_step(view: &ReadView<'_>) -> Option<Command> {
     let store = view.store;
     let totals = query::head(view.store).totals;
@@ -116,14 +126,16 @@ fn next_step(view: &ReadView<'_>) -> Option<Command> {
     {
         return None;
     }
+
     if !query::is_history_indexed(store) {
         return Some(Command::IndexHistory { since: Since });
     }
+
     let Some(after) = sales::next_step(store) else {
         return is_closing.then(|| StatementCommand::ContinueClosing.into());
     };
     let users = query::users(store, Some(after), USERS_PER_STEP).items;
     let passes = users.iter().flat_map(|user| unrecorded_passes(view, user));
-    let passes = passes.map(|it| (it.pass.id, it.date)).collect();
+    let passes = passes.map(|sold| (sold.pass.id, sold.date)).collect();
     Some(StatementCommand::RecordSales { after, passes }.into())
 }

@@ -38,7 +38,7 @@ impl Service {
             let team = query::managed_team(view.store, caller.actor()).map(Payer::Team);
             let payers = team.into_iter().chain([Payer::Member(caller.user)]);
             Statement {
-                entries: payers.filter_map(|it| entry(view, it, month)).collect(),
+                entries: payers.filter_map(|payer| entry(view, payer, month)).collect(),
                 ..Statement::empty(view, month)
             }
         })
@@ -54,22 +54,26 @@ impl Service {
         name: &str,
         month: Option<Month>,
     ) -> Result<Indexed<MemberBookings>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+        self.read_as_admin_at(admin, consistency, |view| {
             let user = user_named(view, name)?;
             let month = month.unwrap_or_else(|| Month::of(today_for(view, user.id)));
+
             let mut booked = month::bookings(view.store, user.id, month);
-            booked.sort_by_key(|it| (it.interval, it.id));
-            let bookings = booked.iter().filter_map(|it| query::booking(view.store, it.id));
+            booked.sort_by_key(|booking| (booking.interval, booking.id));
+            let bookings =
+                booked.iter().filter_map(|booking| query::booking(view.store, booking.id));
+
             Some(MemberBookings {
                 days: charged_days(view.store, user.id, month),
-                bookings: bookings.map(|it| view.show(&it, admin.actor())).collect(),
+                bookings: bookings.map(|booking| view.show(&booking, admin.actor())).collect(),
                 statement: Statement {
                     entries: Vec::from_iter(entry(view, Payer::Member(user.id), month)),
                     ..Statement::empty(view, month)
                 },
                 user,
             })
-        });
-        indexed.await?.found_or(Failure::NotFound("user"))
+        })
+        .await?
+        .found_or(Failure::NotFound("user"))
     }
 }

@@ -57,13 +57,13 @@ impl PayerStatement {
         let name = &self.contact.name;
         match (self.figures.payer, &self.figures.team) {
             (Payer::Team(_), Some((_, team))) => team.as_str(),
-            _ => name.as_ref().map_or(self.email(), |it| it.as_str()),
+            _ => name.as_ref().map_or(self.email(), |name| name.as_str()),
         }
     }
 
     #[must_use]
     pub fn email(&self) -> &str {
-        self.contact.email.as_ref().map_or("", |it| it.as_str())
+        self.contact.email.as_ref().map_or("", |email| email.as_str())
     }
 
     /// Whether it is a member who was in this team, or whose bookings it pays for.
@@ -72,12 +72,12 @@ impl PayerStatement {
         let PayerMonth { payer, team: own, lines, .. } = &self.figures;
         matches!(payer, Payer::Member(_))
             && (own.as_ref().is_some_and(|(id, _)| *id == team)
-                || lines.iter().any(|it| it.item == Item::TeamShare(team)))
+                || lines.iter().any(|line| line.item == Item::TeamShare(team)))
     }
 }
 
 impl Statement {
-    /// The part of a month that has no payer yet.
+    /// Returns a month's statement without its entries.
     pub(super) fn empty(view: &ReadView<'_>, month: Month) -> Self {
         let closed_at = closed_at(view.store, month);
         Self {
@@ -89,20 +89,20 @@ impl Statement {
     }
 
     pub fn teams(&self) -> impl Iterator<Item = &PayerStatement> {
-        self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Team(_)))
+        self.entries.iter().filter(|entry| matches!(entry.figures.payer, Payer::Team(_)))
     }
 
     pub fn members(&self) -> impl Iterator<Item = &PayerStatement> {
-        self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Member(_)))
+        self.entries.iter().filter(|entry| matches!(entry.figures.payer, Payer::Member(_)))
     }
 
     /// The outside customers who have something to invoice.
     pub fn customers(&self) -> impl Iterator<Item = &PayerStatement> {
-        self.all_customers().filter(|it| !it.figures.lines.is_empty())
+        self.all_customers().filter(|entry| !entry.figures.lines.is_empty())
     }
 
     pub(super) fn all_customers(&self) -> impl Iterator<Item = &PayerStatement> {
-        self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Customer(_)))
+        self.entries.iter().filter(|entry| matches!(entry.figures.payer, Payer::Customer(_)))
     }
 
     /// The lines to invoice, with their payers.
@@ -116,7 +116,7 @@ impl Statement {
     #[must_use]
     pub fn members_by_team(&self) -> BTreeMap<TeamId, (usize, Used)> {
         let mut sums = BTreeMap::<_, (usize, Used)>::new();
-        for PayerMonth { team, used, .. } in self.members().map(|it| &it.figures) {
+        for PayerMonth { team, used, .. } in self.members().map(|entry| &entry.figures) {
             if let Some((team, _)) = team {
                 let (members, sum) = sums.entry(*team).or_default();
                 *members += 1;
@@ -136,11 +136,13 @@ impl Service {
         consistency: Consistency,
         month: Option<Month>,
     ) -> Result<Indexed<Statement>, Failure> {
-        let first = self.read_as_admin_at(admin, consistency, |view| {
-            let month = month.unwrap_or_else(|| current_month(view, None));
-            (Statement::empty(view, month), sales::is_complete(view.store))
-        });
-        let Indexed { value: (mut statement, is_complete), index } = first.await?;
+        let Indexed { value: (mut statement, is_complete), index } = self
+            .read_as_admin_at(admin, consistency, |view| {
+                let month = month.unwrap_or_else(|| current_month(view, None));
+                (Statement::empty(view, month), sales::is_complete(view.store))
+            })
+            .await?;
+
         let month = statement.month;
         let mut after = None;
         loop {
@@ -156,6 +158,7 @@ impl Service {
             }
             tokio::task::yield_now().await;
         }
+
         if !is_complete {
             self.add_unrecorded(admin, &mut statement).await?;
         }
@@ -169,13 +172,15 @@ impl Service {
         statement: &mut Statement,
     ) -> Result<(), Failure> {
         let month = statement.month;
+
+        // The bookings without a host, by their guest's name and address.
         let mut guests = BTreeMap::<_, (Contact, Vec<Booking>)>::new();
         let spaces = self.read_local(all_spaces)?.value;
         let visit = |view: &ReadView<'_>, booking: Booking| {
             if booking.has_no_host() {
-                let person = view.details(&booking, admin.actor()).guest.map(|it| it.person);
+                let person = view.details(&booking, admin.actor()).guest.map(|guest| guest.person);
                 let contact = person
-                    .map(|it| Contact { name: Some(it.name), email: it.email })
+                    .map(|person| Contact { name: Some(person.name), email: person.email })
                     .unwrap_or_default();
                 let key = (
                     contact.name.clone().map(String::from),
@@ -185,14 +190,17 @@ impl Service {
             }
         };
         self.visit_bookings(&spaces, month, visit).await?;
+
+        // The teams that members refer to, less those that have an entry. The customers' entries
+        // are all made anew.
         let mut teams = BTreeSet::from_iter(statement.members_by_team().into_keys());
-        for line in statement.members().flat_map(|it| &it.figures.lines) {
+        for line in statement.members().flat_map(|entry| &entry.figures.lines) {
             if let Item::TeamShare(team) = line.item {
                 teams.insert(team);
             }
         }
         let entries = &mut statement.entries;
-        entries.retain(|it| match it.figures.payer {
+        entries.retain(|entry| match entry.figures.payer {
             Payer::Team(team) => {
                 teams.remove(&team);
                 true
@@ -200,27 +208,29 @@ impl Service {
             Payer::Member(_) => true,
             Payer::Customer(_) => false,
         });
+
         self.read_local(|view| {
-            let teams = teams.iter().filter_map(|it| team::allowances(view.store, *it, month));
+            let teams = teams.iter().filter_map(|id| team::allowances(view.store, *id, month));
             entries.extend(
                 teams.map(|figures| PayerStatement { figures, contact: Contact::default() }),
             );
             for (contact, bookings) in guests.into_values() {
-                let first = bookings
-                    .iter()
-                    .map(|it| it.id.number())
-                    .min()
-                    .filter(|_| contact.name.is_some());
-                let id = first.map_or(UNNAMED, CustomerId::from_number);
+                let first = bookings.iter().map(|booking| booking.id.number()).min();
+                let id = match first {
+                    Some(number) if contact.name.is_some() => CustomerId::from_number(number),
+                    _ => UNNAMED,
+                };
                 let figures = customer::lines_of(view.judged(), id, month, &bookings);
                 entries.extend(figures.map(|figures| PayerStatement { figures, contact }));
             }
         })?;
-        entries.sort_by_key(|it| it.figures.payer);
+
+        entries.sort_by_key(|entry| entry.figures.payer);
         Ok(())
     }
 }
 
+/// Returns one payer's part of a month's statement, if it has one.
 pub(crate) fn entry(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<PayerStatement> {
     let figures = match payer {
         Payer::Member(id) if !sales::is_complete(view.store) => {

@@ -39,6 +39,7 @@ impl<'a> StatementRow<'a> {
             Item::PassGiven(_) => is_correction.then_some(0),
             _ => Some(line.used),
         };
+
         let (plan, note) = match (line.item, &line.note) {
             (Item::Plan, name) => (name.as_deref(), None),
             (_, note) => (figures.plan.as_ref().map(Name::as_str), note.clone()),
@@ -46,21 +47,25 @@ impl<'a> StatementRow<'a> {
         let corrected = || {
             let is_taken_back = matches!(line.item, Item::PassGiven(_)) && line.used < 0;
             let what = if is_taken_back { format!("{item} taken back") } else { item.to_owned() };
-            note.iter().fold(what, |what, note| format!("{what}: {note}"))
+            match &note {
+                Some(note) => format!("{what}: {note}"),
+                None => what,
+            }
         };
+
         Self {
             line,
             payer: figures.payer,
-            team: figures.team.as_ref().map(|(_, it)| it.as_str()),
+            team: figures.team.as_ref().map(|(_, name)| name.as_str()),
             email: contact.email.as_ref().map(Email::as_str),
             name: contact.name.as_ref().map(DisplayName::as_str),
             plan,
             item: if is_correction { "correction" } else { item },
             unit: line.unit.map_or("months", Unit::name),
-            included: line.included.map(|it| line.hundredths(it)),
-            used: used.map(|it| line.hundredths(it)),
+            included: line.included.map(|quantity| line.hundredths(quantity)),
+            used: used.map(|quantity| line.hundredths(quantity)),
             overage: (has_overage || is_correction).then(|| line.hundredths(line.overage)),
-            note: is_correction.then(corrected).or(note),
+            note: if is_correction { Some(corrected()) } else { note },
         }
     }
 }

@@ -79,45 +79,64 @@ impl Service {
         month: Option<Month>,
         space: Option<&str>,
     ) -> Result<Indexed<Usage>, Failure> {
-        let first = self.read_as_admin_at(admin, consistency, |view| {
-            let named = space
-                .map(|name| {
-                    query::space_by_id_or_slug(view.store, name).ok_or(Failure::NotFound("space"))
-                })
-                .transpose()?;
-            let month = month.unwrap_or_else(|| current_month(view, named.clone()));
-            let to_read = named
-                .map(|it| vec![it])
-                .or_else(|| (!sales::is_complete(view.store)).then(|| all_spaces(view)));
-            Ok((month, to_read, used_anonymously(view.store, month)))
-        });
-        let Indexed { value: (month, to_read, mut of_nobody), index } = first.await?.transpose()?;
+        let Indexed { value: (month, spaces_to_read, mut of_nobody), index } = self
+            .read_as_admin_at(admin, consistency, |view| {
+                let named = space
+                    .map(|name| {
+                        query::space_by_id_or_slug(view.store, name)
+                            .ok_or(Failure::NotFound("space"))
+                    })
+                    .transpose()?;
+                let month = month.unwrap_or_else(|| current_month(view, named.clone()));
+                let spaces_to_read = match named {
+                    Some(space) => Some(vec![space]),
+                    None if !sales::is_complete(view.store) => Some(all_spaces(view)),
+                    None => None,
+                };
+                Ok((month, spaces_to_read, used_anonymously(view.store, month)))
+            })
+            .await?
+            .transpose()?;
         let statement = self.statement(admin, Consistency::LOCAL, Some(month)).await?.value;
+
+        // The time comes from the desks for one space, or while the older sales are not recorded. Otherwise the statement has it.
         let mut at_desks = None;
-        if let Some(spaces) = to_read {
-            let used = at_desks.insert(self.used_at_desks(&spaces, month).await?);
+        if let Some(spaces) = spaces_to_read {
+            let mut used = self.used_at_desks(&spaces, month).await?;
             of_nobody = used.remove(&UserId::NOBODY).unwrap_or_default();
+            at_desks = Some(used);
         } else {
-            statement.all_customers().for_each(|it| of_nobody.absorb(&it.figures.used));
-        }
-        let mut members = Vec::new();
-        for entry in &statement.entries {
-            let (Payer::Member(id), figures) = (entry.figures.payer, entry.figures.clone()) else {
-                continue;
-            };
-            let used =
-                at_desks.as_mut().map_or(figures.used, |it| it.remove(&id).unwrap_or_default());
-            let has_charges = space.is_none() && figures.lines.iter().any(is_charge);
-            if has_charges || !used.is_empty() {
-                let contact = entry.contact.clone();
-                let team = figures.team;
-                let lines = figures.lines;
-                members.push(MemberUsage { id, contact, plan: figures.plan, team, used, lines });
+            for customer in statement.all_customers() {
+                of_nobody.absorb(&customer.figures.used);
             }
         }
+
+        let mut members = Vec::new();
+        for entry in &statement.entries {
+            let Payer::Member(id) = entry.figures.payer else {
+                continue;
+            };
+            let figures = entry.figures.clone();
+            let used = match &mut at_desks {
+                Some(by_user) => by_user.remove(&id).unwrap_or_default(),
+                None => figures.used,
+            };
+            let has_charges = space.is_none() && figures.lines.iter().any(is_charge);
+            if has_charges || !used.is_empty() {
+                members.push(MemberUsage {
+                    id,
+                    contact: entry.contact.clone(),
+                    plan: figures.plan,
+                    team: figures.team,
+                    used,
+                    lines: figures.lines,
+                });
+            }
+        }
+
         // An import into a closed month may be of somebody who is not on its statement.
         let rest = at_desks.into_iter().flatten().chain([(UserId::NOBODY, of_nobody)]);
-        for (id, used) in rest.filter(|(_, it)| !it.is_empty()) {
+        for (id, used) in rest.filter(|(_, used)| !used.is_empty()) {
             let user = self.read_local(|view| query::user(view.store, id))?.value;
             let contact = user.as_ref().map(Contact::from).unwrap_or_default();
             members.push(MemberUsage {
@@ -129,21 +148,24 @@ impl Service {
                 lines: Vec::new(),
             });
         }
+
         sort_by_name(&mut members, MemberUsage::email);
         let teams = by_team(&statement, &members);
         Ok(Indexed { value: Usage { statement, members, teams }, index })
     }
 
+    /// Returns each user's time in a month, from the bookings at the desks of these spaces.
     async fn used_at_desks(
         &self,
         spaces: &[Space],
         month: Month,
     ) -> Result<BTreeMap<UserId, Used>, Failure> {
         let mut booked = BTreeMap::<_, Vec<_>>::new();
-        let visit = |_: &ReadView<'_>, it: Booking| {
-            booked.entry(it.user).or_default().push(CountedBooking::from(&it));
+        let visit = |_: &ReadView<'_>, booking: Booking| {
+            booked.entry(booking.user).or_default().push(CountedBooking::from(&booking));
         };
         self.visit_bookings(spaces, month, visit).await?;
+
         let (now, format) = self.read_local(|view| (view.now, view.format))?.value;
         let used = |(user, bookings)| (user, Used::of(&parts(bookings, month, format), now));
         Ok(booked.into_iter().map(used).collect())
@@ -157,18 +179,20 @@ impl Service {
         mut visit: impl FnMut(&ReadView<'_>, Booking),
     ) -> Result<(), Failure> {
         let around = in_utc(month).ok_or(Failure::NotFound("month"))?.widened(DAY_MS);
+
         // A booking is on the timetable of every day that it touches.
         let mut seen = HashSet::new();
         for space in spaces {
-            for day in
-                around.days().filter_map(|it| Interval::new(it.starts(), it.next().starts()).ok())
+            for day in around
+                .days()
+                .filter_map(|day| Interval::new(day.starts(), day.next().starts()).ok())
             {
                 self.read_local(|view| {
                     let taken = query::occupied(view.store, space.id, day).into_values();
                     let new = taken.flatten().filter(|taken| seen.insert(taken.booking));
-                    let new = new.filter_map(|it| query::booking(view.store, it.booking));
+                    let new = new.filter_map(|taken| query::booking(view.store, taken.booking));
                     for booking in new.flat_map(Booking::as_charged) {
-                        let is_here = spaces.iter().any(|it| it.id == booking.space);
+                        let is_here = spaces.iter().any(|candidate| candidate.id == booking.space);
                         if is_here && CountedBooking::from(&booking).days_in(month).next().is_some()
                         {
                             visit(view, booking);
@@ -193,13 +217,13 @@ impl MemberUsage {
     /// The email address; empty once it is erased.
     #[must_use]
     pub fn email(&self) -> &str {
-        self.contact.email.as_ref().map_or("", |it| it.as_str())
+        self.contact.email.as_ref().map_or("", |email| email.as_str())
     }
 
     /// The display name; empty if there is none.
     #[must_use]
     pub fn name(&self) -> &str {
-        self.contact.name.as_ref().map_or("", |it| it.as_str())
+        self.contact.name.as_ref().map_or("", |name| name.as_str())
     }
 
     #[must_use]
@@ -210,7 +234,7 @@ impl MemberUsage {
 
 fn by_team(statement: &Statement, members: &[MemberUsage]) -> Vec<TeamUsage> {
     let mut sums: BTreeMap<Option<TeamId>, TeamUsage> = BTreeMap::new();
-    for figures in statement.teams().map(|it| &it.figures) {
+    for figures in statement.teams().map(|entry| &entry.figures) {
         let team = figures.team.clone();
         let lines = figures.lines.clone();
         sums.insert(
@@ -218,15 +242,17 @@ fn by_team(statement: &Statement, members: &[MemberUsage]) -> Vec<TeamUsage> {
             TeamUsage { team, lines, ..TeamUsage::default() },
         );
     }
+
     for member in members {
         let sum = sums.entry(member.team.as_ref().map(|(id, _)| *id)).or_default();
         sum.team = sum.team.take().or_else(|| member.team.clone());
         sum.members += 1;
         sum.used.absorb(&member.used);
-        let own = member.lines.iter().filter(|it| !matches!(it.item, Item::TeamShare(_)));
+        let own = member.lines.iter().filter(|line| !matches!(line.item, Item::TeamShare(_)));
         sum.lines.extend(own.cloned());
     }
+
     let mut teams = Vec::from_iter(sums.into_values());
-    sort_by_name(&mut teams, |it| it.team.as_ref().map_or("", |(_, name)| name.as_str()));
+    sort_by_name(&mut teams, |sum| sum.team.as_ref().map_or("", |(_, name)| name.as_str()));
     teams
 }
