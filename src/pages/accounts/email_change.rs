@@ -2,6 +2,8 @@
 
 use maud::{Markup, html};
 use mesto_api::{accounts::wire::account::NewEmail, problem::Problem};
+use mesto_booking::text::Email;
+use mesto_service::{Caller, Failure};
 
 use crate::{
     PageError, PageResult,
@@ -35,24 +37,13 @@ pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) ->
     }
 }
 
+/// Asks for a new address, or shows the form again with what is wrong.
 pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let locale = &ctx.locale;
     let typed = form.text("email");
-    let sent = async {
-        let (email, keyed) = (NewEmail { email: typed.clone() }.parse()?, form.write());
-        let own = ctx.service().verification_of(&caller);
-        if own.is_some_and(|(own, _)| own == email) {
-            return Err(mesto_service::Failure::field(
-                "/email",
-                "own",
-                "this is the account's address",
-            ));
-        }
-        write(|| ctx.service().request_email_change(&caller, &keyed, &email)).await.0?;
-        Ok(email)
-    };
-    let failure: mesto_service::Failure = match sent.await {
+
+    let failure = match request_change(&ctx, &caller, &form, &typed).await {
         Ok(email) => {
             let id = if ctx.service().has_mail_server() {
                 "email-change-sent"
@@ -64,10 +55,12 @@ pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
         }
         Err(failure) => failure,
     };
+
     let problem = Problem::from(failure.clone());
     if !problem.code().status().is_client_error() {
         return Err(PageError::of_form(failure, &ctx, &form));
     }
+
     let main = html! {
         section.narrow {
             h1 { (locale.t("email-change")) }
@@ -76,7 +69,26 @@ pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
             p { a href="/profile" { (locale.t("back")) } }
         }
     };
+
     Ok(Page::new(locale.t("email-change"), NavItem::Profile, main)
         .status(problem.code().status())
         .show(&ctx))
+}
+
+/// Parses the typed address and asks the service to change to it. Returns the parsed address.
+async fn request_change(
+    ctx: &PageContext,
+    caller: &Caller,
+    form: &Form,
+    typed: &str,
+) -> Result<Email, Failure> {
+    let email = NewEmail { email: typed.to_owned() }.parse()?;
+    let current = ctx.service().verification_of(caller);
+    if current.is_some_and(|(own, _)| own == email) {
+        return Err(Failure::field("/email", "own", "this is the account's address"));
+    }
+
+    let keyed = form.write();
+    write(|| ctx.service().request_email_change(caller, &keyed, &email)).await.0?;
+    Ok(email)
 }

@@ -2,29 +2,32 @@
 //!
 //! An email's link only opens a page; it takes a button to use its token up, since programs that look through mail open links.
 
-use axum::{extract::RawQuery, http::StatusCode};
+use std::net::IpAddr;
+
+use axum::{
+    body::Body,
+    extract::RawQuery,
+    http::{Response, StatusCode},
+};
 use maud::{Markup, html};
 use mesto_api::{
     accounts::wire::credentials::{ForgottenBody, PasswordResetBody},
-    extract::ClientAddress,
+    extract::{ClientAddress, ClientName},
     problem::{Code, Problem},
 };
-use mesto_service::{
-    Failure,
-    limits::PASSWORD_CHARS_MIN,
-    mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
-};
-
-use super::sso;
-use mesto_api::extract::ClientName;
 use mesto_booking::{
     Refusal,
     accounts::{account::User, token::Purpose},
     text::DisplayName,
 };
-use mesto_service::accounts::sign_in::SignInRequest;
+use mesto_service::{
+    Failure,
+    accounts::sign_in::SignInRequest,
+    limits::PASSWORD_CHARS_MIN,
+    mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
+};
 
-use super::{sign_in::opened_session, welcome};
+use super::{sign_in::opened_session, sso, welcome};
 use crate::{
     PageResult,
     shared::{
@@ -33,6 +36,7 @@ use crate::{
         form::Form,
         input::{Input, alert},
         layout::{NavItem, Page},
+        notice::Notice,
     },
 };
 
@@ -40,7 +44,7 @@ use crate::{
 fn token_of(query: Option<&str>) -> Option<String> {
     let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
     let (_, token) = pairs.find(|(name, _)| name == "token")?;
-    (!token.is_empty()).then(|| token.into_owned())
+    if token.is_empty() { None } else { Some(token.into_owned()) }
 }
 
 /// A valid link that sets a password.
@@ -50,6 +54,7 @@ struct PasswordLink {
 }
 
 impl PasswordLink {
+    /// Looks the token up as a password reset, and then as an invitation.
     async fn of(ctx: &PageContext, token: &str) -> Result<Option<Self>, Failure> {
         for purpose in [Purpose::PasswordReset, Purpose::Invitation] {
             if let Some(user) = ctx.service().link_owner(token, purpose).await? {
@@ -65,83 +70,103 @@ fn dead_link() -> Problem {
     Failure::refused(Refusal::TokenInvalid, 0).into()
 }
 
-/// A forgotten password: whose it is, or, with an email's token, the new one.
+/// Shows the form that asks for a reset email or, given an email's token, for the new password.
 pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let methods = sso::methods(&ctx).await?;
     if !methods.passwords {
         return Ok(sso::without_passwords(&ctx, &methods, "/", None));
     }
+
     let token = token_of(query.as_deref());
     let main = match &token {
-        None => forgotten(&ctx, "", None),
+        None => forgotten_form(&ctx, "", None),
         Some(token) => match PasswordLink::of(&ctx, token).await? {
-            Some(link) => new_password(&ctx, token, Some(&link), false, None),
-            None => forgotten(&ctx, "", Some(&dead_link())),
+            Some(link) => new_password_form(&ctx, token, Some(&link), false, None),
+            None => forgotten_form(&ctx, "", Some(&dead_link())),
         },
     };
-    Ok(shown(&ctx, main, None))
+    Ok(page(&ctx, main, None))
 }
 
 /// Sends a reset email, or sets the new password.
 pub(crate) async fn password(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
-    ClientName(label): ClientName,
+    client_name: ClientName,
     form: Form,
 ) -> PageResult {
-    let key = form.write().key;
-    if let Some(token) = form.optional("token") {
-        let link = PasswordLink::of(&ctx, &token).await?;
-        let invitee = link.as_ref().filter(|it| it.is_invitation);
-        let body = PasswordResetBody { token: token.clone(), password: form.text("password") };
-        let set = match body.parse() {
-            Ok((token, password)) => {
-                let call = || {
-                    let context = &ctx.context;
-                    let password = password.clone();
-                    let service = ctx.service();
-                    service.reset_password(context, address, key.as_ref(), &token, password)
-                };
-                let set = write(call).await.0;
-                if let (Ok(_), Some(email)) = (&set, invitee.and_then(|it| it.user.email.clone())) {
-                    let wanted = SignInRequest { email, password, code: None, label };
-                    let call = || {
-                        ctx.service().sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
-                    };
-                    // If this fails, the password is set all the same, and the page below leads to the sign-in.
-                    if let Ok(session) = write(call).await.0 {
-                        welcome::store_choices(&ctx, &session.value, &form).await;
-                        return Ok(opened_session(&ctx, &session.value, "/"));
-                    }
-                }
-                set
-            }
-            Err(failure) => Err(failure),
-        };
-        let is_shown = form.optional("show_on_plan").is_some();
-        let again = |ctx: &PageContext, problem: &Problem| match problem.code() {
-            Code::TokenInvalid => forgotten(ctx, "", Some(problem)),
-            _ => new_password(ctx, &token, link.as_ref(), is_shown, Some(problem)),
-        };
-        return result_page(&ctx, set, "password-reset-done", again);
+    match form.optional("token") {
+        Some(token) => set_password(&ctx, address, client_name, &form, &token).await,
+        None => send_reset_email(&ctx, address, &form).await,
     }
-    let email = form.text("email");
-    let body = ForgottenBody { email: email.clone() };
+}
+
+/// Sets the password of the link's owner. An invited member is also signed in.
+async fn set_password(
+    ctx: &PageContext,
+    address: IpAddr,
+    ClientName(label): ClientName,
+    form: &Form,
+    token: &str,
+) -> PageResult {
+    // Setting the password uses the token up, so its owner is looked up first.
+    let link = PasswordLink::of(ctx, token).await?;
+    let show_on_plan = form.optional("show_on_plan").is_some();
+    let form_again = |ctx: &PageContext, problem: &Problem| match problem.code() {
+        Code::TokenInvalid => forgotten_form(ctx, "", Some(problem)),
+        _ => new_password_form(ctx, token, link.as_ref(), show_on_plan, Some(problem)),
+    };
+    let finish = |outcome| result_page(ctx, outcome, "password-reset-done", form_again);
+
+    let body = PasswordResetBody { token: token.to_owned(), password: form.text("password") };
+    let (token, password) = match body.parse() {
+        Ok(parsed) => parsed,
+        Err(failure) => return finish(Err(failure)),
+    };
+
+    let key = form.write().key;
+    let service = ctx.service();
+    let call =
+        || service.reset_password(&ctx.context, address, key.as_ref(), &token, password.clone());
+    let outcome = write(call).await.0;
+
+    if outcome.is_ok()
+        && let Some(link) = &link
+        && link.is_invitation
+        && let Some(email) = link.user.email.clone()
+    {
+        let wanted = SignInRequest { email, password, code: None, label };
+        let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
+        // If this fails, the password is set all the same, and the page below leads to the sign-in.
+        if let Ok(session) = write(call).await.0 {
+            welcome::store_choices(ctx, &session.value, form).await;
+            return Ok(opened_session(ctx, &session.value, "/"));
+        }
+    }
+
+    finish(outcome)
+}
+
+async fn send_reset_email(ctx: &PageContext, address: IpAddr, form: &Form) -> PageResult {
+    let key = form.write().key;
+    let typed = form.text("email");
+    let body = ForgottenBody { email: typed.clone() };
     let sent = match body.parse() {
         Ok(email) => {
-            let call = || {
-                let service = ctx.service();
-                service.request_password_reset(&ctx.context, address, key.as_ref(), &email)
-            };
+            let service = ctx.service();
+            let call =
+                || service.request_password_reset(&ctx.context, address, key.as_ref(), &email);
             write(call).await.0
         }
         Err(failure) => Err(failure),
     };
-    let again = |ctx: &PageContext, problem: &Problem| forgotten(ctx, &email, Some(problem));
-    result_page(&ctx, sent, "password-reset-sent", again)
+
+    let form_again =
+        |ctx: &PageContext, problem: &Problem| forgotten_form(ctx, &typed, Some(problem));
+    result_page(ctx, sent, "password-reset-sent", form_again)
 }
 
-/// An address to be verified, with an email's token.
+/// Shows the button that verifies an address, or confirms a change of address, by an email's token.
 pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let token = token_of(query.as_deref()).unwrap_or_default();
     let service = ctx.service();
@@ -150,13 +175,14 @@ pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) ->
         Some(ctx.locale.t_with("email-change-confirm", &with))
     } else {
         let user = service.link_owner(&token, Purpose::EmailVerification).await?;
-        user.and_then(|it| it.email).map(String::from)
+        user.and_then(|user| user.email).map(String::from)
     };
+
     let main = match lead {
-        Some(lead) => verification(&ctx, &token, Some(lead), None),
+        Some(lead) => verification_form(&ctx, &token, Some(lead), None),
         None => dead_verification(&ctx, is_verified(&ctx).await),
     };
-    Ok(shown(&ctx, main, None))
+    Ok(page(&ctx, main, None))
 }
 
 /// Whether the visitor is signed in, with a verified address.
@@ -165,9 +191,10 @@ async fn is_verified(ctx: &PageContext) -> bool {
         return false;
     };
     let me = read(|consistency| ctx.service().me(caller, consistency)).await;
-    me.is_ok_and(|it| it.indexed.value.email_verified_at.is_some())
+    me.is_ok_and(|me| me.indexed.value.email_verified_at.is_some())
 }
 
+/// The page for a verification link that is no longer valid.
 fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -192,7 +219,7 @@ fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
 
 /// Tells a member that their address is not verified, and offers a new link.
 pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
-    let state = ctx.caller().and_then(|it| ctx.service().verification_of(it));
+    let state = ctx.caller().and_then(|caller| ctx.service().verification_of(caller));
     html! {
         @if let Some((email, is_sent)) = state {
             form.card.stack #verify-to-see method="post" action="/profile/verify-email" {
@@ -209,49 +236,59 @@ pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
     }
 }
 
+/// Uses the token up: verifies the address, or completes a change of address.
 pub(crate) async fn address(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
     form: Form,
 ) -> PageResult {
-    let (token, keyed) = (form.text("token"), form.write());
+    let token = form.text("token");
+    let keyed = form.write();
     let service = ctx.service();
+
+    // The requested change is read first, while its token is still valid.
     let change = service.requested_change(&token).await.ok().flatten();
     let call = || service.verify_email(address, &keyed, &token);
     let verified = write(call).await.0;
-    if let Some((user, email)) = change.filter(|_| verified.is_ok())
+
+    if verified.is_ok()
+        && let Some((user, email)) = change
         && ctx.caller().is_some_and(|caller| caller.user == user.id)
     {
         let text = ctx.locale.t_with("email-change-done", &[("email", email.to_string().into())]);
-        return Ok(crate::shared::notice::Notice::new(text).at(&ctx, "/profile", ""));
+        return Ok(Notice::new(text).at(&ctx, "/profile", ""));
     }
+
     let is_verified = verified.is_err() && is_verified(&ctx).await;
-    let again = |ctx: &PageContext, problem: &Problem| match problem.code() {
+    let form_again = |ctx: &PageContext, problem: &Problem| match problem.code() {
         Code::TokenInvalid => dead_verification(ctx, is_verified),
-        _ => verification(ctx, &token, None, Some(problem)),
+        _ => verification_form(ctx, &token, None, Some(problem)),
     };
-    result_page(&ctx, verified, "email-verification-done", again)
+    result_page(&ctx, verified, "email-verification-done", form_again)
 }
 
 /// Sends a verification email to the signed-in user.
 pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageResult {
-    let (caller, keyed) = (ctx.member()?.caller, form.write());
+    let caller = ctx.member()?.caller;
+    let keyed = form.write();
     let service = ctx.service();
     let call = || service.request_email_verification(&caller, &keyed);
     let sent = write(call).await.0;
-    let again = |ctx: &PageContext, problem: &Problem| {
+
+    let form_again = |ctx: &PageContext, problem: &Problem| {
         html! {
             section.narrow { h1 { (ctx.locale.t("email-verify")) } (alert(ctx, Some(problem))) }
         }
     };
-    result_page(&ctx, sent, "email-verification-sent", again)
+    result_page(&ctx, sent, "email-verification-sent", form_again)
 }
 
+/// Shows the message `done` after a success, and `form_again` after a problem with the form.
 fn result_page(
     ctx: &PageContext,
     outcome: Result<u64, Failure>,
     done: &str,
-    again: impl Fn(&PageContext, &Problem) -> Markup,
+    form_again: impl Fn(&PageContext, &Problem) -> Markup,
 ) -> PageResult {
     let problem = match outcome {
         Ok(_) => {
@@ -266,10 +303,11 @@ fn result_page(
                     (success_message(ctx, done))
                 }
             };
-            return Ok(shown(ctx, main, None));
+            return Ok(page(ctx, main, None));
         }
         Err(failure) => Problem::from(failure),
     };
+
     let is_about_the_form = matches!(
         problem.code(),
         Code::InvalidFields
@@ -280,17 +318,13 @@ fn result_page(
             | Code::EmailDomainRefused
     );
     if is_about_the_form {
-        Ok(shown(ctx, again(ctx, &problem), Some(&problem)))
+        Ok(page(ctx, form_again(ctx, &problem), Some(&problem)))
     } else {
         Err(problem.into())
     }
 }
 
-fn shown(
-    ctx: &PageContext,
-    main: Markup,
-    problem: Option<&Problem>,
-) -> axum::http::Response<axum::body::Body> {
+fn page(ctx: &PageContext, main: Markup, problem: Option<&Problem>) -> Response<Body> {
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     let page = Page::new(ctx.locale.t("letters"), NavItem::SignIn, main);
     page.status(status).show(ctx)
@@ -312,7 +346,7 @@ fn success_message(ctx: &PageContext, message: &str) -> Markup {
     }
 }
 
-fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Markup {
+fn forgotten_form(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
     let input = Input {
         name: "email",
@@ -323,6 +357,7 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
         hint: None,
         required: true,
     };
+
     html! {
         section.narrow {
             h1 { (locale.t("password-forgotten")) }
@@ -337,15 +372,16 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
     }
 }
 
-/// An invited member is greeted, and asked about their name; `is_shown` is their answer so far.
-fn new_password(
+/// An invited member is also greeted, and asked whether to be shown on the plan. `show_on_plan` is
+/// their answer so far.
+fn new_password_form(
     ctx: &PageContext,
     token: &str,
     link: Option<&PasswordLink>,
-    is_shown: bool,
+    show_on_plan: bool,
     problem: Option<&Problem>,
 ) -> Markup {
-    let invitee = link.filter(|it| it.is_invitation).map(|it| &it.user);
+    let invitee = link.filter(|link| link.is_invitation).map(|link| &link.user);
     let locale = &ctx.locale;
     let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
     let input = Input {
@@ -357,6 +393,7 @@ fn new_password(
         hint: Some(hint),
         required: true,
     };
+
     html! {
         section.narrow {
             @if let Some(user) = invitee {
@@ -371,7 +408,7 @@ fn new_password(
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
                 (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
-                @if let Some(email) = link.and_then(|it| it.user.email.as_ref()) {
+                @if let Some(email) = link.and_then(|link| link.user.email.as_ref()) {
                     // A password manager stores the password under this name.
                     label.field {
                         span { (locale.t("email")) }
@@ -379,7 +416,7 @@ fn new_password(
                     }
                 }
                 (input.show(ctx, problem))
-                @if invitee.is_some() { (welcome::question(ctx, is_shown)) }
+                @if invitee.is_some() { (welcome::question(ctx, show_on_plan)) }
                 button.main { (locale.t(if invitee.is_some() { "welcome-start" } else { "save" })) }
             }
             p { a href=(PASSWORD_RESET_PATH) { (locale.t("letter-again")) } }
@@ -387,7 +424,7 @@ fn new_password(
     }
 }
 
-fn verification(
+fn verification_form(
     ctx: &PageContext,
     token: &str,
     lead: Option<String>,

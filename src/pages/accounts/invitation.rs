@@ -10,13 +10,14 @@ use crate::shared::{
     layout::{NavItem, Page},
 };
 
-/// `None` if the visitor can register with this token.
+/// Returns the page that says why the invitation cannot be used, or `None` if the visitor can register with it.
 pub(super) async fn obstacle(
     ctx: &PageContext,
     token: &str,
 ) -> Result<Option<Response<Body>>, Failure> {
     let locale = &ctx.locale;
     let found = ctx.service().open_invite(token).await?;
+
     let sign_in = html! {
         p.actions {
             @if ctx.caller().is_some() { a.button.main href="/" { (locale.t("to-start")) } } @else {
@@ -25,6 +26,7 @@ pub(super) async fn obstacle(
             }
         }
     };
+
     let (title, main) = match (found, &ctx.visitor) {
         (None, _) => {
             ("problem-invite-invalid", html! { p.lead { (locale.t("invitation-dead")) } (sign_in) })
@@ -54,6 +56,7 @@ pub(super) async fn obstacle(
         ),
         (Some(_), _) => return Ok(None),
     };
+
     let main = html! { section.narrow #invitation { h1 { (locale.t(title)) } (main) } };
     Ok(Some(Page::new(locale.t(title), NavItem::SignIn, main).show(ctx)))
 }

@@ -12,9 +12,9 @@ use crate::{
 };
 
 /// The form, as a card of the profile.
-pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
+pub(crate) fn card(ctx: &PageContext, current: &Preferences) -> Markup {
     let locale = &ctx.locale;
-    let chosen = now.language.map(Language::from);
+    let chosen = current.language.map(Language::from);
     html! {
         section.card {
             h2 { (locale.t("notices")) }
@@ -25,11 +25,12 @@ pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
                     @for topic in topics() {
                         label.check {
                             input type="checkbox" name="topic" value=(topic.name())
-                                checked[!now.silent.contains(&topic)];
+                                checked[!current.silent.contains(&topic)];
                             span { (locale.t(&word(topic))) }
                         }
                     }
                 }
+
                 label.field {
                     span { (locale.t("language")) }
                     select name="language" {
@@ -43,19 +44,23 @@ pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
                         }
                     }
                 }
+
                 label.field {
                     span { (locale.t("notices-remind")) }
                     select name="reminder_minutes" {
-                        option value="" selected[now.reminder_minutes.is_none()] {
+                        option value="" selected[current.reminder_minutes.is_none()] {
                             (locale.t("notices-remind-never"))
                         }
-                        @for minutes in times(now.reminder_minutes) {
-                            option value=(minutes) selected[now.reminder_minutes == Some(minutes)] {
-                                (ahead(ctx, minutes))
+                        @for minutes in lead_times(current.reminder_minutes) {
+                            option value=(minutes)
+                                selected[current.reminder_minutes == Some(minutes)]
+                            {
+                                (lead_time_label(ctx, minutes))
                             }
                         }
                     }
                 }
+
                 button { (locale.t("save")) }
             }
         }
@@ -69,13 +74,13 @@ fn topics() -> impl Iterator<Item = Topic> {
 }
 
 /// Returns the reminder lead times in minutes: the standard choices, plus the user's current value.
-fn times(now: Option<u16>) -> BTreeSet<u16> {
+fn lead_times(current: Option<u16>) -> BTreeSet<u16> {
     let offered = [15, 30, 60, 120, 1_440];
-    offered.into_iter().chain(now).collect()
+    offered.into_iter().chain(current).collect()
 }
 
 /// Formats a number of minutes, in hours if it is a whole number of hours.
-fn ahead(ctx: &PageContext, minutes: u16) -> String {
+fn lead_time_label(ctx: &PageContext, minutes: u16) -> String {
     let locale = &ctx.locale;
     if minutes.is_multiple_of(60) {
         locale.t_with("notices-remind-hours", &[("count", (minutes / 60).into())])
@@ -95,6 +100,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     let wanted = form.all("topic");
     let is_silent = |topic: &Topic| !wanted.iter().any(|name| name == topic.name());
     let silent: BTreeSet<Topic> = topics().filter(is_silent).collect();
+
     let language = Language::parse(&form.text("language"));
     let minutes = form.optional("reminder_minutes").map(|typed| {
         let minutes = text::parse_number(&typed, MIN_REMINDER_MINUTES..=MAX_REMINDER_MINUTES);
@@ -105,6 +111,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         silent,
         reminder_minutes: minutes.transpose()?,
     };
+
     let keyed = form.write();
     let service = ctx.service();
     let call = || service.set_preferences(&caller, &keyed, preferences.clone());

@@ -13,6 +13,7 @@ pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
     let privacy = user.privacy();
     let shown_hint =
         if user.display_name.is_some() { "privacy-shown-hint" } else { "privacy-shown-needs-name" };
+
     html! {
         section.card #privacy {
             h2 { (locale.t("privacy")) }
@@ -24,12 +25,14 @@ pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
                     span { (locale.t("privacy-shown")) }
                 }
                 p.hint #about-shown { (locale.t(shown_hint)) }
+
                 label.check {
                     input type="checkbox" name="bookable_by_others" value="yes"
                         checked[privacy.bookable_by_others] aria-describedby="about-bookable";
                     span { (locale.t("privacy-bookable")) }
                 }
                 p.hint #about-bookable { (locale.t("privacy-bookable-hint")) }
+
                 button { (locale.t("save")) }
             }
         }
@@ -43,6 +46,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         show_on_plan: Some(form.optional("show_on_plan").is_some()),
         bookable_by_others: Some(form.optional("bookable_by_others").is_some()),
     };
+
     let keyed = form.write();
     let call = || ctx.service().change_profile(&caller, &keyed, change.clone(), None);
     match write(call).await.0 {

@@ -13,7 +13,10 @@ use mesto_api::{
 };
 use mesto_booking::{Refusal, accounts::account::User, text::TimeZoneName};
 use mesto_service::{
-    Failure, accounts::sessions::Sessions, limits::PASSWORD_CHARS_MIN, mail::PASSWORD_RESET_PATH,
+    Failure,
+    accounts::{sessions::Sessions, sso::sign_in::SignInMethods},
+    limits::PASSWORD_CHARS_MIN,
+    mail::PASSWORD_RESET_PATH,
 };
 
 use super::{notifications, privacy, sso};
@@ -41,11 +44,14 @@ struct FormResult<'a> {
 }
 
 pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let done = query.as_deref().and_then(|query| query.strip_prefix("done="));
-    let done = done.filter(|done| matches!(*done, "name" | "password" | "calendar"));
+    let done = query
+        .as_deref()
+        .and_then(|query| query.strip_prefix("done="))
+        .filter(|done| matches!(*done, "name" | "password" | "calendar"));
     page(&ctx, FormResult::default(), done).await
 }
 
+/// Renders the profile. `done` names the change that the banner confirms.
 async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
@@ -55,32 +61,17 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> Pa
     let has_password = read(|consistency| service.has_password(&caller, consistency)).await?;
     let methods = sso::methods(ctx).await?;
     let is_only_admin = service.is_only_admin(&caller).await?;
+
     let locale = &ctx.locale;
-    let problem = sent.name.map(|(problem, _)| problem);
-    let problem = problem.or(sent.password).or(sent.erase);
-    let status = problem.map(|problem| problem.code().status());
     let main = html! {
         h1 { (locale.t("nav-profile")) }
         @if let Some(done) = done {
             div.banner.done role="status" { strong { (locale.t(&format!("profile-done-{done}"))) } }
         }
+
         div.cards.flow {
             (name_card(ctx, &user.indexed.value, sent.name))
-            section.card {
-                h2 { (locale.t("password")) }
-                @if !methods.passwords {
-                    p { (locale.t("sso-only")) }
-                } @else if has_password.indexed.value {
-                    (password_form(ctx, sent.password))
-                } @else {
-                    p {
-                        (locale.t("sso-no-password")) " "
-                        a href=(PASSWORD_RESET_PATH) { (locale.t("sso-set-password")) }
-                    }
-                }
-                (sso::buttons(ctx, &methods, "/profile"))
-                p { a href="/profile/security" { (locale.t("security")) } }
-            }
+            (password_card(ctx, &methods, has_password.indexed.value, sent.password))
             (sessions_card(ctx, &sessions.indexed.value))
             (calendar_card(ctx, sent.calendar))
             (crate::meetings::room_feed::list(ctx).await?)
@@ -89,9 +80,12 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> Pa
             (data_card(ctx, sent.erase, is_only_admin))
         }
     };
-    let page = Page::new(locale.t("nav-profile"), NavItem::Profile, main);
-    let page = page.once(sent.calendar.is_some());
-    let page = page.at_index(user.indexed.index, user.stale);
+
+    let problem = sent.name.map(|(problem, _)| problem).or(sent.password).or(sent.erase);
+    let status = problem.map(|problem| problem.code().status());
+    let page = Page::new(locale.t("nav-profile"), NavItem::Profile, main)
+        .once(sent.calendar.is_some())
+        .at_index(user.indexed.index, user.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
@@ -108,6 +102,7 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
         hint: Some(locale.t("name-hint")),
         required: false,
     };
+
     html! {
         section.card {
             h2 { (locale.t("profile-you")) }
@@ -119,15 +114,44 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
                     button.small { (locale.t("email-verify-ask")) }
                 }
             }
+
             form.stack method="post" action="/profile/name" data-send {
                 (ctx.hidden_fields())
                 (input.show(ctx, problem))
                 button { (locale.t("save")) }
             }
+
             details #change-email {
                 summary { (locale.t("email-change")) }
                 (super::email_change::form(ctx, "", None))
             }
+        }
+    }
+}
+
+fn password_card(
+    ctx: &PageContext,
+    methods: &SignInMethods,
+    has_password: bool,
+    problem: Option<&Problem>,
+) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        section.card {
+            h2 { (locale.t("password")) }
+            @if !methods.passwords {
+                p { (locale.t("sso-only")) }
+            } @else if has_password {
+                (password_form(ctx, problem))
+            } @else {
+                p {
+                    (locale.t("sso-no-password")) " "
+                    a href=(PASSWORD_RESET_PATH) { (locale.t("sso-set-password")) }
+                }
+            }
+
+            (sso::buttons(ctx, methods, "/profile"))
+            p { a href="/profile/security" { (locale.t("security")) } }
         }
     }
 }
@@ -144,6 +168,7 @@ fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
         required: true,
     };
     let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
+
     html! {
         (alert(ctx, problem))
         form.stack method="post" action="/profile/password" {
@@ -158,12 +183,13 @@ fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
 
 fn sessions_card(ctx: &PageContext, sessions: &Sessions) -> Markup {
     let locale = &ctx.locale;
-    // A session is of no space; its times are shown in UTC, and said to be.
+    // A session belongs to no space, so its times are shown in UTC and labelled as such.
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let shown = |at| {
+    let format_time = |at| {
         let date = locale.short_date(dates::local_date(at, &utc));
         format!("{date}, {} UTC", locale.time(at, &utc))
     };
+
     html! {
         section.card {
             h2 { (locale.t("sessions")) }
@@ -179,12 +205,13 @@ fn sessions_card(ctx: &PageContext, sessions: &Sessions) -> Markup {
                         span.fine {
                             (locale.t_with(
                                 "session-since",
-                                &[("at", shown(session.created_at).into())],
+                                &[("at", format_time(session.created_at).into())],
                             ))
                         }
                     }
                 }
             }
+
             div.actions {
                 form method="post" action="/sign-out" {
                     (ctx.hidden_fields())
@@ -214,6 +241,7 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
                     p { (locale.t("calendar-secret")) }
                 }
             }
+
             div.actions {
                 form method="post" action="/profile/calendar" {
                     (ctx.hidden_fields())
@@ -235,6 +263,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
             h2 { (locale.t("my-data")) }
             (alert(ctx, problem))
             p { a.button href="/profile/export" download="mesto.json" { (locale.t("export")) } }
+
             details {
                 summary.grave { (locale.t("erase")) }
                 p { (locale.t("erase-why")) (crate::memberships::lines::names_kept(ctx)) }
@@ -274,6 +303,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
             return page(&ctx, sent, None).await;
         }
     };
+
     let keyed = form.write();
     let service = ctx.service();
     let call = || service.change_profile(&caller, &keyed, change.clone(), None);
@@ -303,6 +333,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
         }
         Err(failure) => Err(failure),
     };
+
     match changed {
         // A user who changes the password may fear that this browser's session was copied.
         Ok(_) => {
@@ -311,11 +342,11 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
         }
         Err(failure) => {
             let problem = Problem::from(failure);
-            let about_it = matches!(
+            let is_about_the_form = matches!(
                 problem.code(),
                 Code::InvalidFields | Code::BadCredentials | Code::TooManyAttempts
             );
-            if !about_it {
+            if !is_about_the_form {
                 return Err(problem.into());
             }
             let sent = FormResult { password: Some(&problem), ..FormResult::default() };
@@ -324,7 +355,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
     }
 }
 
-/// Makes an address for calendar programs, and shows it this once.
+/// Opens a calendar feed, and shows its address this once.
 pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
@@ -340,7 +371,7 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
-/// Closes the calendar.
+/// Closes the user's calendar feed.
 pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
@@ -383,6 +414,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
         let sent = FormResult { erase: Some(&problem), ..FormResult::default() };
         return page(&ctx, sent, None).await;
     }
+
     let keyed = form.write();
     let call = || ctx.service().erase(&caller, &keyed);
     match write(call).await.0 {

@@ -52,9 +52,8 @@ async fn page(ctx: &PageContext, result: FormResult<'_>) -> PageResult {
     let service = ctx.service();
     let factor = read(|consistency| service.second_factor(&caller, consistency)).await?;
     let tokens = read(|consistency| service.api_tokens(&caller, consistency)).await?;
+
     let locale = &ctx.locale;
-    let problem = result.factor_problem.or(result.token_problem);
-    let status = problem.map(|problem| problem.code().status());
     let main = html! {
         div.page-head {
             h1 { (locale.t("security")) }
@@ -65,9 +64,14 @@ async fn page(ctx: &PageContext, result: FormResult<'_>) -> PageResult {
             (tokens_card(ctx, &tokens.indexed.value, &result))
         }
     };
-    let secret = result.factor.is_some() || result.recovery.is_some() || result.token.is_some();
-    let page = Page::new(locale.t("security"), NavItem::Profile, main).once(secret);
-    let page = page.at_index(factor.indexed.index, factor.stale);
+
+    let problem = result.factor_problem.or(result.token_problem);
+    let status = problem.map(|problem| problem.code().status());
+    let shows_secret =
+        result.factor.is_some() || result.recovery.is_some() || result.token.is_some();
+    let page = Page::new(locale.t("security"), NavItem::Profile, main)
+        .once(shows_secret)
+        .at_index(factor.indexed.index, factor.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
@@ -84,6 +88,7 @@ fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) ->
                     ul.codes { @for code in codes { li { code { (code.reveal()) } } } }
                 }
             }
+
             @if factor.enabled {
                 p { (locale.t_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
                 form method="post" action="/profile/factor/remove" {
@@ -91,42 +96,48 @@ fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) ->
                     button.quiet { (locale.t("factor-remove")) }
                 }
             } @else {
-                p { (locale.t("factor-why")) }
-                @if let Some(new) = result.factor {
-                    p { (locale.t("factor-secret")) }
-                    div.factor-key {
-                        div.qr role="img" aria-label=(locale.t("factor-qr")) {
-                            (PreEscaped(qr_svg(new.uri.reveal())))
-                        }
-                        div {
-                            p { code.secret { (in_fours(new.secret.reveal())) } }
-                            p { a href=(new.uri.reveal()) { (locale.t("factor-open-app")) } }
-                        }
-                    }
-                }
-                @if result.factor.is_some() || factor.pending {
-                    form.stack method="post" action="/profile/factor/confirm" {
-                        (ctx.hidden_fields())
-                        (code_input(ctx).show(ctx, result.factor_problem))
-                        button.main { (locale.t("factor-confirm")) }
-                    }
-                }
-                form method="post" action="/profile/factor" {
-                    (ctx.hidden_fields())
-                    button {
-                        (locale.t(if result.factor.is_some() {
-                            "factor-anew"
-                        } else {
-                            "factor-set-up"
-                        }))
-                    }
-                }
+                (factor_setup(ctx, factor, result))
             }
         }
     }
 }
 
-/// A key as people type it off: in groups of four. Apps leave the spaces out.
+/// The steps that turn the second factor on: the key if it is new, and the form that confirms it.
+fn factor_setup(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        p { (locale.t("factor-why")) }
+        @if let Some(new) = result.factor {
+            p { (locale.t("factor-secret")) }
+            div.factor-key {
+                div.qr role="img" aria-label=(locale.t("factor-qr")) {
+                    (PreEscaped(qr_svg(new.uri.reveal())))
+                }
+                div {
+                    p { code.secret { (in_fours(new.secret.reveal())) } }
+                    p { a href=(new.uri.reveal()) { (locale.t("factor-open-app")) } }
+                }
+            }
+        }
+
+        @if result.factor.is_some() || factor.pending {
+            form.stack method="post" action="/profile/factor/confirm" {
+                (ctx.hidden_fields())
+                (code_input(ctx).show(ctx, result.factor_problem))
+                button.main { (locale.t("factor-confirm")) }
+            }
+        }
+
+        form method="post" action="/profile/factor" {
+            (ctx.hidden_fields())
+            button {
+                (locale.t(if result.factor.is_some() { "factor-anew" } else { "factor-set-up" }))
+            }
+        }
+    }
+}
+
+/// Splits a key into groups of four characters, for typing it in. Apps ignore the spaces.
 fn in_fours(key: &str) -> String {
     let mut grouped = String::with_capacity(key.len() * 5 / 4);
     for (at, character) in key.chars().enumerate() {
@@ -162,10 +173,13 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
         hint: None,
         required: true,
     };
+
+    // A new form has every scope ticked, and a refused one keeps what was sent.
     let is_ticked = |scope: &str| {
         let sent = result.refused.map(|form| form.all("scope"));
-        sent.is_none_or(|sent| sent.iter().any(|own| own == scope))
+        sent.is_none_or(|sent| sent.iter().any(|name| name == scope))
     };
+
     html! {
         section.card {
             h2 { (locale.t("tokens")) }
@@ -180,32 +194,11 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
                     p { (locale.t("token-once")) }
                 }
             }
+
             ul.sessions {
-                @for token in tokens {
-                    li {
-                        strong { (token.name) " …" (token.last_four.as_str()) }
-                        span.fine {
-                            (locale.t_with(
-                                "token-until",
-                                &[(
-                                    "date",
-                                    locale
-                                        .short_date(dates::local_date(token.expires_at, &utc))
-                                        .into(),
-                                )],
-                            ))
-                        }
-                        form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
-                            (ctx.hidden_fields())
-                            button.quiet.small
-                                aria-label={ (locale.t("token-revoke")) " " (token.name) }
-                            {
-                                (locale.t("token-revoke"))
-                            }
-                        }
-                    }
-                }
+                @for token in tokens { (token_item(ctx, token, &utc)) }
             }
+
             form.stack method="post" action="/profile/tokens" {
                 (ctx.hidden_fields())
                 (name.show(ctx, result.token_problem))
@@ -220,6 +213,23 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
                     }
                 }
                 button { (locale.t("token-make")) }
+            }
+        }
+    }
+}
+
+fn token_item(ctx: &PageContext, token: &ApiToken, zone: &TimeZoneName) -> Markup {
+    let locale = &ctx.locale;
+    let expires_on = locale.short_date(dates::local_date(token.expires_at, zone));
+    html! {
+        li {
+            strong { (token.name) " …" (token.last_four.as_str()) }
+            span.fine { (locale.t_with("token-until", &[("date", expires_on.into())])) }
+            form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
+                (ctx.hidden_fields())
+                button.quiet.small aria-label={ (locale.t("token-revoke")) " " (token.name) } {
+                    (locale.t("token-revoke"))
+                }
             }
         }
     }
@@ -240,13 +250,15 @@ pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
-/// Turns it on, and shows the recovery codes.
+/// Turns the second factor on, and shows the recovery codes.
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let (keyed, code) = (form.write(), form.text("code"));
+    let keyed = form.write();
+    let code = form.text("code");
     let code = code.trim();
     let service = ctx.service();
     let call = || service.confirm_second_factor(&caller, &keyed, code);
+
     match write(call).await.0 {
         Ok(indexed) => {
             let result = FormResult { recovery: Some(&indexed.value), ..FormResult::default() };
@@ -254,14 +266,13 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
         }
         Err(failure) => {
             // A user who mistyped the code or the key sees the key again. If the key can no longer be shown, setup starts over.
-            let shown = ctx.service().unconfirmed_second_factor(&caller).await;
-            let shown = shown.ok().flatten();
-            factor_failed(&ctx, &form, failure, shown.as_ref()).await
+            let factor = service.unconfirmed_second_factor(&caller).await.ok().flatten();
+            factor_failed(&ctx, &form, failure, factor.as_ref()).await
         }
     }
 }
 
-/// Turns it off.
+/// Turns the second factor off.
 pub(crate) async fn remove(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
@@ -273,6 +284,8 @@ pub(crate) async fn remove(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
+/// Shows the failure in the factor's card, or on the error page if sending the form again may
+/// help.
 async fn factor_failed(
     ctx: &PageContext,
     form: &Form,
@@ -290,13 +303,13 @@ async fn factor_failed(
 /// Makes a token for a program, and shows it.
 pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let scopes = form.all("scope").iter();
-    let scopes = scopes.filter_map(|name| {
-        let mut known = SCOPES.iter().filter(|(own, _)| own == name);
-        known.next().map(|(_, scope)| *scope)
-    });
+    let scopes = form
+        .all("scope")
+        .iter()
+        .filter_map(|name| SCOPES.iter().find(|(known, _)| known == name).map(|(_, scope)| *scope));
     let wanted =
         NewTokenBody { name: form.text("name"), scopes: scopes.collect(), expires_in_days: None };
+
     let made = match wanted.parse() {
         Ok(wanted) => {
             let keyed = form.write();
@@ -306,6 +319,7 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
         }
         Err(failure) => Err(failure),
     };
+
     match made {
         Ok(indexed) => {
             let result = FormResult { token: Some(&indexed.value.1), ..FormResult::default() };
@@ -326,7 +340,7 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
-/// Makes a token worthless.
+/// Revokes an API token.
 pub(crate) async fn revoke_token(
     ctx: PageContext,
     Path(id): Path<String>,

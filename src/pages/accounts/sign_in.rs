@@ -3,8 +3,9 @@
 use std::net::IpAddr;
 
 use axum::{
+    body::Body,
     extract::RawQuery,
-    http::{HeaderValue, StatusCode},
+    http::{Response, StatusCode},
 };
 use maud::html;
 use mesto_api::{
@@ -12,8 +13,7 @@ use mesto_api::{
     extract::{ClientAddress, ClientName},
     problem::{Code, Problem},
 };
-use mesto_booking::ids::UserId;
-use mesto_booking::text::Email;
+use mesto_booking::{ids::UserId, text::Email};
 use mesto_service::{
     Context, Failure, Write,
     accounts::{passwords::Password, sessions::SignedIn, sign_in::SignInRequest},
@@ -21,8 +21,7 @@ use mesto_service::{
     mail::PASSWORD_RESET_PATH,
 };
 
-use super::sso;
-use super::welcome;
+use super::{sso, welcome};
 use crate::{
     PageResult,
     shared::{
@@ -37,9 +36,8 @@ use crate::{
 
 /// Returns the path to redirect to afterwards.
 pub(super) fn next_of(query: Option<&str>) -> String {
-    let pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
-    let mut next = pairs.filter(|(name, _)| name == "next");
-    let next = next.next().map(|(_, value)| value.into_owned());
+    let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
+    let next = pairs.find(|(name, _)| name == "next").map(|(_, value)| value);
     next.as_deref().and_then(links::own).unwrap_or("/").to_owned()
 }
 
@@ -64,6 +62,7 @@ async fn sign_in_page(
     if !methods.passwords {
         return Ok(sso::without_passwords(ctx, &methods, next, problem));
     }
+
     let locale = &ctx.locale;
     let input = |name, label: &str, kind, complete| Input {
         name,
@@ -75,23 +74,26 @@ async fn sign_in_page(
         required: true,
     };
     let code_wanted = problem.is_some_and(|problem| wants_code(problem.code()));
+
     // A page never contains the typed password. If a script still has it, the script refills it and asks only for the code.
-    let known = html! {
+    let credentials = html! {
         (input("email", "email", "email", "username").show(ctx, problem))
         (Input {
             hint: code_wanted.then(|| locale.t("password-once-more")),
             ..input("password", "password", "password", "current-password")
         }.show_at(ctx, problem, code_wanted))
     };
+
     let main = html! {
         section.narrow {
             h1 { (locale.t("sign-in")) }
             (alert(ctx, problem))
             (sso::buttons(ctx, &methods, next))
+
             form.stack method="post" action="/sign-in" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="next" value=(next);
-                @if code_wanted { div.stack data-typed { (known) } } @else { (known) }
+                @if code_wanted { div.stack data-typed { (credentials) } } @else { (credentials) }
                 @if code_wanted {
                     (Input {
                         value: String::new(),
@@ -102,6 +104,7 @@ async fn sign_in_page(
                 }
                 button.main { (locale.t("sign-in")) }
             }
+
             p { a href=(PASSWORD_RESET_PATH) { (locale.t("password-forgotten")) } }
             p {
                 (locale.t("no-account")) " "
@@ -109,6 +112,7 @@ async fn sign_in_page(
             }
         }
     };
+
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(Page::new(locale.t("sign-in"), NavItem::SignIn, main).status(status).show(ctx))
 }
@@ -127,6 +131,7 @@ pub(crate) async fn sign_in(
         password: form.text("password"),
         code: form.optional("code"),
     };
+
     let opened = match credentials.parse(label) {
         Ok(wanted) => {
             let key = form.write().key;
@@ -136,6 +141,7 @@ pub(crate) async fn sign_in(
         }
         Err(failure) => Err(failure),
     };
+
     match opened {
         Ok(session) => {
             close_replaced_session(&ctx, &session.value).await;
@@ -154,25 +160,23 @@ pub(crate) async fn sign_in(
 
 /// Closes the session that a browser had before it signed in again.
 pub(super) async fn close_replaced_session(ctx: &PageContext, new: &SignedIn) {
-    let (service, Some(old)) = (ctx.service(), ctx.caller()) else {
+    let Some(old) = ctx.caller() else {
         return;
     };
+
     // A retry of a sign-in carries the session that it has opened.
-    let new = service.authenticate(new.access_token.reveal()).await;
-    if new.is_ok_and(|new| new.by != old.by)
+    let service = ctx.service();
+    let new_caller = service.authenticate(new.access_token.reveal()).await;
+    if new_caller.is_ok_and(|caller| caller.by != old.by)
         && let Err(failure) = service.sign_out(old, &Write::unkeyed(&ctx.context)).await
     {
         tracing::warn!(?failure, "a session was left open at sign-in");
     }
 }
 
-pub(super) fn opened_session(
-    ctx: &PageContext,
-    session: &SignedIn,
-    next: &str,
-) -> axum::http::Response<axum::body::Body> {
-    let cookies: Vec<HeaderValue> = ctx.session_cookies(session);
-    redirect(next, cookies)
+/// Redirects to `next` with the cookies of the new session.
+pub(super) fn opened_session(ctx: &PageContext, session: &SignedIn, next: &str) -> Response<Body> {
+    redirect(next, ctx.session_cookies(session))
 }
 
 /// Whether a problem is best said above the form that was sent.
@@ -211,6 +215,7 @@ pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -
         |name| links::parameter(query.as_deref().unwrap_or_default(), name).unwrap_or_default();
     let email = parameter("email");
     let invite = parameter("invite");
+
     if !invite.is_empty() {
         if let Some(page) = super::invitation::obstacle(&ctx, &invite).await? {
             return Ok(page);
@@ -218,20 +223,32 @@ pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -
     } else if ctx.caller().is_some() {
         return Ok(redirect(&next, Vec::new()));
     }
-    register_page(&ctx, &next, (&email, "", &invite, false), None).await
+
+    let values =
+        RegistrationValues { email: &email, name: "", invite: &invite, show_on_plan: false };
+    register_page(&ctx, &next, values, None).await
+}
+
+/// The values that the registration form is filled in with.
+struct RegistrationValues<'a> {
+    email: &'a str,
+    name: &'a str,
+    invite: &'a str,
+    show_on_plan: bool,
 }
 
 async fn register_page(
     ctx: &PageContext,
     next: &str,
-    (email, name, invite, is_shown): (&str, &str, &str, bool),
+    RegistrationValues { email, name, invite, show_on_plan }: RegistrationValues<'_>,
     problem: Option<&Problem>,
 ) -> PageResult {
     let mut methods = sso::methods(ctx).await?;
-    methods.invite = Some(invite.to_owned()).filter(|it| !it.is_empty());
+    methods.invite = if invite.is_empty() { None } else { Some(invite.to_owned()) };
     if !methods.passwords {
         return Ok(sso::without_passwords(ctx, &methods, next, problem));
     }
+
     let locale = &ctx.locale;
     let input = |name, label: &str, kind, complete, value: &str| Input {
         name,
@@ -242,7 +259,7 @@ async fn register_page(
         hint: None,
         required: true,
     };
-    let name = Input {
+    let display_name = Input {
         required: false,
         hint: Some(locale.t("name-hint")),
         ..input("display_name", "name", "text", "name", name)
@@ -251,6 +268,7 @@ async fn register_page(
         hint: Some(locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())])),
         ..input("password", "password", "password", "new-password", "")
     };
+
     let main = html! {
         section.narrow {
             h1.user-text {
@@ -262,13 +280,14 @@ async fn register_page(
             }
             (alert(ctx, problem))
             (sso::buttons(ctx, &methods, next))
+
             form.stack method="post" action="/register" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="next" value=(next);
                 (input("email", "email", "email", "email", email).show(ctx, problem))
-                (name.show(ctx, problem))
+                (display_name.show(ctx, problem))
                 (password.show(ctx, problem))
-                (welcome::question(ctx, is_shown))
+                (welcome::question(ctx, show_on_plan))
                 details
                     open[!invite.is_empty()
                         || problem.is_some_and(|problem| wants_invitation(problem.code()))]
@@ -279,12 +298,14 @@ async fn register_page(
                 }
                 button.main { (locale.t("register")) }
             }
+
             p {
                 (locale.t("have-account")) " "
                 a href={ "/sign-in?next=" (links::encoded(next)) } { (locale.t("sign-in")) }
             }
         }
     };
+
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(Page::new(locale.t("register"), NavItem::SignIn, main).status(status).show(ctx))
 }
@@ -301,50 +322,64 @@ pub(crate) async fn register(
     ClientName(label): ClientName,
     form: Form,
 ) -> PageResult {
-    let email = form.text("email");
-    let name = form.text("display_name");
-    let invite = form.text("invite");
     let next = form.text("next");
     let next = links::own(&next).unwrap_or("/");
-    match registered(&ctx, address, &form).await {
-        Ok((user, email, password)) => {
-            let context: &Context = &ctx.context;
-            let wanted = SignInRequest { email, password, code: None, label };
-            let key = form.write().key;
-            let service = ctx.service();
-            let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
-            let session = write(call).await.0.map_err(Failure::after)?;
-            welcome::store_choices(&ctx, &session.value, &form).await;
-            // Only now is the language of the email known.
-            service.send_needed_verification(context, user).await;
-            Ok(opened_session(&ctx, &session.value, next))
-        }
-        Err(failure) => {
-            let problem = Problem::from(failure);
-            if is_about_the_form(problem.code()) {
-                let typed = (&*email, &*name, &*invite, form.optional("show_on_plan").is_some());
-                register_page(&ctx, next, typed, Some(&problem)).await
-            } else {
-                Err(problem.into())
-            }
-        }
-    }
+
+    let (user, email, password) = match create_account(&ctx, address, &form).await {
+        Ok(account) => account,
+        Err(failure) => return registration_failed(&ctx, next, &form, failure).await,
+    };
+
+    let context: &Context = &ctx.context;
+    let wanted = SignInRequest { email, password, code: None, label };
+    let key = form.write().key;
+    let service = ctx.service();
+    let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
+    let session = write(call).await.0.map_err(Failure::after)?;
+
+    welcome::store_choices(&ctx, &session.value, &form).await;
+    // Only now is the language of the email known.
+    service.send_needed_verification(context, user).await;
+    Ok(opened_session(&ctx, &session.value, next))
 }
 
-async fn registered(
+/// Shows the registration form again with what was typed, unless the form is not at fault.
+async fn registration_failed(
+    ctx: &PageContext,
+    next: &str,
+    form: &Form,
+    failure: Failure,
+) -> PageResult {
+    let problem = Problem::from(failure);
+    if !is_about_the_form(problem.code()) {
+        return Err(problem.into());
+    }
+
+    let values = RegistrationValues {
+        email: &form.text("email"),
+        name: &form.text("display_name"),
+        invite: &form.text("invite"),
+        show_on_plan: form.optional("show_on_plan").is_some(),
+    };
+    register_page(ctx, next, values, Some(&problem)).await
+}
+
+/// Makes the account. Returns its id, and the credentials to sign it in with.
+async fn create_account(
     ctx: &PageContext,
     address: IpAddr,
     form: &Form,
 ) -> Result<(UserId, Email, Password), Failure> {
-    let account = NewUser {
+    let body = NewUser {
         email: form.text("email"),
         password: form.text("password"),
         display_name: form.optional("display_name"),
         invite: form.optional("invite"),
     };
-    let account = account.parse()?;
+    let account = body.parse()?;
     let email = account.email.clone();
     let password = account.password.clone();
+
     let key = form.write().key;
     let call = || ctx.service().register(&ctx.context, key.as_ref(), address, account.clone());
     Ok((write(call).await.0?.value.id, email, password))
@@ -359,6 +394,7 @@ pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
             tracing::warn!(?failure, "a session was left open at sign-out");
         }
     }
+
     let next = form.text("next");
     Ok(redirect(links::own(&next).unwrap_or("/"), ctx.sign_out_cookies()))
 }

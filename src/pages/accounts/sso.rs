@@ -47,19 +47,16 @@ pub(super) async fn methods(ctx: &PageContext) -> Result<SignInMethods, Failure>
 
 /// A button for each provider.
 pub(super) fn buttons(ctx: &PageContext, methods: &SignInMethods, next: &str) -> Markup {
+    let link = |number| {
+        let invite = methods.invite.clone().unwrap_or_default();
+        links::with_given(&sign_in_path(number), [("next", next.to_owned()), ("invite", invite)])
+    };
+
     html! {
         @if !methods.providers.is_empty() {
             div.stack.providers {
                 @for (number, name) in &methods.providers {
-                    a.button.main[!methods.passwords]
-                        href=(links::with_given(
-                            &sign_in_path(*number),
-                            [
-                                ("next", next.to_owned()),
-                                ("invite", methods.invite.clone().unwrap_or_default()),
-                            ],
-                        ))
-                    {
+                    a.button.main[!methods.passwords] href=(link(*number)) {
                         (ctx.locale
                             .t_with("sso-sign-in-with", &[("name", name.to_string().into())]))
                     }
@@ -90,7 +87,7 @@ pub(super) fn without_passwords(
         .show(ctx)
 }
 
-fn number(text: &str) -> Result<u8, Failure> {
+fn provider_number(text: &str) -> Result<u8, Failure> {
     text.parse().map_err(|_| Failure::NotFound("identity provider"))
 }
 
@@ -103,21 +100,21 @@ pub(crate) async fn begin(
     let next = next_of(query.as_deref());
     let origin = ctx.origin();
     let invite = links::parameter(query.as_deref().unwrap_or_default(), "invite");
-    match ctx
-        .service()
-        .begin_provider_sign_in(number(&provider)?, &origin, &next, invite.as_deref())
-        .await
-    {
+    let number = provider_number(&provider)?;
+
+    match ctx.service().begin_provider_sign_in(number, &origin, &next, invite.as_deref()).await {
         Ok((started, url)) => Ok(redirect(&url, vec![cookie(&ctx, &started).await?])),
         Err(stopped) => stopped_page(&ctx, &next, stopped),
     }
 }
 
+/// The cookie that carries a started sign-in to the callback.
 async fn cookie(ctx: &PageContext, started: &Started) -> Result<HeaderValue, Failure> {
     let value = ctx.service().sign_in_cookie(&ctx.context, started).await?;
     Ok(ctx.cookie(COOKIE, value.reveal(), SIGN_IN_TTL_S))
 }
 
+/// The sign-in that this browser has started, from its cookie.
 async fn started(ctx: &PageContext, headers: &HeaderMap) -> Result<Option<Started>, Failure> {
     let cookie = ctx.sent_cookie(headers, COOKIE).unwrap_or_default();
     ctx.service().started_sign_in(cookie).await
@@ -132,7 +129,7 @@ pub(crate) async fn callback(
     headers: HeaderMap,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let number = number(&provider)?;
+    let number = provider_number(&provider)?;
     let Some(mut started) = started(&ctx, &headers).await? else {
         // The Back button leads here after a sign-in.
         if ctx.caller().is_some() {
@@ -140,6 +137,7 @@ pub(crate) async fn callback(
         }
         return stopped_page(&ctx, "/", Stopped::Expired);
     };
+
     let parameter = |name| links::parameter(query.as_deref().unwrap_or_default(), name);
     let callback = Callback {
         state: parameter("state").unwrap_or_default(),
@@ -154,6 +152,7 @@ pub(crate) async fn callback(
     {
         return stopped_page(&ctx, &started.next, stopped);
     }
+
     let refresh_token = SecretToken::random(service.entropy());
     finish(&ctx, &started, &SignInAttempt { label, code: None, refresh_token }).await
 }
@@ -173,6 +172,7 @@ pub(crate) async fn code(
     finish(&ctx, &started, &SignInAttempt { label, code, refresh_token }).await
 }
 
+/// Opens the session, or asks for the code of the second factor.
 async fn finish(ctx: &PageContext, started: &Started, attempt: &SignInAttempt) -> PageResult {
     let call = || Box::pin(ctx.service().finish_provider_sign_in(&ctx.context, started, attempt));
     match write(call).await.0 {
@@ -218,6 +218,7 @@ fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Respon
         hint: Some(locale.t("code-hint")),
         required: true,
     };
+
     let main = html! {
         section.narrow {
             h1 { (locale.t("sign-in")) }
@@ -230,15 +231,19 @@ fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Respon
             p { a href=(start_over) { (locale.t("sso-start-over")) } }
         }
     };
+
     let status = problem.map(|problem| problem.code().status());
     Page::new(locale.t("sign-in"), NavItem::SignIn, main)
         .status(status.unwrap_or_default())
         .show(ctx)
 }
 
+/// The page that says why a sign-in did not go through.
 fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
     let locale = &ctx.locale;
     let start_over = start_over(ctx, next);
+
+    // `detail` is the technical cause, which only an administrator sees.
     let mut detail = None;
     let mut address = None;
     let mut suggests_trust = false;
@@ -254,7 +259,11 @@ fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
         Stopped::Cancelled => (StatusCode::FORBIDDEN, "sso-cancelled"),
         Stopped::NoAddress(cause) => {
             suggests_trust = cause.yields_to_trust();
-            tracing::warn!(request_id = %ctx.context.request_id, %cause, "an identity provider vouched for no email address");
+            tracing::warn!(
+                request_id = %ctx.context.request_id,
+                %cause,
+                "an identity provider vouched for no email address"
+            );
             detail = ctx.admin().is_ok().then(|| cause.to_string());
             (StatusCode::FORBIDDEN, "sso-unverified")
         }
@@ -265,11 +274,16 @@ fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
         Stopped::Denied(Denial::OtherIdentity) => (StatusCode::FORBIDDEN, "sso-other-identity"),
         // Not 502: a proxy would take that for a dead node, and anybody can cause it with a made-up code.
         Stopped::Provider(error) => {
-            tracing::warn!(request_id = %ctx.context.request_id, %error, "a sign-in through an identity provider failed");
+            tracing::warn!(
+                request_id = %ctx.context.request_id,
+                %error,
+                "a sign-in through an identity provider failed"
+            );
             detail = ctx.admin().is_ok().then(|| error.to_string());
             (StatusCode::FAILED_DEPENDENCY, "sso-provider-failed")
         }
     };
+
     let main = html! {
         section.narrow {
             h1 { (locale.t("sso-failed")) }
@@ -285,5 +299,6 @@ fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
             p.fine { (locale.t("request-id")) " " code { (ctx.context.request_id) } }
         }
     };
+
     Ok(Page::new(locale.t("sso-failed"), NavItem::SignIn, main).status(status).show(ctx))
 }

@@ -16,7 +16,7 @@ pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
     }
 }
 
-/// Nobody is shown without having ticked this.
+/// The checkbox that asks whether to show the member on the plan. Nobody is shown without ticking it.
 pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
     html! {
         label.check {
@@ -31,18 +31,23 @@ pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
 /// Stores the answer, and the page's language as that of the member's emails. The member is signed in even if this fails, and can
 /// set both in the profile.
 pub(super) async fn store_choices(ctx: &PageContext, session: &SignedIn, form: &Form) {
-    let service = ctx.service();
-    let stored = async {
-        let caller = service.authenticate(session.access_token.reveal()).await?;
-        let unkeyed = Write::unkeyed(&ctx.context);
-        if form.optional("show_on_plan").is_some() {
-            let change = ProfileChange { show_on_plan: Some(true), ..ProfileChange::default() };
-            write(|| service.change_profile(&caller, &unkeyed, change.clone(), None)).await.0?;
-        }
-        write(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into())).await.0
-    };
-    let stored: Result<(), Failure> = stored.await;
-    if let Err(failure) = stored {
+    if let Err(failure) = try_store_choices(ctx, session, form).await {
         tracing::warn!(?failure, "a new member's choices were not stored");
     }
+}
+
+async fn try_store_choices(
+    ctx: &PageContext,
+    session: &SignedIn,
+    form: &Form,
+) -> Result<(), Failure> {
+    let service = ctx.service();
+    let caller = service.authenticate(session.access_token.reveal()).await?;
+    let unkeyed = Write::unkeyed(&ctx.context);
+
+    if form.optional("show_on_plan").is_some() {
+        let change = ProfileChange { show_on_plan: Some(true), ..ProfileChange::default() };
+        write(|| service.change_profile(&caller, &unkeyed, change.clone(), None)).await.0?;
+    }
+    write(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into())).await.0
 }
