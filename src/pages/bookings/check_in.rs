@@ -3,8 +3,14 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::bookings::wire::check_in::DeskCheckInRequest;
-use mesto_booking::{Instant, Interval, ids::DeskId, instant::HOUR_MS, text::TimeZoneName};
-use mesto_service::Failure;
+use mesto_booking::{
+    Instant, Interval,
+    ids::DeskId,
+    instant::HOUR_MS,
+    spaces::layout::{Desk, Space},
+    text::TimeZoneName,
+};
+use mesto_service::{Caller, Failure, bookings::my_bookings::BookingWithPlace};
 
 use super::{
     running::{check_in_due, move_form},
@@ -18,6 +24,7 @@ use crate::{
         form::Form,
         layout::{NavItem, Page, icon, redirect},
         links,
+        notice::Notice,
     },
     spaces::booking_id,
 };
@@ -37,6 +44,16 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
     }
 }
 
+/// What the page of a desk's code offers the member.
+enum ScanOffer<'a> {
+    /// The member cannot use this desk now.
+    Refused,
+    /// The member can move this running booking here.
+    Move(&'a BookingWithPlace),
+    /// The member can check in. With `ends`, that also books the free desk until one of them.
+    CheckIn { ends: Vec<Instant> },
+}
+
 /// Shows the page that a desk's code links to. Opening it changes nothing; one button checks in, and books the desk if it is
 /// free.
 pub(crate) async fn at_desk(
@@ -48,77 +65,110 @@ pub(crate) async fn at_desk(
     let service = ctx.service();
     let place = service.desk_with_space(ctx.viewer(), desk_id(&desk)?).await?;
     let (desk, space) = place.ok_or(Failure::NotFound("desk"))?;
+
     let now = Instant::from_ms(service.now_ms());
     let own = upcoming(&ctx, &caller).await?.indexed.value;
-    let mut bookings = own.iter().map(|placed| &placed.shown.details.booking);
-    let is_expected = bookings
-        .any(|it| it.desk == desk.id && (it.is_running(now) || check_in_due(it, now).is_some()));
-    let is_attendee = crate::meetings::attendees::is_expected_at(&ctx, desk.id).await?;
-    let mut ends = Vec::new();
-    let mut elsewhere = None;
-    if !is_expected && !is_attendee {
-        ends = service.walk_in_ends(&caller, desk.id).await?;
-        elsewhere = own.iter().find(|it| {
-            it.running.is_some()
-                && !it.shown.details.booking.is_guest()
-                && it.space.id == space.id
-                && it.desk.kind() == desk.kind()
-        });
-    }
-    let is_refused = match elsewhere {
-        Some(placed) => {
-            let booking = &placed.shown.details.booking;
-            let rest = placed
-                .running
-                .and_then(|it| Interval::new(it.rest_from, booking.interval.ends()).ok());
-            rest.is_some_and(|it| {
-                service.refusal_of_move(&caller, Some(booking.id), desk.id, it).is_some()
-            })
-        }
-        None => !is_attendee && ends.is_empty() && own.iter().all(|it| it.desk.id != desk.id),
-    };
-    let query = query.unwrap_or_default();
-    let mut pairs = form_urlencoded::parse(query.as_bytes());
-    let code = pairs.find(|(name, _)| name == "code");
-    let code = code.map(|(_, code)| code.into_owned()).unwrap_or_default();
+    let offer = scan_offer(&ctx, &caller, &own, &desk, &space, now).await?;
+
+    let code = links::parameter(&query.unwrap_or_default(), "code").unwrap_or_default();
     let locale = &ctx.locale;
     let main = html! {
         section.narrow {
             p.eyebrow { (locale.t("check-in")) }
             h1 { (desk.label) }
-            @if is_refused {
-                p { (locale.t("scan-refused")) }
-                p {
-                    a.button.main href={ "/spaces/" (space.details.slug) } {
-                        (locale.t("nav-find"))
+            @match offer {
+                ScanOffer::Refused => {
+                    p { (locale.t("scan-refused")) }
+                    p {
+                        a.button.main href={ "/spaces/" (space.details.slug) } {
+                            (locale.t("nav-find"))
+                        }
                     }
-                }
-            } @else if let Some(placed) = elsewhere {
-                @let booking = &placed.shown.details.booking;
-                p {
-                    (locale.t_with(
-                        "scan-elsewhere",
-                        &[("desk", placed.desk.label.to_string().into())],
-                    ))
-                }
-                (move_form(&ctx, booking, (desk.id, booking.interval.ends()), &html! {
-                    input type="hidden" name="arrived" value="yes";
-                    button.main { (icon("check")) (locale.t("move-here")) }
-                }))
-            } @else {
-                form.stack method="post" action={ "/desks/" (desk.id) "/check-in" } data-send {
-                    (ctx.hidden_fields())
-                    input type="hidden" name="code" value=(code);
-                    @if !ends.is_empty() { (until(&ctx, &ends, now, &space.details.time_zone)) }
-                    button.main {
-                        (icon("check"))
-                        (locale.t(if ends.is_empty() { "check-in-here" } else { "scan-book" }))
+                },
+                ScanOffer::Move(placed) => (move_here(&ctx, placed, desk.id)),
+                ScanOffer::CheckIn { ends } => {
+                    form.stack method="post" action={ "/desks/" (desk.id) "/check-in" } data-send {
+                        (ctx.hidden_fields())
+                        input type="hidden" name="code" value=(code);
+                        @if !ends.is_empty() { (until(&ctx, &ends, now, &space.details.time_zone)) }
+                        button.main {
+                            (icon("check"))
+                            (locale.t(if ends.is_empty() { "check-in-here" } else { "scan-book" }))
+                        }
                     }
-                }
+                },
             }
         }
     };
     Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).show(&ctx))
+}
+
+/// Chooses what to offer at `desk` to a member whose current and upcoming bookings are `own`.
+async fn scan_offer<'a>(
+    ctx: &PageContext,
+    caller: &Caller,
+    own: &'a [BookingWithPlace],
+    desk: &Desk,
+    space: &Space,
+    now: Instant,
+) -> Result<ScanOffer<'a>, PageError> {
+    let is_expected = own.iter().any(|placed| {
+        let booking = &placed.shown.details.booking;
+        booking.desk == desk.id && (booking.is_running(now) || check_in_due(booking, now).is_some())
+    });
+    let is_attendee = crate::meetings::attendees::is_expected_at(ctx, desk.id).await?;
+
+    // A member who is not expected here may take the desk, or move here from another one.
+    let mut ends = Vec::new();
+    if !is_expected && !is_attendee {
+        ends = ctx.service().walk_in_ends(caller, desk.id).await?;
+        let elsewhere = own.iter().find(|placed| {
+            placed.running.is_some()
+                && !placed.shown.details.booking.is_guest()
+                && placed.space.id == space.id
+                && placed.desk.kind() == desk.kind()
+        });
+        if let Some(placed) = elsewhere {
+            let is_refused = is_move_refused(ctx, caller, placed, desk.id);
+            return Ok(if is_refused { ScanOffer::Refused } else { ScanOffer::Move(placed) });
+        }
+    }
+
+    let has_booking_here = own.iter().any(|placed| placed.desk.id == desk.id);
+    if is_attendee || has_booking_here || !ends.is_empty() {
+        Ok(ScanOffer::CheckIn { ends })
+    } else {
+        Ok(ScanOffer::Refused)
+    }
+}
+
+/// Whether moving the rest of a running booking to `desk` would be refused.
+fn is_move_refused(
+    ctx: &PageContext,
+    caller: &Caller,
+    placed: &BookingWithPlace,
+    desk: DeskId,
+) -> bool {
+    let booking = &placed.shown.details.booking;
+    let rest = placed
+        .running
+        .and_then(|running| Interval::new(running.rest_from, booking.interval.ends()).ok());
+    rest.is_some_and(|rest| {
+        ctx.service().refusal_of_move(caller, Some(booking.id), desk, rest).is_some()
+    })
+}
+
+/// Says where the member's running booking is, with the button that moves it to `desk`.
+fn move_here(ctx: &PageContext, placed: &BookingWithPlace, desk: DeskId) -> Markup {
+    let locale = &ctx.locale;
+    let booking = &placed.shown.details.booking;
+    html! {
+        p { (locale.t_with("scan-elsewhere", &[("desk", placed.desk.label.to_string().into())])) }
+        (move_form(ctx, booking, (desk, booking.interval.ends()), &html! {
+            input type="hidden" name="arrived" value="yes";
+            button.main { (icon("check")) (locale.t("move-here")) }
+        }))
+    }
 }
 
 /// The choice of the end for a desk that is free now.
@@ -150,16 +200,14 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
         answers: form.answers(),
     };
     let scan = request.parse()?;
+
     let keyed = form.write();
     let service = ctx.service();
     let call = || service.check_in_at_desk(&caller, &keyed, form.channel(), desk, &scan);
     match write(call).await.0 {
+        // An attendee has checked in to another user's booking.
         Ok(indexed) if indexed.value.details.booking.user != caller.user => {
-            Ok(crate::shared::notice::Notice::new(ctx.locale.t("attendance-arrived")).at(
-                &ctx,
-                "/bookings",
-                "",
-            ))
+            Ok(Notice::new(ctx.locale.t("attendance-arrived")).at(&ctx, "/bookings", ""))
         }
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;

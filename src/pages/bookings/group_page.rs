@@ -27,13 +27,13 @@ pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Mar
             section #groups {
                 h2 { (ctx.locale.t("groups-for-others")) }
                 ul.meetings {
-                    @for it in &groups {
+                    @for entry in &groups {
                         li {
                             div.user-text {
-                                a href={ "/groups/" (it.group.id) } {
-                                    strong { (ctx.interval(it.interval, &it.time_zone)) }
+                                a href={ "/groups/" (entry.group.id) } {
+                                    strong { (ctx.interval(entry.interval, &entry.time_zone)) }
                                 }
-                                div.fine { (it.desks.join(", ")) " · " (it.space) }
+                                div.fine { (entry.desks.join(", ")) " · " (entry.space) }
                             }
                         }
                     }
@@ -56,6 +56,7 @@ pub(crate) async fn group(
     let ShownGroup { group, bookings, .. } = read.indexed.value;
     let placed = service.with_places(bookings).await?;
     let people = service.named_in_group(&caller, &group)?;
+
     let whose = |placed: &BookingWithPlace| {
         let user = placed.shown.details.booking.user;
         if user == caller.user {
@@ -65,29 +66,37 @@ pub(crate) async fn group(
         named.unwrap_or_else(|| ctx.locale.t("seat-others"))
     };
     let now = Instant::from_ms(service.now_ms());
-    let locale = &ctx.locale;
-    let note = query.as_deref().and_then(|query| query.strip_prefix("done="));
+
+    // A booking that was moved away from the group's time is listed, but does not count as a seat.
     let time = service.group_interval(&group)?;
     let has_left = |placed: &BookingWithPlace| {
-        time.is_some_and(|it| !it.overlaps(placed.shown.details.booking.interval))
+        time.is_some_and(|time| !time.overlaps(placed.shown.details.booking.interval))
     };
-    let seats = Vec::from_iter(placed.iter().filter(|it| !has_left(it)));
-    let open = seats.iter().filter(|it| is_open(it, now));
-    let cancellable = open.clone().filter(|it| !terms::is_past_deadline(&ctx, it)).count();
-    let open = open.count();
+    let seats = Vec::from_iter(placed.iter().filter(|booking| !has_left(booking)));
+    let open_seats = seats.iter().filter(|seat| is_open(seat, now));
+    let cancellable =
+        open_seats.clone().filter(|seat| !terms::is_past_deadline(&ctx, seat)).count();
+
     // The URL may be revisited later, so show the note only if it is still true.
-    let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
+    let has_open_seats = open_seats.count() > 0;
+    let note = query
+        .as_deref()
+        .and_then(|query| query.strip_prefix("done="))
+        .filter(|what| *what == "cancelled" || (*what == "booked" && has_open_seats));
+
+    let locale = &ctx.locale;
     let main = html! {
         @if let Some(note) = note {
             div.banner.done role="status" {
                 (icon("check"))
                 strong { (locale.t(&format!("done-group-{note}"))) }
                 @if note == "cancelled" { (super::promoted_after(&ctx, &caller, &placed)) }
-                @if let Some(first) = placed.first().filter(|_| note == "booked") {
+                @if note == "booked" && let Some(first) = placed.first() {
                     (super::undo::button(&ctx, &first.shown.details.booking))
                 }
             }
         }
+
         @if let Some(first) = placed.first() {
             @let details = &first.shown.details;
             p.eyebrow { (first.space.details.name) }
@@ -97,6 +106,7 @@ pub(crate) async fn group(
         ol.bookings {
             @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), time)) }
         }
+
         div.actions {
             @if cancellable > 0 {
                 form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
@@ -109,6 +119,7 @@ pub(crate) async fn group(
             a.button href="/bookings" { (locale.t("all-bookings")) }
         }
     };
+
     let page = Page::new(locale.t("group"), NavItem::Bookings, main);
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
@@ -128,7 +139,8 @@ fn seat_row(
 ) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
-    let is_own = ctx.caller().is_some_and(|it| it.user == booking.user);
+    let is_own = ctx.caller().is_some_and(|caller| caller.user == booking.user);
+
     html! {
         li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-what {
@@ -141,7 +153,7 @@ fn seat_row(
                         strong { (locale.t(super::unavailable_id(why))) }
                     }
                 }
-                @if let Some(time) = group_time.filter(|it| *it != booking.interval) {
+                @if let Some(time) = group_time && time != booking.interval {
                     p {
                         (ctx.interval(booking.interval, &placed.shown.details.time_zone))
                         @if !time.overlaps(booking.interval) { " · " (locale.t("seat-moved")) }
@@ -162,7 +174,8 @@ fn seat_row(
 /// Cancels the group's bookings that can still be cancelled.
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let (id, keyed) = (group_id(&id)?, form.write());
+    let id = group_id(&id)?;
+    let keyed = form.write();
     let service = ctx.service();
     let call = || service.cancel_group(&caller, &keyed, id);
     match write(call).await.0 {

@@ -16,20 +16,20 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::{
-    bookings::group_and_series::MAX_SEATS, ids::DeskId, spaces::layout::Desk,
-    spaces::layout::DeskKind,
+    bookings::group_and_series::MAX_SEATS,
+    ids::DeskId,
+    spaces::layout::{Desk, DeskKind},
 };
 use mesto_service::{
-    Failure, bookings::suggestions::Suggestion, collation::sorted_by_name,
+    Failure,
+    bookings::{groups::NewGroup, suggestions::Suggestion},
+    collation::sorted_by_name,
     meetings::questions::GivenAnswers,
 };
 
 use super::picture;
-use mesto_service::bookings::groups::NewGroup;
-
 use crate::{
     PageError, PageResult,
-    shared::picker,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -38,7 +38,7 @@ use crate::{
         ignored_parameters::IgnoredParams,
         input::alert,
         layout::{NavItem, Page, icon, redirect},
-        links,
+        links, picker,
     },
     spaces::{DayParams, DayView, DeskState, SelectedTime, when},
 };
@@ -51,9 +51,10 @@ const SEATS_OFFERED: usize = 2;
 struct SeatLine {
     desk: DeskLine,
     email: String,
-    wrong: Option<String>,
-    /// Others that are free instead, by id and label.
-    others: Vec<(String, String)>,
+    /// What is wrong with this seat, in the reader's language.
+    error: Option<String>,
+    /// The desks that are free instead, by id and label.
+    alternatives: Vec<DeskLine>,
 }
 
 /// A desk by id and label.
@@ -69,12 +70,14 @@ pub(crate) async fn show(
     let query = query.unwrap_or_default();
     let mut when = when(&ctx, &space, &query).await?;
     let (seats, picked) = parse_seats(&query, &mut when.params.ignored);
-    let desks = when.day.desks.iter().map(|(desk, _)| desk);
-    let mut desks = desks.filter(|desk| picked.contains(&desk.id));
+
+    // Desks beyond the most that a group may have are reported as ignored.
+    let mut desks =
+        when.day.desks.iter().map(|(desk, _)| desk).filter(|desk| picked.contains(&desk.id));
     let lines: Vec<SeatLine> = desks
         .by_ref()
         .take(MAX_SEATS)
-        .map(|desk| SeatLine { desk: line(desk), ..SeatLine::default() })
+        .map(|desk| SeatLine { desk: desk_line(desk), ..SeatLine::default() })
         .collect();
     for desk in desks {
         when.params.ignored.note("desk", desk.label.as_str());
@@ -82,6 +85,7 @@ pub(crate) async fn show(
     if !lines.is_empty() {
         return Ok(seats_page(&ctx, &when, &lines, &GivenAnswers::new(), None));
     }
+
     let request = SuggestRequest {
         space: when.day.space.details.slug.to_string(),
         starts_at: links::instant(when.time.from),
@@ -93,14 +97,17 @@ pub(crate) async fn show(
     };
     let wanted = request.parse()?;
     let suggested =
-        read(|consistency| ctx.service().suggest(&ctx.context, &caller, consistency, &wanted));
-    let suggested = suggested.await?.indexed.value;
+        read(|consistency| ctx.service().suggest(&ctx.context, &caller, consistency, &wanted))
+            .await?
+            .indexed
+            .value;
+
     let main = suggestions(&ctx, &when, seats, &suggested.suggestions);
     let page = Page::new(ctx.locale.t("together"), NavItem::Find, main);
     Ok(page.at_index(when.index, when.stale).show(&ctx))
 }
 
-fn line(desk: &Desk) -> DeskLine {
+fn desk_line(desk: &Desk) -> DeskLine {
     (desk.id.to_string(), desk.label.to_string())
 }
 
@@ -111,7 +118,8 @@ fn parse_seats(query: &str, ignored: &mut IgnoredParams) -> (usize, BTreeSet<Des
     for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
         match &*name {
             "seats" => {
-                let wanted = value.trim().parse().ok().filter(|it| (1..=MAX_SEATS).contains(it));
+                let wanted =
+                    value.trim().parse().ok().filter(|count| (1..=MAX_SEATS).contains(count));
                 seats = ignored.known("together-seats", &value, wanted).unwrap_or(seats);
             }
             "desk" => picked.extend(value.split(' ').filter_map(|id| id.parse::<DeskId>().ok())),
@@ -134,6 +142,7 @@ fn suggestions(
     let locale = &ctx.locale;
     let day = &when.day;
     let count = |seats: usize| [("count", seats.into())];
+
     html! {
         div.find-head {
             h1 { (locale.t("together")) " " small { (day.space.details.name) } }
@@ -141,42 +150,49 @@ fn suggestions(
         }
         (when.params.ignored.show(locale))
         (wanted_form(ctx, when, seats))
+
         @if found.is_empty() {
             section.empty { p.lead { (locale.t_with("together-none", &count(seats))) } }
         } @else {
             h2 { (locale.t("together-near")) }
             ol.bookings {
-                @for suggestion in found {
-                    @let labels = sorted_by_name(
-                        suggestion.desks.iter().map(|desk| desk.label.as_str()),
-                        |label| label,
-                    );
-                    @let labels = labels.join(", ");
-                    li.booking {
-                        div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
-                        div.booking-do {
-                            @let ids: Vec<_> =
-                                suggestion.desks.iter().map(|desk| desk.id.to_string()).collect();
-                            button form="wanted" name="desk" value=(ids.join(" "))
-                                aria-label={ (locale.t("together-take")) ": " (labels) }
-                            {
-                                (icon("check")) (locale.t("together-take"))
-                            }
-                        }
-                    }
-                }
+                @for suggestion in found { (suggestion_item(ctx, suggestion)) }
             }
         }
+
         (pick_form(ctx, when))
     }
 }
 
+fn suggestion_item(ctx: &PageContext, suggestion: &Suggestion) -> Markup {
+    let locale = &ctx.locale;
+    let labels = suggestion.desks.iter().map(|desk| desk.label.as_str());
+    let labels = sorted_by_name(labels, |label| label).join(", ");
+    let ids: Vec<_> = suggestion.desks.iter().map(|desk| desk.id.to_string()).collect();
+
+    html! {
+        li.booking {
+            div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
+            div.booking-do {
+                button form="wanted" name="desk" value=(ids.join(" "))
+                    aria-label={ (locale.t("together-take")) ": " (labels) }
+                {
+                    (icon("check")) (locale.t("together-take"))
+                }
+            }
+        }
+    }
+}
+
+/// The form for the date, the time and the number of seats.
+///
 /// The buttons that pick desks send this form, so the next page is for the date and time that its fields show.
 fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let locale = &ctx.locale;
     let day = &when.day;
     let params = &when.params;
     let view = DayView { ctx, day, params, chosen: Some(when.time), moving: None };
+
     html! {
         form.filter #wanted method="get" action=(path(when)) {
             label.field {
@@ -202,9 +218,13 @@ fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
 fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
     let day = &when.day;
     let is_free = |cells: &[_]| when.time.state(day, cells) == DeskState::Free;
-    let free = day.desks.iter().filter(|(_, cells)| is_free(cells));
-    let free = free.filter(|(desk, _)| desk.kind() == DeskKind::Desk);
-    let free: Vec<&Desk> = free.map(|(desk, _)| desk).collect();
+    let free: Vec<&Desk> = day
+        .desks
+        .iter()
+        .filter(|(desk, cells)| is_free(cells) && desk.kind() == DeskKind::Desk)
+        .map(|(desk, _)| desk)
+        .collect();
+
     html! {
         @if !free.is_empty() {
             details.card {
@@ -228,6 +248,7 @@ fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
     }
 }
 
+/// The form that says who sits at each of the picked desks.
 fn seats_page(
     ctx: &PageContext,
     when: &SelectedTime,
@@ -241,7 +262,8 @@ fn seats_page(
     let first = day.desks.iter().find(|(desk, _)| ids.first() == Some(&desk.id));
     let hall = first.and_then(|(desk, _)| day.halls.iter().find(|hall| hall.id == desk.hall));
     let count = [("count", seats.len().into())];
-    let others = DayParams::at(when.time, &day.space.details.time_zone).link(&path(when));
+    let suggestions_link = DayParams::at(when.time, &day.space.details.time_zone).link(&path(when));
+
     let main = html! {
         div.confirm {
             section.card {
@@ -250,6 +272,7 @@ fn seats_page(
                 (alert(ctx, problem))
                 (when.params.ignored.show(locale))
                 p { (locale.t("together-who-why")) }
+
                 form.stack method="post" action="/groups" data-send {
                     (ctx.hidden_fields())
                     input type="hidden" name="space" value=(day.space.details.slug);
@@ -265,7 +288,7 @@ fn seats_page(
                     button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
                 p {
-                    a href={ (others) "&seats=" (seats.len()) } {
+                    a href={ (suggestions_link) "&seats=" (seats.len()) } {
                         (locale.t_of("another-desk", DeskKind::Desk, &[]))
                     }
                 }
@@ -273,6 +296,7 @@ fn seats_page(
             @if let Some(hall) = hall { (picture(ctx, day, hall, &ids, when.time)) }
         }
     };
+
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Page::new(locale.t("together"), NavItem::Find, main)
         .status(status)
@@ -283,10 +307,11 @@ fn seats_page(
 fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
     let locale = &ctx.locale;
     let (id, label) = &seat.desk;
-    let wrong_id = format!("seat-{number}");
+    let error_id = format!("seat-{number}");
+
     html! {
         div.seat {
-            @if seat.others.is_empty() {
+            @if seat.alternatives.is_empty() {
                 input type="hidden" name="desk" value=(id);
                 strong { (label) }
             } @else {
@@ -295,25 +320,26 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
                         .t_with("together-instead", &[("desk", label.clone().into())]))
                 {
                     option value=(id) selected { (label) }
-                    @for (id, label) in &seat.others { option value=(id) { (label) } }
+                    @for (id, label) in &seat.alternatives { option value=(id) { (label) } }
                 }
             }
+
             div.picker {
                 label.field {
                     span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
                     input type="text" data-picker=(locale.t("picker-nobody")) autocapitalize="none"
                         spellcheck="false" name="email" value=(seat.email) autocomplete="off"
                         placeholder=(locale.t("together-self"))
-                        aria-invalid=[seat.wrong.is_some().then_some("true")]
-                        aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())];
+                        aria-invalid=[seat.error.is_some().then_some("true")]
+                        aria-describedby=[seat.error.is_some().then_some(error_id.as_str())];
                 }
             }
-            @if let Some(wrong) = &seat.wrong { p.wrong id=(wrong_id) { (wrong) } }
+            @if let Some(error) = &seat.error { p.wrong id=(error_id) { (error) } }
         }
     }
 }
 
-/// Books all of them, or none.
+/// Books all the seats of the form, or none.
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let request = GroupRequest {
@@ -322,6 +348,7 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         seats: seats_of(&form),
         answers: form.answers(),
     };
+
     let keyed = form.write();
     let booked = match with_addresses(&ctx, &form).await {
         Ok(wanted) => {
@@ -331,6 +358,7 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         }
         Err(failure) => Err(failure),
     };
+
     match booked {
         Ok(indexed) => {
             Ok(redirect(&format!("/groups/{}?done=booked", indexed.value.group.id), Vec::new()))
@@ -381,29 +409,31 @@ async fn conflicts_page(
     if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
         return Err(problem.into());
     }
+
     let pairs = [
         ("starts_at", request.starts_at.clone()),
         ("ends_at", request.ends_at.clone().unwrap_or_default()),
     ];
     let query = links::with_query("", pairs);
     let when = when(ctx, &form.text("space"), query.trim_start_matches('?')).await?;
+
     let label = |id: &str| {
         let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
         let desk = desks.find(|desk| desk.id.to_string() == id);
         desk.map(|desk| desk.label.to_string()).unwrap_or_default()
     };
     let lines = request.seats.iter().enumerate().map(|(number, seat)| {
-        let at = format!("/seats/{number}/");
+        let pointer = format!("/seats/{number}/");
         let mut errors = problem.errors().iter();
-        let error = errors.find(|error| error.pointer.starts_with(&at));
+        let error = errors.find(|error| error.pointer.starts_with(&pointer));
         let part = parts.iter().find(|part| usize::from(part.number) == number);
         SeatLine {
             desk: (seat.desk.clone(), label(&seat.desk)),
             email: seat.email.clone().unwrap_or_default(),
-            wrong: part
+            error: part
                 .map(|part| errors::of_part(&ctx.locale, part))
                 .or_else(|| error.map(|error| errors::field(&ctx.locale, error))),
-            others: part.map(|part| part.alternatives.clone()).unwrap_or_default(),
+            alternatives: part.map(|part| part.alternatives.clone()).unwrap_or_default(),
         }
     });
     let lines: Vec<SeatLine> = lines.collect();

@@ -33,8 +33,8 @@ use crate::{
     },
 };
 
-const PAGE: usize = 20;
-/// As many upcoming bookings are read: nobody can be at more than one desk at a time, or book more than a year ahead.
+const PAGE_ITEMS: usize = 20;
+/// The most upcoming bookings that are read: nobody can be at more than one desk at a time, or book more than a year ahead.
 const UPCOMING_MAX: usize = 2_000;
 
 /// The selection of bookings to show.
@@ -57,6 +57,7 @@ impl ListParams {
             to: None,
             ignored: IgnoredParams::default(),
         };
+
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
                 "show" if value == "all" => params.history = Some(None),
@@ -78,16 +79,16 @@ impl ListParams {
         params
     }
 
-    /// It reaches as far as any time zone does.
+    /// The query for the history. Its period is wide enough for every time zone, from UTC+14 to UTC-12; [`Self::is_in_period`] narrows it.
     fn listing(&self, status: Option<BookingStatus>) -> Listing {
         let midnight =
             |date: LocalDate| Instant::from_ms(u64::from(date.days_since_epoch()) * DAY_MS);
         Listing {
             status,
-            from: self.from.map(|it| midnight(it).minus_ms(14 * HOUR_MS)),
-            to: self.to.map(|it| midnight(it).plus_ms(DAY_MS + 12 * HOUR_MS)),
+            from: self.from.map(|date| midnight(date).minus_ms(14 * HOUR_MS)),
+            to: self.to.map(|date| midnight(date).plus_ms(DAY_MS + 12 * HOUR_MS)),
             order: ListOrder::LatestStart(self.before),
-            limit: PAGE,
+            limit: PAGE_ITEMS,
         }
     }
 
@@ -99,12 +100,11 @@ impl ListParams {
     }
 
     fn link(&self, next: Next) -> String {
-        let [from, to] =
-            [self.from, self.to].map(|date| date.map(|it| it.to_string()).unwrap_or_default());
+        let text = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
         let pairs = [
             ("show", self.name().to_owned()),
-            ("from", from),
-            ("to", to),
+            ("from", text(self.from)),
+            ("to", text(self.to)),
             ("before", Cursor(next).to_string()),
         ];
         links::with_given("/bookings", pairs)
@@ -160,15 +160,15 @@ async fn collect(
 ) -> Result<Read<(Vec<BookingWithPlace>, Option<Next>)>, Failure> {
     let mut all = Vec::new();
     loop {
-        let look = |consistency| ctx.service().bookings_with_places(caller, consistency, listing);
-        let Read { indexed, stale } = read(look).await?;
+        let next_page =
+            |consistency| ctx.service().bookings_with_places(caller, consistency, listing);
+        let Read { indexed, stale } = read(next_page).await?;
         let Indexed { value: (placed, next), index } = indexed;
+
         all.extend(placed.into_iter().filter(&is_wanted));
-        match next.filter(|_| all.len() < enough) {
-            Some(next) => listing.order = listing.order.continued(next),
-            None => {
-                return Ok(Read { indexed: Indexed { value: (all, next), index }, stale });
-            }
+        match next {
+            Some(next) if all.len() < enough => listing.order = listing.order.continued(next),
+            _ => return Ok(Read { indexed: Indexed { value: (all, next), index }, stale }),
         }
     }
 }
@@ -183,39 +183,43 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             Read { indexed, stale }
         }
         Some(status) => {
-            collect(&ctx, &caller, params.listing(status), PAGE, |it| params.is_in_period(it))
-                .await?
+            let is_wanted = |placed: &BookingWithPlace| params.is_in_period(placed);
+            collect(&ctx, &caller, params.listing(status), PAGE_ITEMS, is_wanted).await?
         }
     };
     let Indexed { value: (placed, next), index } = indexed;
+
+    let is_upcoming = params.history.is_none();
     let groups = super::group_page::for_others(&ctx, &caller).await?;
     let now = Instant::from_ms(ctx.service().now_ms());
     let locale = &ctx.locale;
     let membership = crate::memberships::summary(&ctx, None).await?;
-    let (shown, folded) = fold(&placed, params.history.is_none());
+    let (shown, folded) = fold_series(&placed, is_upcoming);
     let own_desk = crate::memberships::own_desk(&ctx).await?;
     let invitations = crate::meetings::attendees::invitations(&ctx).await?;
+
     let main = html! {
         div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
+
         (params.ignored.show(locale))
         (membership)
-        @if params.history.is_some() { (params.period_form(&ctx)) }
+        @if !is_upcoming { (params.period_form(&ctx)) }
+
         @if placed.is_empty() {
             section.empty {
                 p.lead {
-                    @if let Some(own) = own_desk.filter(|_| params.history.is_none()) {
+                    @if !is_upcoming {
+                        (locale.t("empty-history"))
+                    } @else if let Some(own) = own_desk {
                         (own)
                     } @else {
-                        (locale.t(if params.history.is_none() {
-                            "none-upcoming"
-                        } else {
-                            "empty-history"
-                        }))
+                        (locale.t("none-upcoming"))
                     }
                 }
                 a.button.main href="/find" { (locale.t("nav-find")) }
             }
         }
+
         ol.bookings {
             @for placed in shown {
                 (row(&ctx, placed, now))
@@ -232,7 +236,8 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
                 }
             }
         }
-        @if params.history.is_none() { (groups) (invitations) }
+
+        @if is_upcoming { (groups) (invitations) }
         @if let Some(next) = next {
             p {
                 a.button href=(params.link(next)) {
@@ -241,12 +246,13 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             }
         }
     };
+
     let page = Page::new(locale.t("nav-bookings"), NavItem::Bookings, main);
     Ok(page.at_index(index, stale).show(&ctx))
 }
 
-/// The ways to the parts of this section.
-pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
+/// The tabs of "My bookings". `current` names the one that is shown.
+pub(crate) fn tabs(ctx: &PageContext, current: &str) -> Markup {
     let locale = &ctx.locale;
     let link = |name: &str| match name {
         "upcoming" => "/bookings".to_owned(),
@@ -256,7 +262,7 @@ pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
     html! {
         nav.tabs aria-label=(locale.t("nav-bookings")) {
             @for name in ["upcoming", "waiting", "past", "cancelled", "all"] {
-                a href=(link(name)) aria-current=[(name == here).then_some("true")] {
+                a href=(link(name)) aria-current=[(name == current).then_some("true")] {
                     (locale.t(&format!("show-{name}")))
                 }
             }
@@ -266,23 +272,29 @@ pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
 
 /// In the upcoming list, collapses each series to its next booking and counts the remaining ones. Other lists show every
 /// booking.
-fn fold(
+fn fold_series(
     placed: &[BookingWithPlace],
     is_upcoming: bool,
 ) -> (Vec<&BookingWithPlace>, Vec<(SeriesId, usize)>) {
-    let (mut shown, mut folded): (Vec<&BookingWithPlace>, Vec<(SeriesId, usize)>) =
-        (Vec::new(), Vec::new());
-    for one in placed {
-        let series = one.shown.details.booking.series.filter(|_| is_upcoming);
-        match series.map(|id| (id, folded.iter_mut().find(|(known, _)| *known == id))) {
-            Some((_, Some((_, more)))) => *more += 1,
-            Some((id, None)) => {
-                folded.push((id, 0));
-                shown.push(one);
-            }
-            None => shown.push(one),
+    if !is_upcoming {
+        return (placed.iter().collect(), Vec::new());
+    }
+
+    let mut shown = Vec::new();
+    let mut folded: Vec<(SeriesId, usize)> = Vec::new();
+    for booking in placed {
+        let Some(series) = booking.shown.details.booking.series else {
+            shown.push(booking);
+            continue;
+        };
+        if let Some((_, more)) = folded.iter_mut().find(|(known, _)| *known == series) {
+            *more += 1;
+        } else {
+            folded.push((series, 0));
+            shown.push(booking);
         }
     }
+
     folded.retain(|(_, more)| *more > 0);
     (shown, folded)
 }
@@ -295,40 +307,24 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
     let date = dates::local_date(booking.interval.starts(), zone);
     let open = placed.shown.status == BookingStatus::Active && booking.interval.starts() > now;
     let started = placed.shown.status == BookingStatus::Active && !open;
+
     html! {
         li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-date aria-hidden="true" {
                 b { (date.day()) }
                 span { (locale.t(&format!("month-{}-short", date.month()))) }
             }
+
             div.booking-what {
                 h2 {
                     a href={ "/bookings/" (booking.id) } {
                         (ctx.interval(booking.interval, zone))
                     }
                 }
-                p {
-                    @if let Some(kind) =
-                        placed.desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[]))
-                    {
-                        @if !placed
-                            .desk
-                            .label
-                            .as_str()
-                            .to_lowercase()
-                            .contains(&kind.to_lowercase())
-                        {
-                            (kind) " "
-                        }
-                    }
-                    strong { (placed.desk.label) }
-                    " · " (placed.hall.name)
-                    @if let Some(name) = placed.zone_name() { " · " (name) }
-                    " · " (placed.space.details.name)
-                }
+                (place_line(ctx, placed))
                 (super::title::lines(ctx, &placed.shown.details))
                 @if let Some(notice) = &placed.shown.details.notice { p.user-text { (notice) } }
-                @if let (Some(hold), true) = (booking.hold, open) {
+                @if open && let Some(hold) = booking.hold {
                     p { (held_until(ctx, placed, hold.until)) }
                 }
                 @if booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
@@ -338,6 +334,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }
+
             @if open {
                 div.booking-do { (actions(ctx, placed)) }
             }
@@ -349,6 +346,24 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             }
             (running::check_in(ctx, placed, now))
             (running::actions(ctx, placed, now))
+        }
+    }
+}
+
+/// Where a booking is: its desk, hall, zone and space.
+fn place_line(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+    let locale = &ctx.locale;
+    let kind = placed.desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[]));
+    let is_in_label =
+        |kind: &str| placed.desk.label.as_str().to_lowercase().contains(&kind.to_lowercase());
+
+    html! {
+        p {
+            @if let Some(kind) = kind && !is_in_label(&kind) { (kind) " " }
+            strong { (placed.desk.label) }
+            " · " (placed.hall.name)
+            @if let Some(name) = placed.zone_name() { " · " (name) }
+            " · " (placed.space.details.name)
         }
     }
 }

@@ -9,20 +9,21 @@ use crate::{
     spaces::{DeskState, Drawing, DrawnDesk, TimeRange, draw},
 };
 
+/// Draws a hall at a time, with the desks in `marked` selected and the others dimmed.
 pub(crate) fn picture(
     ctx: &PageContext,
     day: &Day,
     hall: &Hall,
-    shown: &[DeskId],
+    marked: &[DeskId],
     time: TimeRange,
 ) -> Markup {
-    let here = day.desks.iter().filter(|(desk, _)| desk.hall == hall.id);
-    let spots = here.map(|(one, cells)| DrawnDesk {
-        desk: one,
-        state: if shown.contains(&one.id) {
+    let in_hall = day.desks.iter().filter(|(desk, _)| desk.hall == hall.id);
+    let spots = in_hall.map(|(desk, cells)| DrawnDesk {
+        desk,
+        state: if marked.contains(&desk.id) {
             DeskState::Free
         } else {
-            match time.widened_for(day, one).state(day, cells) {
+            match time.widened_for(day, desk).state(day, cells) {
                 DeskState::Free | DeskState::Partly => DeskState::Free,
                 other => other,
             }
@@ -33,9 +34,10 @@ pub(crate) fn picture(
         description: String::new(),
         times: String::new(),
         person: None,
-        dim: !shown.contains(&one.id),
-        selected: shown.contains(&one.id),
+        dim: !marked.contains(&desk.id),
+        selected: marked.contains(&desk.id),
     });
+
     let drawing =
         Drawing { hall, spots: spots.collect(), label: ctx.locale.t("picture-label"), live: false };
     html! { div.plan.picture { (draw(&drawing)) } }

@@ -2,7 +2,7 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_booking::{Instant, Interval, bookings::booking::Booking, ids::DeskId};
+use mesto_booking::{Instant, bookings::booking::Booking, ids::DeskId};
 use mesto_service::bookings::my_bookings::BookingWithPlace;
 
 use super::{done, is_anothers};
@@ -12,12 +12,14 @@ use crate::{
     spaces::booking_id,
 };
 
+fn awaits_check_in(booking: &Booking) -> bool {
+    booking.is_active() && booking.checked_in_at.is_none() && !booking.is_pending()
+}
+
 /// The deadline of a check-in that is possible now.
 pub(crate) fn check_in_due(booking: &Booking, now: Instant) -> Option<Instant> {
-    let is_awaited =
-        booking.is_active() && booking.checked_in_at.is_none() && !booking.is_pending();
-    let window = booking.check_in.filter(|it| is_awaited && it.contains(now));
-    window.map(Interval::ends)
+    let window = booking.check_in?;
+    if awaits_check_in(booking) && window.contains(now) { Some(window.ends()) } else { None }
 }
 
 /// The check-in button with its deadline, when it is due.
@@ -43,10 +45,11 @@ pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
 /// When a check-in that is not possible yet opens, and its deadline.
 pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
-    let is_awaited =
-        booking.is_active() && booking.checked_in_at.is_none() && !booking.is_pending();
     html! {
-        @if let Some(window) = booking.check_in.filter(|it| is_awaited && now < it.starts()) {
+        @if awaits_check_in(booking)
+            && let Some(window) = booking.check_in
+            && now < window.starts()
+        {
             p {
                 (with_time(ctx, placed, "check-in-opens", window.starts(), now)) " "
                 (with_time(ctx, placed, "check-in-by", window.ends(), now))
@@ -59,6 +62,7 @@ pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
 pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
     let leave = if is_anothers(ctx, placed) { "end-at" } else { "leave-at" };
+
     html! {
         @if let Some(running) = placed.running {
             div.running-do {
@@ -67,6 +71,7 @@ pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
                         button.small { (with_time(ctx, placed, "extend-to", at, now)) }
                     }))
                 }
+
                 @if let Some(at) = running.early_end {
                     form method="post" action={ "/bookings/" (booking.id) "/end" } data-send {
                         (ctx.hidden_fields())
@@ -74,6 +79,7 @@ pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
                         button.small { (with_time(ctx, placed, leave, at, now)) }
                     }
                 }
+
                 a.button.small href={ "/bookings/" (booking.id) "/move" } {
                     (ctx.locale.t_of("change-desk", placed.desk.kind(), &[]))
                 }
@@ -125,7 +131,7 @@ fn with_time(
 /// booking that stays at its desk keeps its own start.
 pub(super) fn kept_start(placed: &BookingWithPlace, desk: DeskId, picked: Instant) -> Instant {
     let booking = &placed.shown.details.booking;
-    let goes_on = placed.running.is_some_and(|it| it.rest_from == picked);
+    let goes_on = placed.running.is_some_and(|running| running.rest_from == picked);
     if goes_on && booking.desk == desk { booking.interval.starts() } else { picked }
 }
 

@@ -24,7 +24,7 @@ pub(crate) fn before_booking(
     let say = |id, ms| locale.t_with(id, &[("time", locale.length(ms).into())]);
     let has_deadline = terms.cancel_notice_ms > 0 && !is_staff(ctx, space);
     html! {
-        @if has_deadline && starts.is_some_and(|it| is_binding(ctx, space, desks, it)) {
+        @if has_deadline && starts.is_some_and(|at| is_binding(ctx, space, desks, at)) {
             p.alert.terms { (say("terms-binding", terms.cancel_notice_ms)) }
         } @else if has_deadline {
             p.fine.terms { (say("terms-cancel", terms.cancel_notice_ms)) }
@@ -35,12 +35,12 @@ pub(crate) fn before_booking(
 
 /// The terms of each zone of these desks, hidden. The plan's script shows those of the chosen desk and time.
 pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Markup {
-    let zones = BTreeMap::from_iter(desks.map(|it| (it.zone, it)));
+    let zones = BTreeMap::from_iter(desks.map(|desk| (desk.zone, desk)));
     html! {
         @for (zone, desk) in zones {
             @let notice_ms = ctx.service().terms(desk.space, &[desk.id]).cancel_notice_ms;
             @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
-                div hidden data-terms=(zone.map(|it| it.to_string()).unwrap_or_default())
+                div hidden data-terms=(zone.map(|id| id.to_string()).unwrap_or_default())
                     data-notice-ms=(notice_ms) data-binding[is_binding]
                 {
                     (before_booking(ctx, desk.space, &[desk.id], starts))
@@ -63,7 +63,8 @@ pub(crate) fn is_binding(
 
 /// Whether the deadline keeps the visitor from cancelling an upcoming booking, or from moving it.
 pub(crate) fn is_past_deadline(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
-    !is_staff(ctx, placed.space.id) && placed.cancel_deadline.is_some_and(|it| it < now(ctx))
+    !is_staff(ctx, placed.space.id)
+        && placed.cancel_deadline.is_some_and(|deadline| deadline < now(ctx))
 }
 
 /// Says until when an upcoming booking can be cancelled, if a deadline binds the visitor.
@@ -72,7 +73,7 @@ pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     let zone = &placed.shown.details.time_zone;
     let binds = !placed.is_declinable && !is_staff(ctx, placed.space.id);
     html! {
-        @if let Some(at) = placed.cancel_deadline.filter(|_| binds) {
+        @if binds && let Some(at) = placed.cancel_deadline {
             @let time = format!(
                 "{}, {}",
                 locale.short_date(dates::local_date(at, zone)),
@@ -85,7 +86,7 @@ pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
 }
 
 fn is_staff(ctx: &PageContext, space: SpaceId) -> bool {
-    ctx.caller().is_some_and(|it| it.manages(space))
+    ctx.caller().is_some_and(|caller| caller.manages(space))
 }
 
 fn now(ctx: &PageContext) -> Instant {

@@ -6,7 +6,7 @@ use mesto_booking::query::BookingDetails;
 
 use crate::shared::{context::PageContext, input::Input};
 
-/// With `is_first`, typing begins here.
+/// The input for a booking's title. With `is_first` it has the focus when the page opens.
 pub(super) fn title_input(
     ctx: &PageContext,
     value: &str,
@@ -27,9 +27,11 @@ pub(super) fn title_input(
 
 /// The guest's name, if the booking is for one; a word in its place once it is erased.
 pub(crate) fn guest_name(ctx: &PageContext, details: &BookingDetails) -> Option<String> {
-    let name = details.guest.as_ref().map(|it| it.person.name.to_string());
-    let erased = || ctx.locale.t("guest-erased");
-    details.booking.is_guest().then(|| name.unwrap_or_else(erased))
+    if !details.booking.is_guest() {
+        return None;
+    }
+    let name = details.guest.as_ref().map(|guest| guest.person.name.to_string());
+    Some(name.unwrap_or_else(|| ctx.locale.t("guest-erased")))
 }
 
 /// The title and the guest, as rows of a description list.
@@ -37,17 +39,16 @@ pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let locale = &ctx.locale;
     html! {
         @if let Some(title) = &details.title { dt { (locale.t("title")) } dd.user-text { (title) } }
+
         @if let Some(name) = guest_name(ctx, details) {
             dt { (locale.t("guest")) }
             dd.user-text {
                 (name)
-                @if let Some(guest) = &details.guest {
-                    @if let Some(email) = &guest.person.email {
-                        br;
-                        span.fine {
-                            (email)
-                            @if !guest.is_informed() { ". " (locale.t("guest-not-emailed")) }
-                        }
+                @if let Some(guest) = &details.guest && let Some(email) = &guest.person.email {
+                    br;
+                    span.fine {
+                        (email)
+                        @if !guest.is_informed() { ". " (locale.t("guest-not-emailed")) }
                     }
                 }
             }

@@ -18,7 +18,7 @@ fn deadline(ctx: &PageContext, booking: &Booking) -> Option<Instant> {
     ctx.service().undo_deadline(ctx.caller()?, booking)
 }
 
-/// Nothing if the visitor cannot undo the booking. A script removes the button when its time is over.
+/// The Undo button, or nothing if the visitor cannot undo the booking. A script removes the button when its time is over.
 pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
     html! {
         @if let Some(deadline) = deadline(ctx, booking) {
@@ -38,7 +38,10 @@ pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Not
 }
 
 pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) = (ctx.member()?.caller, booking_id(&id)?, form.write());
+    let caller = ctx.member()?.caller;
+    let id = booking_id(&id)?;
+    let keyed = form.write();
+
     let notice = match write(|| ctx.service().undo_own_booking(&caller, &keyed, id)).await.0 {
         Ok(_) => Notice::new(ctx.locale.t("undone")),
         Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {

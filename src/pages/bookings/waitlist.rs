@@ -10,10 +10,9 @@ use axum::{
 use maud::{Markup, html};
 use mesto_api::bookings::wire::waitlist::WaitRequest;
 use mesto_booking::{
-    Instant, Interval,
+    Instant, Interval, Refusal,
     ids::{DeskId, WaitId},
-    spaces::layout::DeskKind,
-    spaces::layout::{Desk, Hall},
+    spaces::layout::{Desk, DeskKind, Hall},
     text::{Amenity, Slug},
 };
 use mesto_service::{
@@ -32,6 +31,7 @@ use crate::{
         form::Form,
         layout::{NavItem, Page, icon, redirect},
         links,
+        notice::Notice,
     },
     spaces::{SelectedTime, another_desk, feature_name, features, when},
 };
@@ -53,11 +53,10 @@ pub(crate) async fn join_form(
     let query = query.unwrap_or_default();
     let mut when = when(&ctx, &space, &query).await?;
     when.time = when.time.not_started(&when.day);
-    let mut pairs = form_urlencoded::parse(query.as_bytes());
-    let desk = pairs.find(|(name, _)| name == "desk");
-    let desk: Option<DeskId> = desk.and_then(|(_, id)| id.parse().ok());
-    let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
-    let desk = desks.find(|own| Some(own.id) == desk);
+
+    let desk_id: Option<DeskId> = links::parameter(&query, "desk").and_then(|id| id.parse().ok());
+    let desk = when.day.desks.iter().map(|(desk, _)| desk).find(|desk| Some(desk.id) == desk_id);
+
     let main = join_main(&ctx, &when, desk);
     let page = Page::new(ctx.locale.t("wait-title"), NavItem::Find, main);
     Ok(page.at_index(when.index, when.stale).show(&ctx))
@@ -67,12 +66,20 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
     let locale = &ctx.locale;
     let day = &when.day;
     let details = &day.space.details;
-    let hall = desk.map(|desk| desk.hall);
-    let hall = hall.or_else(|| when.params.hall.as_ref()?.parse().ok());
-    let here = day.desks.iter().map(|(desk, _)| desk);
-    let here = here.filter(|desk| hall.is_none_or(|hall| hall == desk.hall));
-    let kind = desk.map(Desk::kind).or(when.params.kind);
-    let kind = kind.or(here.map(Desk::kind).min()).unwrap_or_default();
+
+    // Without a desk, the URL gives the hall and the kind. Failing that, the kind is the first that the hall has.
+    let hall = desk.map(|desk| desk.hall).or_else(|| when.params.hall.as_ref()?.parse().ok());
+    let in_hall = day
+        .desks
+        .iter()
+        .map(|(desk, _)| desk)
+        .filter(|desk| hall.is_none_or(|hall| hall == desk.hall));
+    let kind = desk
+        .map(Desk::kind)
+        .or(when.params.kind)
+        .or(in_hall.map(Desk::kind).min())
+        .unwrap_or_default();
+
     html! {
         section.narrow {
             h1 { (locale.t("wait-title")) }
@@ -83,12 +90,14 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                 dt { (locale.t("where")) }
                 dd { (details.name) }
             }
+
             form.stack method="post" action="/waitlist" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="space" value=(details.slug);
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                 input type="hidden" name="kind" value=(kind.name());
+
                 label.field {
                     span { (locale.t("wait-which")) }
                     select name="where" {
@@ -101,10 +110,11 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                                 ))
                             }
                         }
-                        @for hall in &day.halls { (places(ctx, when, hall, kind)) }
+                        @for hall in &day.halls { (place_options(ctx, when, hall, kind)) }
                     }
                 }
-                (with_features(ctx, when, desk, kind))
+                (amenity_choice(ctx, when, desk, kind))
+
                 fieldset {
                     legend { (locale.t("wait-how")) }
                     label.check {
@@ -116,14 +126,16 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                         span { (locale.t("wait-hold")) }
                     }
                 }
+
                 (super::terms::before_booking(
                     ctx,
                     day.space.id,
-                    &Vec::from_iter(desk.map(|it| it.id)),
+                    &Vec::from_iter(desk.map(|desk| desk.id)),
                     None,
                 ))
                 button.main { (icon("clock")) (locale.t("wait-join")) }
             }
+
             p {
                 a href=(another_desk(&day.space, when.time, hall, None)) {
                     (locale.t_of("another-desk", kind, &[]))
@@ -133,8 +145,8 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
     }
 }
 
-/// A hall and its zones, as far as they have the kind that is waited for.
-fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -> Markup {
+/// The options for a hall and its zones, as far as they have the kind that is waited for.
+fn place_options(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -> Markup {
     let locale = &ctx.locale;
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desks = desks.filter(|desk| desk.hall == hall.id && desk.kind() == kind);
@@ -142,16 +154,18 @@ fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -
     if zones.is_empty() {
         return html! {};
     }
-    let own = hall.zones.iter().filter(|it| zones.contains(&Some(it.id)));
+
+    let offered_zones = hall.zones.iter().filter(|zone| zones.contains(&Some(zone.id)));
     let is_asked = |asked: &Option<String>, id: String| asked.as_deref() == Some(id.as_str());
     let any = |place: &str| locale.t_of("wait-any", kind, &[("place", place.to_owned().into())]);
+
     html! {
         option value={ "hall:" (hall.id) }
             selected[is_asked(&when.params.hall, hall.id.to_string())]
         {
             (any(hall.name.as_str()))
         }
-        @for zone in sorted_by_name(own, |zone| zone.name.as_str()) {
+        @for zone in sorted_by_name(offered_zones, |zone| zone.name.as_str()) {
             option value={ "zone:" (zone.id) }
                 selected[is_asked(&when.params.zone, zone.id.to_string())]
             {
@@ -162,7 +176,7 @@ fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -
 }
 
 /// Renders the choice of required amenities. There is no choice when waiting for one specific desk.
-fn with_features(
+fn amenity_choice(
     ctx: &PageContext,
     when: &SelectedTime,
     desk: Option<&Desk>,
@@ -171,6 +185,7 @@ fn with_features(
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desks = desks.filter(|desk| desk.kind() == kind);
     let all: BTreeSet<&Amenity> = desks.flat_map(|desk| &desk.features).collect();
+
     html! {
         @if desk.is_none() && !all.is_empty() {
             fieldset.chips {
@@ -190,16 +205,18 @@ fn with_features(
 /// Joins the list.
 pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
+
+    // The field holds `desk:ID`, `zone:ID` or `hall:ID`.
     let place = form.text("where");
-    let of_kind = |kind: &str| {
-        let (own, id) = place.split_once(':')?;
-        (own == kind).then(|| id.to_owned())
+    let place_id = |wanted_prefix: &str| {
+        let (prefix, id) = place.split_once(':')?;
+        if prefix == wanted_prefix { Some(id.to_owned()) } else { None }
     };
     let request = WaitRequest {
         space: form.optional("space"),
-        desk: of_kind("desk"),
-        zone: of_kind("zone"),
-        hall: of_kind("hall"),
+        desk: place_id("desk"),
+        zone: place_id("zone"),
+        hall: place_id("hall"),
         features: form.all("feature").to_vec(),
         kind: form.optional("kind"),
         starts_at: form.text("starts_at"),
@@ -209,6 +226,7 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
         answers: form.answers(),
     };
     let wanted = request.parse()?;
+
     let keyed = form.write();
     let call = || {
         let service = ctx.service();
@@ -236,9 +254,12 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let service = ctx.service();
     let read = read(|consistency| service.waits_with_places(&caller, consistency)).await?;
     let waits = &read.indexed.value;
+
     let locale = &ctx.locale;
-    let note = query.as_deref().and_then(|query| query.strip_prefix("done="));
-    let note = note.filter(|what| matches!(*what, "joined" | "left"));
+    let note = query
+        .as_deref()
+        .and_then(|query| query.strip_prefix("done="))
+        .filter(|what| matches!(*what, "joined" | "left"));
     let main = html! {
         @if let Some(note) = note {
             div.banner.done role="status" {
@@ -246,6 +267,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
                 strong { (locale.t(&format!("done-{note}"))) }
             }
         }
+
         div.page-head { h1 { (locale.t("waitlist")) } (tabs(&ctx, "waiting")) }
         @if waits.is_empty() {
             section.empty {
@@ -266,12 +288,14 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     let interval: Interval = wait.placements.interval();
     let date = dates::local_date(interval.starts(), zone);
     let wanted: Vec<Amenity> = wait.wanted.features.iter().cloned().collect();
+
     html! {
         li.booking.now[placed.held.is_some()] {
             div.booking-date aria-hidden="true" {
                 b { (date.day()) }
                 span { (locale.t(&format!("month-{}-short", date.month()))) }
             }
+
             div.booking-what {
                 h2 { (ctx.interval(interval, zone)) }
                 p {
@@ -280,7 +304,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                     @if !wanted.is_empty() { " · " (features(ctx, &wanted).join(", ")) }
                 }
                 @match (&placed.held, wait.held) {
-                    (Some(held), Some(until)) => p { (held_until(ctx, held, until.until)) },
+                    (Some(held), Some(hold)) => p { (held_until(ctx, held, hold.until)) },
                     _ => p.fine {
                         (locale.t_with("wait-place", &[("count", placed.waiting.position.into())]))
                         " · "
@@ -288,6 +312,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                     },
                 }
             }
+
             div.booking-do {
                 @if placed.held.is_some() { (confirm_form(ctx, wait.id)) }
                 (leave_form(
@@ -305,10 +330,11 @@ fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
     if let Some(desk) = &placed.desk {
         return desk.label.to_string();
     }
-    let zones = placed.hall.zones.iter();
-    let mut own = zones.filter(|zone| Some(zone.id) == placed.waiting.wait.wanted.zone);
+
+    let zone =
+        placed.hall.zones.iter().find(|zone| Some(zone.id) == placed.waiting.wait.wanted.zone);
     let hall = placed.hall.name.as_str();
-    let place = own.next().map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
+    let place = zone.map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
     let kind = placed.waiting.wait.wanted.kind();
     ctx.locale.t_of("wait-any", kind, &[("place", place.into())])
 }
@@ -332,20 +358,21 @@ pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
     }
 }
 
-/// The button that waits no longer.
-pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, word: &str) -> Markup {
+/// Renders the button that leaves the waitlist, labelled with the message `label`.
+pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, label: &str) -> Markup {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/leave" } data-send {
             (ctx.hidden_fields())
-            button.quiet { (ctx.locale.t(word)) }
+            button.quiet { (ctx.locale.t(label)) }
         }
     }
 }
 
-/// Waits no longer.
+/// Leaves the waitlist.
 pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let (id, keyed) = (wait_id(&id)?, form.write());
+    let id = wait_id(&id)?;
+    let keyed = form.write();
     let service = ctx.service();
     let call = || service.leave_waitlist(&caller, &keyed, id);
     match write(call).await.0 {
@@ -357,7 +384,9 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
 /// Confirms a hold.
 pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let (id, keyed) = (wait_id(&id)?, form.write());
+    let id = wait_id(&id)?;
+    let keyed = form.write();
+
     let service = ctx.service();
     let call = || service.confirm_hold(&caller, &keyed, id);
     match write(call).await.0 {
@@ -365,12 +394,8 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
             let booking = indexed.value.details.booking.id;
             Ok(redirect(&format!("/bookings/{booking}?done=booked"), Vec::new()))
         }
-        Err(failure) if matches!(failure.refusal(), Some(mesto_booking::Refusal::NotFound(_))) => {
-            Ok(crate::shared::notice::Notice::new(ctx.locale.t("hold-over")).at(
-                &ctx,
-                "/waitlist",
-                "",
-            ))
+        Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
+            Ok(Notice::new(ctx.locale.t("hold-over")).at(&ctx, "/waitlist", ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

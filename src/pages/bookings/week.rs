@@ -1,5 +1,7 @@
 //! A working week at one desk: the days, the hours and the desk that the booking sheet offers for it.
 
+use std::cmp::Reverse;
+
 use mesto_booking::{
     ids::{DeskId, UserId},
     instant::HOUR_MS,
@@ -38,59 +40,85 @@ impl Week {
     ) -> Result<Option<Self>, Failure> {
         let mut days = vec![first.clone()];
         for later in 1..=FRIDAY.saturating_sub(first.date.weekday()) {
-            let date = dates::plus_days(first.date, later.into());
-            if let Some(date) = date.filter(|date| *date <= first.last) {
+            if let Some(date) = dates::plus_days(first.date, later.into())
+                && date <= first.last
+            {
                 let slug = first.space.details.slug.as_str();
                 let which = WhichDay::On(date);
-                let day = ctx.service().day(ctx.caller(), Consistency::LOCAL, slug, which, None);
-                days.extend(Some(day.await?.value).filter(are_desks_open));
+                let day = ctx
+                    .service()
+                    .day(ctx.caller(), Consistency::LOCAL, slug, which, None)
+                    .await?
+                    .value;
+                if are_desks_open(&day) {
+                    days.push(day);
+                }
             }
         }
-        Ok(Self::of(&days, usual, ctx.caller().map(|it| it.user)))
+
+        Ok(Self::of(&days, usual, ctx.caller().map(|caller| caller.user)))
     }
 
     fn of(days: &[Day], usual: Option<DeskId>, viewer: Option<UserId>) -> Option<Self> {
-        let all_day = DayParams { all_day: true, ..DayParams::default() };
-        let hours = days.iter().filter_map(|day| {
-            let time = TimeRange::of(&all_day, day)?;
-            Some(DayParams::at(time, &day.space.details.time_zone))
-        });
-        let shared = hours.reduce(|one, other| DayParams {
-            from: one.from.max(other.from),
-            to: one.to.min(other.to),
-            ..one
-        })?;
+        let common = common_hours(days)?;
         let first = days.first()?;
-        let open = TimeRange::of(&shared, first)?;
+        let open = TimeRange::of(&common, first)?;
         let time = working_day(first, open, days.len());
-        let shared = DayParams::at(time, &first.space.details.time_zone);
+
+        let desks = first
+            .desks
+            .iter()
+            .map(|(desk, _)| desk)
+            .filter(|desk| desk.active && desk.kind() == DeskKind::Desk);
+        let hours = DayParams::at(time, &first.space.details.time_zone);
         let free_days = |desk: &Desk| {
-            let is_free = |day: &&Day| {
-                let row = day.desks.iter().find(|(own, _)| own.id == desk.id);
-                let asked = TimeRange::of(&shared, day).zip(row);
-                asked.is_some_and(|(time, (_, cells))| time.state(day, cells) == DeskState::Free)
-            };
-            let is_allowed = first.grids.allows_length(desk, time.to.ms_since(time.from));
-            days.iter().filter(is_free).count() * usize::from(is_allowed)
+            if first.grids.allows_length(desk, time.to.ms_since(time.from)) {
+                days.iter().filter(|day| is_free(day, desk, &hours)).count()
+            } else {
+                0
+            }
         };
-        let desks = first.desks.iter().map(|(desk, _)| desk);
-        let desks = desks.filter(|desk| desk.active && desk.kind() == DeskKind::Desk);
-        let counted: Vec<(usize, &Desk)> = desks.map(|desk| (free_days(desk), desk)).collect();
-        let most = counted.iter().map(|(free, _)| *free).max()?;
-        let best = counted.into_iter().filter(|(free, _)| *free == most);
-        let (_, desk) =
-            best.min_by_key(|(_, desk)| (desk.owner() != viewer, Some(desk.id) != usual))?;
+        // `false` sorts first, so among equally free desks the viewer's own wins, then the usual one.
+        let desk = desks.min_by_key(|desk| {
+            (Reverse(free_days(desk)), desk.owner() != viewer, Some(desk.id) != usual)
+        })?;
+
         Some(Self { dates: days.iter().map(|day| day.date).collect(), time, desk: desk.id })
+    }
+}
+
+/// The opening hours that the days have in common: from the latest start to the earliest end.
+fn common_hours(days: &[Day]) -> Option<DayParams> {
+    let all_day = DayParams { all_day: true, ..DayParams::default() };
+    let hours = days.iter().filter_map(|day| {
+        let time = TimeRange::of(&all_day, day)?;
+        Some(DayParams::at(time, &day.space.details.time_zone))
+    });
+    hours.reduce(|one, other| DayParams {
+        from: one.from.max(other.from),
+        to: one.to.min(other.to),
+        ..one
+    })
+}
+
+/// Whether a desk is free on a day during these hours.
+fn is_free(day: &Day, desk: &Desk, hours: &DayParams) -> bool {
+    let row = day.desks.iter().find(|(other, _)| other.id == desk.id);
+    match (TimeRange::of(hours, day), row) {
+        (Some(time), Some((_, cells))) => time.state(day, cells) == DeskState::Free,
+        _ => false,
     }
 }
 
 /// Eight hours from nine o'clock, as far as the opening hours and the member's allowance for `days` days reach.
 fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
-    let slots = day.first_slots().iter();
-    let slots =
-        slots.filter(|slot| slot.interval.starts() >= open.from && slot.interval.ends() <= open.to);
+    let slots = day
+        .first_slots()
+        .iter()
+        .filter(|slot| slot.interval.starts() >= open.from && slot.interval.ends() <= open.to);
     let nine = slots.clone().find(|slot| slot.local_minute >= 9 * 60);
     let from = nine.map_or(open.from, |slot| slot.interval.starts());
+
     let share_ms =
         day.allowance_ms.get(&DeskKind::Desk).map_or(u64::MAX, |left| left / days.max(1) as u64);
     let longest = day.space.details.rules.longest_slots;
@@ -98,6 +126,8 @@ fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
         .map(|slot| slot.interval.ends())
         .filter(|at| *at > from)
         .take(longest.map_or(usize::MAX, usize::from));
+
+    // If not even one slot fits, the first one is offered all the same.
     let fitting = ends.clone().filter(|at| at.ms_since(from) <= share_ms.min(8 * HOUR_MS)).max();
     TimeRange { from, to: fitting.or(ends.min()).unwrap_or(open.to) }
 }

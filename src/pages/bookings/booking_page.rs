@@ -1,0 +1,376 @@
+//! The page of one booking.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_booking::{
+    accounts::account::User,
+    bookings::booking::{Booking, BookingStatus},
+};
+use mesto_service::{
+    Caller, Consistency,
+    bookings::my_bookings::BookingWithPlace,
+    spaces::day::{Day, WhichDay},
+};
+
+use super::{
+    actions, is_anothers, picture, promoted, running, series_page, sheet, status_label, terms,
+    title, unavailable_id, undo, waitlist, whose,
+};
+use crate::{
+    PageResult,
+    meetings::details::{self, Asked},
+    shared::{
+        calls::read,
+        context::PageContext,
+        dates,
+        layout::{NavItem, Page, icon},
+        links,
+    },
+    spaces::{DayParams, TimeRange, booking_id, traits},
+};
+
+pub(crate) async fn show(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = booking_id(&id)?;
+    let read =
+        read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
+    let placed = &read.indexed.value;
+    let booking = &placed.shown.details.booking;
+
+    let zone = &placed.shown.details.time_zone;
+    let date = dates::local_date(booking.interval.starts(), zone);
+    let nights = DayParams::at(booking.interval.into(), zone).end_day;
+    let which = (WhichDay::On(date), nights);
+    let day = ctx.service().days_of_booking(&caller, booking.space, which).await?;
+
+    let query = query.unwrap_or_default();
+    let param = |name: &str| links::parameter(&query, name);
+    let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
+    // The URL may be revisited later, so show the note only if it is still true.
+    let note = param("done").filter(|what| match what.as_str() {
+        "cancelled" => is_cancelled,
+        "booked" | "titled" | "details" | "moved" | "back" | "here" | "ended" => !is_cancelled,
+        _ => false,
+    });
+
+    let view = BookingView {
+        ctx: &ctx,
+        placed,
+        day: &day,
+        can_restore: note.as_deref() == Some("cancelled")
+            && ctx.service().may_restore(&caller, booking),
+        promoted: if note.is_some() { promoted(&ctx, &caller, booking) } else { Markup::default() },
+        note,
+        waited: param("waited").is_some(),
+        related_links: related_links(&ctx, &caller, placed).await,
+        asked: Asked::at(&ctx, booking.desk).await,
+        holder: ctx.service().whose(&caller, booking)?,
+    };
+    let main = view.show();
+
+    let title = ctx.locale.t_of(
+        "booking-title",
+        placed.desk.kind(),
+        &[("desk", placed.desk.label.to_string().into())],
+    );
+    let page = Page::new(title, NavItem::Bookings, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
+}
+
+/// Renders links to the booking's series and, for the organiser, to its group.
+async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithPlace) -> Markup {
+    let locale = &ctx.locale;
+    let booking = &placed.shown.details.booking;
+    let can_open_group = match booking.group {
+        Some(group) => ctx.service().group(caller, Consistency::LOCAL, group).await.is_ok(),
+        None => false,
+    };
+
+    html! {
+        @if let Some(series) = booking.series {
+            p { (icon("repeat")) " " a href={ "/series/" (series) } { (locale.t("series")) } }
+        }
+        @if let Some(group) = booking.group {
+            p {
+                (icon("people")) " "
+                @if can_open_group {
+                    a href={ "/groups/" (group) } { (locale.t("group")) }
+                } @else {
+                    (locale.t("group"))
+                }
+            }
+        }
+    }
+}
+
+/// Everything that a booking's page shows.
+struct BookingView<'a> {
+    ctx: &'a PageContext,
+    placed: &'a BookingWithPlace,
+    day: &'a Day,
+    /// The name of the action that has just finished.
+    note: Option<String>,
+    /// Whether that action was a cancellation that the visitor may take back.
+    can_restore: bool,
+    /// The desks that the waitlist gave the visitor as a result.
+    promoted: Markup,
+    /// Whether the action took so long that the page explains it.
+    waited: bool,
+    related_links: Markup,
+    asked: Asked,
+    holder: Option<User>,
+}
+
+impl BookingView<'_> {
+    fn booking(&self) -> &Booking {
+        &self.placed.shown.details.booking
+    }
+
+    fn is_archived(&self) -> bool {
+        self.placed.space.is_archived() || self.placed.desk.is_archived()
+    }
+
+    /// Whether the page may show the plan and link to the place: it is neither archived nor
+    /// hidden from the visitor.
+    fn is_place_visible(&self) -> bool {
+        let is_hidden = self.ctx.is_stranger() && self.placed.space.is_private();
+        !self.is_archived() && !is_hidden
+    }
+
+    /// Whether the booking belongs to no series and no group.
+    fn is_single(&self) -> bool {
+        self.booking().series.is_none() && self.booking().group.is_none()
+    }
+
+    /// A message that does not address staff as the owner of another user's booking.
+    fn message(&self, id: &str) -> String {
+        self.ctx.locale.t_for(id, is_anothers(self.ctx, self.placed))
+    }
+
+    fn show(&self) -> Markup {
+        let Self { ctx, placed, day, .. } = *self;
+        let booking = self.booking();
+        let is_active = placed.shown.status == BookingStatus::Active;
+        let time = TimeRange::from(booking.interval);
+
+        html! {
+            @if let Some(note) = &self.note { (self.banner(note)) }
+
+            div.confirm {
+                section.ticket {
+                    p.eyebrow { (status_label(ctx, placed, day.now)) }
+                    h1 {
+                        @if self.asked.is_room && self.is_place_visible() {
+                            a href=(crate::rooms::path(booking.desk)) { (placed.desk.label) }
+                        } @else {
+                            (placed.desk.label)
+                        }
+                    }
+                    (self.facts())
+                    (self.state())
+                    (self.related_links)
+
+                    (running::actions(ctx, placed, day.now))
+                    // With a note, the banner has this button.
+                    @if self.note.is_none() && self.is_single() { (undo::button(ctx, booking)) }
+                    @if is_active { (self.active_links()) }
+                    @if is_active && booking.interval.starts() > day.now {
+                        (self.upcoming_actions())
+                    }
+                    (self.link_to_list())
+                }
+
+                @if self.is_place_visible() {
+                    (picture(ctx, day, &placed.hall, &[placed.desk.id], time))
+                }
+            }
+        }
+    }
+
+    /// Says what has just been done, with the buttons that take it back.
+    fn banner(&self, note: &str) -> Markup {
+        let ctx = self.ctx;
+        let locale = &ctx.locale;
+        let booking = self.booking();
+        let is_ahead = booking.interval.starts() > self.day.now;
+
+        html! {
+            div.banner.done role="status" {
+                (icon(if note == "cancelled" { "cross" } else { "check" }))
+                div {
+                    @if booking.is_pending() && matches!(note, "booked" | "moved" | "back") {
+                        strong { (locale.t("done-requested")) }
+                    } @else {
+                        strong { (self.message(&format!("done-{note}"))) }
+                    }
+                    @if self.waited { p { (locale.t("done-waited")) } }
+                    (self.promoted)
+                }
+
+                @if self.is_single() { (undo::button(ctx, booking)) }
+                @if self.can_restore && !self.is_archived() && is_ahead {
+                    form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
+                        (ctx.hidden_fields())
+                        button.small { (locale.t("undo")) }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Who, when and where, as a description list.
+    fn facts(&self) -> Markup {
+        let Self { ctx, placed, .. } = *self;
+        let locale = &ctx.locale;
+        let booking = self.booking();
+        let traits = traits(ctx, &placed.desk);
+
+        html! {
+            dl.facts {
+                (title::facts(ctx, &placed.shown.details))
+                @if is_anothers(ctx, placed) {
+                    dt { (locale.t(if booking.is_guest() { "host" } else { "who" })) }
+                    dd.who { (whose(self.holder.as_ref())) }
+                }
+
+                dt { (locale.t("when")) }
+                dd {
+                    strong { (ctx.interval(booking.interval, &placed.shown.details.time_zone)) }
+                    br;
+                    (locale.length(booking.interval.length_ms()))
+                }
+
+                dt { (locale.t("where")) }
+                dd {
+                    (placed.space.details.name) ", " (placed.hall.name)
+                    @if let Some(name) = placed.zone_name() { ", " (name) }
+                }
+
+                @if !traits.is_empty() {
+                    dt { (locale.t("has")) }
+                    dd { (traits.join(", ")) }
+                }
+                (details::facts(ctx, &placed.shown.details))
+            }
+        }
+    }
+
+    /// How the booking stands: its approval, an unavailable desk, the check-in and notices.
+    fn state(&self) -> Markup {
+        let Self { ctx, placed, day, .. } = *self;
+        let locale = &ctx.locale;
+        let booking = self.booking();
+
+        html! {
+            @if booking.is_pending() {
+                p {
+                    (locale.t("pending-why"))
+                    @if is_anothers(ctx, placed) {
+                        " " a href="/admin/requests" { (locale.t("requests")) }
+                    }
+                }
+                (details::take_back(ctx, booking))
+            }
+
+            @if placed.shown.status != BookingStatus::Past
+                && let Some(why) = booking.unavailable.get()
+            {
+                p.alert {
+                    strong { (locale.t(unavailable_id(why))) ". " }
+                    @if booking.is_active() && booking.checked_in_at.is_none() {
+                        (locale.t("unavailable-why"))
+                    }
+                }
+            }
+
+            (running::check_in(ctx, placed, day.now))
+            (running::check_in_ahead(ctx, placed, day.now))
+            @if booking.checked_in_at.is_some() {
+                p.fine { (icon("check")) " " (self.message("checked-in")) }
+            }
+            @if booking.released_at.is_some() {
+                p.fine { (locale.t_of("released", placed.desk.kind(), &[])) }
+            }
+
+            @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
+            (crate::admin::statements::waive::on_booking_page(ctx, &placed.shown.details))
+        }
+    }
+
+    /// The links of an active booking: to edit it, and to put it or its room in a calendar.
+    fn active_links(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        let booking = self.booking();
+
+        html! {
+            @if self.is_place_visible() {
+                @let id = if self.asked.is_missing(&self.placed.shown.details) {
+                    "details-answer"
+                } else if self.asked.is_room {
+                    "sheet-edit-meeting"
+                } else {
+                    "sheet-edit"
+                };
+                p { a #edit href={ "/bookings/" (booking.id) "/edit" } { (locale.t(id)) } }
+            }
+
+            p {
+                a href={ "/bookings/" (booking.id) "/calendar.ics" } download {
+                    (locale.t("add-to-calendar"))
+                }
+            }
+            @if self.asked.is_room && self.is_place_visible() {
+                (crate::meetings::room_feed::link(self.ctx, booking.desk))
+            }
+        }
+    }
+
+    /// What can be done until the booking starts: bring a guest, move it, or cancel it.
+    fn upcoming_actions(&self) -> Markup {
+        let Self { ctx, placed, .. } = *self;
+        let locale = &ctx.locale;
+        let booking = self.booking();
+        let time = TimeRange::from(booking.interval);
+
+        html! {
+            @if !is_anothers(ctx, placed) {
+                p.links { (sheet::guest_link(ctx, &placed.space, None, Some(time))) }
+            }
+            @if let Some(hold) = booking.hold {
+                p { (waitlist::held_until(ctx, placed, hold.until)) }
+            }
+            (terms::deadline(ctx, placed))
+
+            div.actions {
+                (actions(ctx, placed))
+                @if let Some(series) = booking.series && !terms::is_past_deadline(ctx, placed) {
+                    (series_page::cancel_form(
+                        ctx,
+                        series,
+                        Some(booking.interval.starts()),
+                        &locale.t("series-cancel-from"),
+                    ))
+                }
+            }
+        }
+    }
+
+    fn link_to_list(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        html! {
+            @if is_anothers(self.ctx, self.placed) {
+                p {
+                    a href={ "/admin/bookings?space=" (self.placed.space.details.slug) } {
+                        (locale.t("admin-bookings"))
+                    }
+                }
+            } @else {
+                p { a href="/bookings" { (locale.t("all-bookings")) } }
+            }
+        }
+    }
+}
