@@ -18,14 +18,13 @@ pub struct Read<T> {
 
 /// Reads linearizably. Without a leader, it falls back to this node's state and marks the result as stale, for the page to
 /// show.
-pub async fn read<T, F>(look: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
+pub async fn read<T, F>(query: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
 where
     F: Future<Output = Result<Indexed<T>, Failure>>,
 {
-    match look(Consistency::Linearizable).await {
+    match query(Consistency::Linearizable).await {
         Err(Failure::Read(ReadError::NoLeader)) => {
-            let local = Consistency::LOCAL;
-            let indexed = look(local).await?;
+            let indexed = query(Consistency::LOCAL).await?;
             Ok(Read { indexed, stale: true })
         }
         indexed => Ok(Read { indexed: indexed?, stale: false }),
@@ -37,32 +36,24 @@ pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Fa
     let service = ctx.service();
     let mut all = Vec::new();
     let mut after = None;
+
     loop {
-        let look = |consistency| async move {
+        let next_page = |consistency| async move {
             match ctx.caller() {
                 Some(caller) if caller.role == Role::Admin => {
-                    service
-                        .spaces_with_archived(
-                            &Admin::User(*caller),
-                            consistency,
-                            after,
-                            MAX_PAGE_ITEMS,
-                        )
-                        .await
+                    let admin = Admin::User(*caller);
+                    service.spaces_with_archived(&admin, consistency, after, MAX_PAGE_ITEMS).await
                 }
                 _ => service.spaces(ctx.viewer(), consistency, after, MAX_PAGE_ITEMS).await,
             }
         };
-        let Read { indexed, stale } = read(look).await?;
+        let Read { indexed, stale } = read(next_page).await?;
         all.extend(indexed.value.items);
         after = indexed.value.next;
+
         if after.is_none() {
-            let index = indexed.index;
-            let indexed = Indexed {
-                value: sorted_by_name(all, |space: &Space| space.details.name.as_str()),
-                index,
-            };
-            return Ok(Read { indexed, stale });
+            let value = sorted_by_name(all, |space: &Space| space.details.name.as_str());
+            return Ok(Read { indexed: Indexed { value, index: indexed.index }, stale });
         }
     }
 }
@@ -82,14 +73,20 @@ where
     let began = tokio::time::Instant::now();
     loop {
         let outcome = call().await;
-        let lost = matches!(
-            outcome,
-            Err(Failure::Propose(ProposeError::NoLeader | ProposeError::Unknown)
-                | Failure::Read(ReadError::NoLeader))
-        ) || matches!(&outcome, Err(Failure::After(cause)) if matches!(**cause, Failure::Propose(_) | Failure::Read(_)));
-        if !lost || began.elapsed() > WRITE_RETRY_TIMEOUT {
+        let should_retry = outcome.as_ref().is_err_and(is_worth_retrying);
+        if !should_retry || began.elapsed() > WRITE_RETRY_TIMEOUT {
             return (outcome, began.elapsed() > SLOW_WRITE);
         }
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+    }
+}
+
+/// Whether a write failed only because the cluster could not be reached, or its reply was lost.
+fn is_worth_retrying(failure: &Failure) -> bool {
+    match failure {
+        Failure::Propose(ProposeError::NoLeader | ProposeError::Unknown)
+        | Failure::Read(ReadError::NoLeader) => true,
+        Failure::After(cause) => matches!(**cause, Failure::Propose(_) | Failure::Read(_)),
+        _ => false,
     }
 }

@@ -26,6 +26,7 @@ pub(crate) async fn compress(request: Request, next: Next) -> Response<Body> {
     if !wanted || size < WORTHWHILE_BYTES || !is_text(response.headers()) {
         return response;
     }
+
     let (mut head, body) = response.into_parts();
     // The body is in memory already: its size was known.
     let Ok(whole) = body.collect().await else {
@@ -35,14 +36,15 @@ pub(crate) async fn compress(request: Request, next: Next) -> Response<Body> {
     let Some(compressed) = gzip(&whole, Compression::new(4)) else {
         return Response::from_parts(head, Body::from(whole));
     };
+
     head.headers.remove(header::CONTENT_LENGTH);
     head.headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
     Response::from_parts(head, Body::from(compressed))
 }
 
+/// Whether the response is text or JSON that is not encoded yet.
 fn is_text(headers: &HeaderMap) -> bool {
-    let kind = headers.get(header::CONTENT_TYPE);
-    let kind = kind.and_then(|kind| kind.to_str().ok()).unwrap_or("");
-    let is_ours = kind.starts_with("text/") || kind.starts_with("application/json");
-    is_ours && !headers.contains_key(header::CONTENT_ENCODING)
+    let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or("");
+    let is_text_type = kind.starts_with("text/") || kind.starts_with("application/json");
+    is_text_type && !headers.contains_key(header::CONTENT_ENCODING)
 }

@@ -30,11 +30,12 @@ const VALUE_BYTES_MAX: usize = 4 * 1024;
 pub(crate) fn get<'a>(headers: &'a HeaderMap, name: &str, secure: bool) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).iter();
     // Each pair is decoded alone: other sites of the domain may set cookies with any bytes.
-    let pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+    let pairs = lines
+        .flat_map(|line| line.as_bytes().split(|byte| *byte == b';'))
+        .filter_map(|pair| str::from_utf8(pair).ok()?.trim_ascii().split_once('='));
+
     let mut plain = None;
-    for (key, value) in
-        pairs.filter_map(|pair| str::from_utf8(pair).ok()?.trim_ascii().split_once('='))
-    {
+    for (key, value) in pairs {
         if value.len() > VALUE_BYTES_MAX {
             continue;
         }
@@ -48,7 +49,7 @@ pub(crate) fn get<'a>(headers: &'a HeaderMap, name: &str, secure: bool) -> Optio
     plain
 }
 
-/// Whether the browser speaks TLS, as far as the operator wants it believed.
+/// Whether the browser is connected through TLS, according to the operator's setting.
 pub(crate) fn is_secure(headers: &HeaderMap, setting: SecureCookies) -> bool {
     match setting {
         SecureCookies::Always => true,

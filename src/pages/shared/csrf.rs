@@ -35,6 +35,7 @@ impl PageContext {
         BASE64_URL_SAFE_NO_PAD.encode([mask, masked].concat())
     }
 
+    /// The unmasked token of this browser for a session.
     fn token_of(&self, session: &str) -> [u8; TOKEN_BYTES] {
         let hash = blake3::keyed_hash(&self.csrf_secret, format!("form {session}").as_bytes());
         std::array::from_fn(|at| hash.as_bytes()[at])
@@ -72,11 +73,13 @@ fn masked(token: [u8; TOKEN_BYTES], mask: [u8; TOKEN_BYTES]) -> [u8; TOKEN_BYTES
     std::array::from_fn(|at| token[at] ^ mask[at])
 }
 
+/// Returns the browser's secret from its cookie. If it has none, makes one and adds its cookie to
+/// `set_cookies`.
 pub(super) fn csrf_secret(
     app: &App,
     headers: &HeaderMap,
     secure: bool,
-    lines: &mut Vec<HeaderValue>,
+    set_cookies: &mut Vec<HeaderValue>,
 ) -> [u8; 32] {
     let sent = cookies::get(headers, CSRF_COOKIE, secure)
         .and_then(|text| BASE64_URL_SAFE_NO_PAD.decode(text).ok())
@@ -84,7 +87,7 @@ pub(super) fn csrf_secret(
     sent.unwrap_or_else(|| {
         let secret = random(app.service().entropy());
         let text = BASE64_URL_SAFE_NO_PAD.encode(secret);
-        lines.push(cookies::set(CSRF_COOKIE, &text, YEAR_S, secure));
+        set_cookies.push(cookies::set(CSRF_COOKIE, &text, YEAR_S, secure));
         secret
     })
 }
@@ -121,7 +124,7 @@ pub(super) fn is_same_origin(headers: &HeaderMap) -> bool {
 
 /// Whether the request says where it comes from, as every current browser's does.
 pub(super) fn names_origin(headers: &HeaderMap) -> bool {
-    headers.get("sec-fetch-site").is_some_and(|it| it == "same-origin")
+    headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin")
         || headers.contains_key("origin")
 }
 

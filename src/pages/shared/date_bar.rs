@@ -22,7 +22,7 @@ pub(crate) fn is_browsing(value: &dyn Fn(&str) -> String) -> bool {
     !value("day").is_empty() || !value("apply").is_empty()
 }
 
-/// With `has_days` the next days have buttons. `more` holds further fields that the Apply button applies.
+/// Renders the bar. With `has_days` the next days have buttons. `more` holds further fields that the Apply button applies.
 pub(crate) fn show(
     ctx: &PageContext,
     (date, today): (LocalDate, LocalDate),
@@ -31,6 +31,7 @@ pub(crate) fn show(
 ) -> Markup {
     let locale = &ctx.locale;
     let days = (0..DAYS_SHOWN).filter_map(|ahead| dates::plus_days(today, ahead));
+
     html! {
         // Enter in a field presses the first button, which must be the one that books.
         button.vh tabindex="-1" aria-hidden="true" {}
@@ -44,6 +45,7 @@ pub(crate) fn show(
                     }
                 }
             }
+
             label.field {
                 span { (locale.t("date")) }
                 input type="date" name="date" value=(date) min=(today.min(date)) required;

@@ -45,26 +45,25 @@ impl Locale {
         }
     }
 
+    /// Formats a date by the message `id`, which is `date-long` or `date-short`.
     fn dated(&self, id: &str, date: LocalDate) -> String {
         let Some(civil) = civil(date) else {
             return date.to_string();
         };
+
         let weekday = civil.weekday().to_monday_one_offset();
-        let long = id == "date-long";
-        let short = "-short";
-        let form = |name: &str, number: i8| {
-            let suffix = if long { "" } else { short };
-            self.t(&format!("{name}-{number}{suffix}"))
-        };
+        let suffix = if id == "date-long" { "" } else { "-short" };
+        let name_of = |unit: &str, number: i8| self.t(&format!("{unit}-{number}{suffix}"));
         let regional = |id: &str| format!("{id}{}", if self.american { "-american" } else { "" });
         let formatted = self.t_with(
             &regional(id),
             &[
-                ("weekday", form("weekday", weekday).into()),
+                ("weekday", name_of("weekday", weekday).into()),
                 ("day", FluentValue::from(date.day())),
-                ("month", form("month", civil.month()).into()),
+                ("month", name_of("month", civil.month()).into()),
             ],
         );
+
         match self.this_year {
             Some(year) if year != date.year() => {
                 let with = [("date", formatted.into()), ("year", date.year().into())];
@@ -81,6 +80,7 @@ impl Locale {
         if self.american && minute == DAY_MINUTES {
             return self.t("midnight");
         }
+
         let hour = minute / 60;
         let minute = minute % 60;
         if !self.american {
@@ -89,6 +89,7 @@ impl Locale {
             let time = [digit(hour / 10), digit(hour), ':', digit(minute / 10), digit(minute)];
             return String::from_iter(time);
         }
+
         let (shown, half) = match hour % 24 {
             0 => (12, "time-am"),
             hour @ 1..=11 => (hour, "time-am"),
@@ -169,6 +170,7 @@ impl Locale {
         let minutes = minutes % 60;
         let hour = self.t("length-hours");
         let minute = self.t("length-minutes");
+
         match (hours, minutes) {
             (0, minutes) => format!("{minutes}\u{a0}{minute}"),
             (hours, 0) => format!("{hours}\u{a0}{hour}"),

@@ -9,7 +9,7 @@ use super::locale::Locale;
 /// The most times that are named under it.
 const LABELS_MAX: u64 = 5;
 
-/// It says nothing that the words beside it do not.
+/// Draws the bar. It is hidden from screen readers, since the words beside it say the same.
 pub(crate) fn show(
     locale: &Locale,
     zone: &TimeZoneName,
@@ -21,24 +21,26 @@ pub(crate) fn show(
         format!("{}.{}%", ms * 100 / open.length_ms(), ms * 1_000 / open.length_ms() % 10)
     };
     let x = |at: Instant| percent(at.ms_since(open.starts()));
+
+    // The labels stand at full hours. One too close to the end is left out.
     let step_ms = open.length_ms().div_ceil(HOUR_MS * LABELS_MAX) * HOUR_MS;
-    let first = open
-        .starts()
-        .plus_ms(u64::from((60 - LocalTime::of(open.starts(), zone).minute % 60) % 60) * 60_000);
+    let minutes_to_full_hour = (60 - LocalTime::of(open.starts(), zone).minute % 60) % 60;
+    let first = open.starts().plus_ms(u64::from(minutes_to_full_hour) * 60_000);
     let ticks = (0..LABELS_MAX)
-        .map(|it| first.plus_ms(it * step_ms))
-        .filter(|it| it.plus_ms(step_ms / 2) < open.ends());
+        .map(|number| first.plus_ms(number * step_ms))
+        .filter(|at| at.plus_ms(step_ms / 2) < open.ends());
+
     html! {
         svg.day-bar aria-hidden="true" {
             rect.track width="100%" height="55%" {}
-            @for time in taken.filter_map(|it| it.intersection(open)) {
+            @for time in taken.filter_map(|time| time.intersection(open)) {
                 rect x=(x(time.starts())) width=(percent(time.length_ms())) height="55%" {}
             }
             @for at in ticks {
                 line x1=(x(at)) x2=(x(at)) y1="55%" y2="100%" {}
                 text x=(x(at)) dx="4" y="92%" { (locale.time(at, zone)) }
             }
-            @if let Some(now) = now.filter(|it| open.contains(*it)) {
+            @if let Some(now) = now && open.contains(now) {
                 line.now x1=(x(now)) x2=(x(now)) y2="62%" {}
             }
         }

@@ -103,10 +103,10 @@ impl From<Failure> for PageError {
 impl IntoResponse for PageError {
     fn into_response(self) -> Response<Body> {
         match self {
-            Self::Problem(problem, again) => {
+            Self::Problem(problem, retry) => {
                 let mut response = problem.into_response();
-                if let Some(again) = again {
-                    response.extensions_mut().insert(*again);
+                if let Some(retry) = retry {
+                    response.extensions_mut().insert(*retry);
                 }
                 response
             }
@@ -128,64 +128,44 @@ impl ErrorPage for Locale {
     }
 }
 
-/// The page of a problem.
+/// The page of a problem. It replaces the response `original`, and keeps its cookies.
 fn page(
     problem: &Problem,
-    first: &Response<Body>,
+    original: &Response<Body>,
     locale: &Locale,
     request_id: &str,
     is_read: bool,
 ) -> Response<Body> {
-    let again = first.extensions().get::<RetryForm>();
-    let ctx = first.extensions().get::<PageContext>();
+    let retry = original.extensions().get::<RetryForm>();
+    let ctx = original.extensions().get::<PageContext>();
     let code = problem.code();
     let title = title(locale, problem);
     let unknown = problem.outcome() == Outcome::Unknown;
-    let page = Page::new(
-        title.clone(),
-        NavItem::Elsewhere,
-        html! {
-            section.trouble data-code=(code.as_str()) {
-                p.eyebrow { (code.status().as_u16()) }
-                h1 { (title) }
-                p.lead { (explanation(locale, problem)) }
-                // A private space looks like one that does not exist, so every such page offers to sign in.
-                @if let (Code::NotFound, Some(ctx)) = (code, ctx.filter(|ctx| ctx.is_stranger())) {
-                    (sign_in_hint(ctx))
-                }
-                @if !is_read {
-                    p {
-                        (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" }))
-                    }
-                }
-                @if let (Code::FormRefused, Some(ctx), Some(again)) = (code, ctx, again) {
-                    (kept_input(ctx, again))
-                }
-                div.actions {
-                    @if let (Some(again), true) = (again, code.retryable()) {
-                        form method="post" action=(again.path) data-send
-                            data-again[!is_account_limit(problem)]
-                        {
-                            (again.fields())
-                            button.main { (locale.t("again")) }
-                        }
-                    } @else if code.retryable() && is_read {
-                        a.button.main href=(links::own(&locale.here).unwrap_or("/")) {
-                            (locale.t("again"))
-                        }
-                    }
-                    @if let Some(ctx) = ctx { (next_step(ctx, problem)) }
-                    @if let (Code::FormRefused, Some(ctx)) =
-                        (code, ctx.filter(|_| again.is_none_or(|it| !it.token.is_empty())))
-                    {
-                        (back_link(ctx))
-                    }
-                    a.button href="/" { (locale.t("to-start")) }
-                }
-                p.fine { (locale.t("request-id")) " " code { (request_id) } }
+
+    let main = html! {
+        section.trouble data-code=(code.as_str()) {
+            p.eyebrow { (code.status().as_u16()) }
+            h1 { (title) }
+            p.lead { (explanation(locale, problem)) }
+
+            // A private space looks like one that does not exist, so every such page offers to
+            // sign in.
+            @if code == Code::NotFound && let Some(ctx) = ctx && ctx.is_stranger() {
+                (sign_in_hint(ctx))
             }
-        },
-    );
+            @if !is_read {
+                p { (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
+            }
+            @if let (Code::FormRefused, Some(ctx), Some(retry)) = (code, ctx, retry) {
+                (kept_input(ctx, retry))
+            }
+
+            (actions(locale, ctx, problem, retry, is_read))
+            p.fine { (locale.t("request-id")) " " code { (request_id) } }
+        }
+    };
+    let page = Page::new(title, NavItem::Elsewhere, main);
+
     let mut response = layout::html_response(code.status(), &layout::document(locale, ctx, &page));
     let headers = response.headers_mut();
     if is_read && code.retryable() {
@@ -194,10 +174,46 @@ fn page(
     if let Some(seconds) = problem.retry_after() {
         headers.insert(header::RETRY_AFTER, HeaderValue::from(seconds));
     }
-    for line in first.headers().get_all(header::SET_COOKIE) {
+    for line in original.headers().get_all(header::SET_COOKIE) {
         headers.append(header::SET_COOKIE, line.clone());
     }
     response
+}
+
+/// The buttons of an error page: to try again where that may help, and to go elsewhere.
+fn actions(
+    locale: &Locale,
+    ctx: Option<&PageContext>,
+    problem: &Problem,
+    retry: Option<&RetryForm>,
+    is_read: bool,
+) -> Markup {
+    let code = problem.code();
+    // Kept input without a token has its own link to the sign-in page.
+    let has_sign_in_link = retry.is_some_and(|retry| retry.token.is_empty());
+
+    html! {
+        div.actions {
+            @if code.retryable() && let Some(retry) = retry {
+                form method="post" action=(retry.path) data-send
+                    data-again[!is_account_limit(problem)]
+                {
+                    (retry.fields())
+                    button.main { (locale.t("again")) }
+                }
+            } @else if code.retryable() && is_read {
+                a.button.main href=(links::own(&locale.here).unwrap_or("/")) {
+                    (locale.t("again"))
+                }
+            }
+
+            @if let Some(ctx) = ctx {
+                (next_step(ctx, problem))
+                @if code == Code::FormRefused && !has_sign_in_link { (back_link(ctx)) }
+            }
+            a.button href="/" { (locale.t("to-start")) }
+        }
+    }
 }
 
 /// Tells a signed-out visitor that members may see more, with the link that signs in and comes back. A member who must still verify
@@ -226,16 +242,16 @@ pub(crate) fn next_step(ctx: &PageContext, problem: &Problem) -> Markup {
 }
 
 /// Offers to send a form of another session again.
-fn kept_input(ctx: &PageContext, again: &RetryForm) -> Markup {
+fn kept_input(ctx: &PageContext, retry: &RetryForm) -> Markup {
     let locale = &ctx.locale;
     html! {
-        form.stack #kept-input method="post" action=(again.path) {
-            (again.fields())
+        form.stack #kept-input method="post" action=(retry.path) {
+            (retry.fields())
             @match &ctx.visitor {
                 SignInState::Member(member) => p.user-text {
                     (locale.t_with("input-kept-as", &[("name", member.name.clone().into())]))
                 },
-                _ if again.token.is_empty() => {
+                _ if retry.token.is_empty() => {
                     p { (locale.t("input-kept-sign-in")) }
                     p {
                         a.button.main href=(ctx.sign_in()) target="_blank" { (locale.t("sign-in")) }
@@ -267,13 +283,13 @@ pub fn title(locale: &Locale, problem: &Problem) -> String {
         return locale.t("account-limit");
     }
 
-    i18n::translate_if_known(locale.language, &message(locale, problem, ""))
+    i18n::translate_if_known(locale.language, &message_id(locale, problem, ""))
         .unwrap_or_else(|| problem.code().title().to_owned())
 }
 
 /// Returns the message id for a problem. A conflict with the user's own booking, and a booking made for another user, have
 /// their own wording, which is used if it exists.
-fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
+fn message_id(locale: &Locale, problem: &Problem, ending: &str) -> String {
     let code = id_part(problem.code().as_str());
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
     let own = if is_own { "-own" } else { "" };
@@ -294,16 +310,21 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     if let Some(bytes) = problem.member("max_file_bytes").and_then(serde_json::Value::as_u64) {
         return locale.t_with("upload-too-large", &[("size", (bytes >> 20).into())]);
     }
-    if let Some(quota) = problem.member("quota").filter(|it| it["kind"] == "allowance") {
+    if let Some(quota) = problem.member("quota")
+        && quota["kind"] == "allowance"
+    {
         return allowance_refusal(locale, quota);
     }
     if problem.member("is_default").is_some() {
         return locale.t("default-plan-in-use");
     }
-    let id = message(locale, problem, "-why");
+
+    let id = message_id(locale, problem, "-why");
     if !i18n::has_message(locale.language, &id) {
         return String::new();
     }
+
+    // Every explanation is given the same arguments, and uses those that it needs.
     let number = |name: &str| {
         let value = problem.member(name).and_then(serde_json::Value::as_u64);
         value.unwrap_or_default()
@@ -312,9 +333,10 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     let max = quota.and_then(|quota| quota["max"].as_u64()).unwrap_or_else(|| number("max"));
     let kind = quota.and_then(|quota| quota["kind"].as_str()).unwrap_or("");
     let reason = problem.member("reason").and_then(serde_json::Value::as_str).unwrap_or("");
-    let others = problem.member("alternatives");
-    let others = others.and_then(serde_json::Value::as_array).map_or(0, Vec::len);
+    let others =
+        problem.member("alternatives").and_then(serde_json::Value::as_array).map_or(0, Vec::len);
     let minutes = number("buffer_minutes").max(number("cancel_notice_minutes"));
+
     locale.t_with(
         &id,
         &[
@@ -341,28 +363,23 @@ fn wait(locale: &Locale, problem: &Problem) -> String {
     locale.length(minutes * 60_000)
 }
 
-/// Says how much would still fit.
+/// Explains a refusal by an allowance, with how much would still fit.
 fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
     use crate::memberships::{allowances::quantity, kind_name, month_name};
     use mesto_booking::memberships::allowance::Unit;
-    let text = |name: &str| quota[name].as_str().unwrap_or_default();
-    let left = [(Unit::Days, "left_days"), (Unit::Hours, "left_minutes")].into_iter();
-    let left = left.filter_map(|(unit, name)| {
-        quota[name].as_u64().filter(|it| *it > 0).map(|it| quantity(locale, unit, it))
+
+    let units = [(Unit::Days, "left_days"), (Unit::Hours, "left_minutes")];
+    let amounts = units.into_iter().filter_map(|(unit, name)| {
+        let amount = quota[name].as_u64().filter(|amount| *amount > 0)?;
+        Some(quantity(locale, unit, amount))
     });
-    let left = Vec::from_iter(left).join(" + ");
+    let left = Vec::from_iter(amounts).join(" + ");
+
+    let text = |name: &str| quota[name].as_str().unwrap_or_default();
+    let kinds = kind_name(locale, text("desk_kind").parse().unwrap_or_default());
+    let month = text("month").parse().map(|month| month_name(locale, month)).unwrap_or_default();
     let id = if left.is_empty() { "allowance-nothing-left" } else { "allowance-only-left" };
-    locale.t_with(
-        id,
-        &[
-            ("kinds", kind_name(locale, text("desk_kind").parse().unwrap_or_default()).into()),
-            (
-                "month",
-                text("month").parse().map(|it| month_name(locale, it)).unwrap_or_default().into(),
-            ),
-            ("left", left.into()),
-        ],
-    )
+    locale.t_with(id, &[("kinds", kinds.into()), ("month", month.into()), ("left", left.into())])
 }
 
 /// Why one booking of a group or series is refused. Another user's bookings and quota are reported only as a conflict.
@@ -389,12 +406,13 @@ pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);
     let name = error.pointer.trim_start_matches('/').replace(['_', '/'], "-");
     i18n::translate_if_known(locale.language, &format!("field-{name}-{code}"))
-        .or_else(|| error.expected.map(|expected| wanted_form(locale, expected)))
+        .or_else(|| error.expected.map(|expected| expected_format(locale, expected)))
         .or_else(|| i18n::translate_if_known(locale.language, &format!("field-{code}")))
         .unwrap_or_else(|| locale.t("field-malformed"))
 }
 
-fn wanted_form(locale: &Locale, expected: mesto_service::text::Expected) -> String {
+/// Says what a field's value must look like.
+fn expected_format(locale: &Locale, expected: mesto_service::text::Expected) -> String {
     use mesto_service::text::Expected;
     match expected {
         Expected::Address => locale.t("field-email-malformed"),

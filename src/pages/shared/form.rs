@@ -126,15 +126,19 @@ impl Form {
 
     /// Whether a visitor without an account can send it.
     pub(super) fn is_public(&self) -> bool {
-        let starts = ["/password-reset", "/email-verification", "/requests"];
-        starts.iter().any(|it| self.path.starts_with(it)) || self.path.ends_with("/request")
+        let prefixes = ["/password-reset", "/email-verification", "/requests"];
+        prefixes.iter().any(|prefix| self.path.starts_with(prefix))
+            || self.path.ends_with("/request")
     }
 
     /// Returns the fields to resubmit if the outcome is unknown, or `None` if the form has a password or a file.
     pub fn repeatable(&self) -> Option<impl Iterator<Item = (&str, &str)>> {
         let mut names = self.fields.keys();
-        let is_lost = names.any(|name| is_secret(name) || name.starts_with(FILE_PREFIX));
-        (!is_lost).then(|| self.pairs())
+        if names.any(|name| is_secret(name) || name.starts_with(FILE_PREFIX)) {
+            None
+        } else {
+            Some(self.pairs())
+        }
     }
 
     /// Every field but the CSRF token, for a page that asks something and then sends the form again.
@@ -151,7 +155,7 @@ impl Form {
         Channel::Form {
             is_confirmed: [OVERAGE_ACCEPTED, EDIT_CONFIRMED]
                 .iter()
-                .any(|it| self.optional(it).is_some()),
+                .any(|field| self.optional(field).is_some()),
             decimal_mark: self.decimal_mark,
         }
     }
@@ -168,18 +172,22 @@ impl Form {
     /// Returns the idempotency data that makes the write safe to send twice.
     #[must_use]
     pub fn write(&self) -> Write {
+        // Each name and value is preceded by its length, so that different forms give different
+        // texts.
         let mut canonical = String::new();
         for (name, values) in self.fields.iter().filter(|(name, _)| !is_password(name)) {
             for value in values {
                 canonical.push_str(&format!("{}:{name}={}:{value};", name.len(), value.len()));
             }
         }
+
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 key of a form");
         for part in [&self.key, &self.path, &canonical] {
             hasher.update(&u64::try_from(part.len()).unwrap_or(u64::MAX).to_be_bytes());
             hasher.update(part.as_bytes());
         }
         let key = format!("page-{}", &hasher.finalize().to_hex()[..40]);
+
         Write {
             terms_start: TermsStart::ThisMonth,
             context: self.context.clone(),
@@ -194,9 +202,9 @@ impl Form {
         let terms_start = match self.first(TERMS_FROM) {
             Some(THIS_MONTH) => TermsStart::ThisMonth,
             Some(NEXT_MONTH) => TermsStart::NextMonth,
-            other => {
-                other.and_then(|it| it.parse().ok()).map_or(TermsStart::AskFirst, TermsStart::Undo)
-            }
+            other => other
+                .and_then(|text| text.parse().ok())
+                .map_or(TermsStart::AskFirst, TermsStart::Undo),
         };
         Write { terms_start, ..self.write() }
     }
@@ -212,6 +220,7 @@ impl FromRequest<Arc<App>> for Form {
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, PageError> {
         let (mut parts, body) = request.into_parts();
         let ctx = PageContext::from_request_parts(&mut parts, app).await?;
+
         if !csrf::is_same_origin(&parts.headers) {
             return Err(csrf::refused().into());
         }
@@ -223,6 +232,7 @@ impl FromRequest<Arc<App>> for Form {
             )
             .into());
         }
+
         let path = parts.uri.path().to_owned();
         let limits = app.service().limits();
         let request = Request::from_parts(parts, body);
@@ -232,7 +242,7 @@ impl FromRequest<Arc<App>> for Form {
 }
 
 impl Form {
-    /// The form with these fields, if they hold the CSRF token. If they do not and `keeps_input`, the error page offers to send them
+    /// Builds the form from its fields, if they hold the CSRF token. If they do not and `keeps_input` is set, the error page offers to send them
     /// again.
     pub(super) fn checked(
         ctx: &PageContext,
@@ -248,6 +258,8 @@ impl Form {
             }
             fields.entry(name).or_default().push(value);
         }
+
+        // The hidden fields are taken out, so that they do not count among the form's values.
         let mut take = |name: &str| {
             let values = fields.remove(name).unwrap_or_default();
             values.into_iter().next().unwrap_or_default()
@@ -255,6 +267,7 @@ impl Form {
         let token = take("form");
         let key = take("key");
         let page = take("page");
+
         // Set this for a refused form too, so that the user can go back and resend it.
         ctx.set_return_page(&page);
         // If the session was opened and the rest of the response was lost, the form is sent again with the new cookies.
@@ -267,6 +280,7 @@ impl Form {
             page,
             fields,
         };
+
         if ctx.is_valid_csrf_token(&token) || is_sign_in_retry {
             Ok(form)
         } else if form.path == "/sign-out" && matches!(ctx.visitor, SignInState::Anonymous) {
@@ -285,7 +299,7 @@ pub(super) fn stand_in_for_file(field: &str, bytes: &[u8]) -> (String, String) {
     (format!("{FILE_PREFIX}{field}"), hash.to_string())
 }
 
-/// Whether forms that go there open a session.
+/// Whether a form that is sent to this path opens a session.
 fn opens_session(path: &str) -> bool {
     matches!(path, "/sign-in" | "/register")
 }
@@ -294,6 +308,7 @@ fn is_password(name: &str) -> bool {
     name.contains("password") && !name.starts_with(ANSWER_PREFIX)
 }
 
+/// Whether a field holds a password, a code or a secret, which no page may contain.
 fn is_secret(name: &str) -> bool {
     let is_code = name.contains("code") || name.contains("secret");
     is_password(name) || is_code && !name.starts_with(ANSWER_PREFIX)

@@ -13,7 +13,9 @@ use super::{
 pub(crate) struct Input<'a> {
     pub(crate) name: &'a str,
     pub(crate) label: String,
+    /// The `type` attribute.
     pub(crate) kind: &'a str,
+    /// The `autocomplete` attribute.
     pub(crate) complete: &'a str,
     pub(crate) value: String,
     pub(crate) hint: Option<String>,
@@ -25,26 +27,34 @@ impl Input<'_> {
         self.show_at(ctx, problem, false)
     }
 
-    /// The same; `first` where typing begins here.
+    /// As [`Self::show`]. With `autofocus` the input has the focus when the page opens.
     pub(crate) fn show_at(
         &self,
         ctx: &PageContext,
         problem: Option<&Problem>,
-        first: bool,
+        autofocus: bool,
     ) -> Markup {
         let pointer = format!("/{}", self.name);
         let wrong = problem
             .and_then(|problem| problem.errors().iter().find(|error| error.pointer == pointer))
             .map(|error| field(&ctx.locale, error));
+
         let is_password = self.kind == "password";
         // In a field of type `email`, browsers refuse or rewrite international and pasted addresses.
         let is_email = self.kind == "email";
         // A browser cuts a pasted password without a word. A new one must be refused instead; an old one may have been cut.
         let is_cut = self.complete == "current-password";
-        let [wrong_id, hint_id] = ["wrong", "hint"].map(|what| format!("{}-{what}", self.name));
-        let described = [(wrong.is_some(), &wrong_id), (self.hint.is_some(), &hint_id)];
-        let described = described.into_iter().filter(|(is_there, _)| *is_there);
-        let described: Vec<&str> = described.map(|(_, id)| id.as_str()).collect();
+
+        let wrong_id = format!("{}-wrong", self.name);
+        let hint_id = format!("{}-hint", self.name);
+        let mut described = Vec::new();
+        if wrong.is_some() {
+            described.push(wrong_id.as_str());
+        }
+        if self.hint.is_some() {
+            described.push(hint_id.as_str());
+        }
+
         html! {
             label.field {
                 span { (self.label) }
@@ -53,7 +63,7 @@ impl Input<'_> {
                     autocapitalize=[is_email.then_some("none")]
                     spellcheck=[is_email.then_some("false")] name=(self.name)
                     value=[(!is_password).then_some(&self.value)] autocomplete=(self.complete)
-                    required[self.required] autofocus[first]
+                    required[self.required] autofocus[autofocus]
                     aria-invalid=[wrong.is_some().then_some("true")]
                     aria-describedby=[(!described.is_empty()).then(|| described.join(" "))]
                     maxlength=[is_cut.then_some(PASSWORD_CHARS_MAX)];
@@ -65,7 +75,7 @@ impl Input<'_> {
     }
 }
 
-/// A choice of one, without scripts and with them.
+/// A labelled `select`. Each option is a value and its text.
 pub(crate) fn choice(
     name: &str,
     label: &str,

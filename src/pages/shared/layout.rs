@@ -19,9 +19,9 @@ use crate::{
 };
 
 /// Scripts, style, pictures, fonts and connections from here only; nothing inline; nobody may frame a page.
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; \
-                      connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'none'; \
-                      frame-ancestors 'none'";
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+                      font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self'; \
+                      form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 const PERMISSIONS: &str =
     "camera=(), geolocation=(), microphone=(), payment=(), usb=(), interest-cohort=()";
 
@@ -61,7 +61,7 @@ pub struct Page {
 }
 
 impl Page {
-    /// A page with this title and part, and nothing special.
+    /// A page with this title and navigation item, and nothing special.
     #[must_use]
     pub fn new(title: impl Into<String>, place: NavItem, main: Markup) -> Self {
         Self {
@@ -104,7 +104,7 @@ impl Page {
         self
     }
 
-    /// Perhaps with a secret that is shown this once: nothing on it may load another page in its place by the way.
+    /// Marks a page that shows a secret this once. Its footer then has no form, which would load another page in its place.
     #[must_use]
     pub fn once(mut self, secret: bool) -> Self {
         self.once = secret;
@@ -113,14 +113,11 @@ impl Page {
 
     #[must_use]
     pub fn show(self, ctx: &PageContext) -> Response<Body> {
-        let index = self.index;
-        let status = self.status;
-        let stale = self.stale;
-        let mut response = html_response(status, &document(&ctx.locale, Some(ctx), &self));
-        if let Some(index) = index {
+        let mut response = html_response(self.status, &document(&ctx.locale, Some(ctx), &self));
+        if let Some(index) = self.index {
             response.extensions_mut().insert(ResponseIndex(index));
         }
-        if stale {
+        if self.stale {
             set_refresh_header(response.headers_mut());
         }
         response
@@ -133,7 +130,7 @@ pub(crate) fn set_refresh_header(headers: &mut HeaderMap) {
     headers.insert(HeaderName::from_static("refresh"), HeaderValue::from_static("3"));
 }
 
-/// HTML with a status, finished: nothing around it turns it into something else.
+/// An HTML response with the security headers. It is marked as rendered, so that the middleware does not replace it.
 pub(crate) fn html_response(status: StatusCode, markup: &Markup) -> Response<Body> {
     let mut response = Response::new(Body::from(markup.0.clone()));
     *response.status_mut() = status;
@@ -176,62 +173,19 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());
     let logo = branding.logo.map(logo_url);
+    let footer_ctx = if page.once { None } else { ctx };
+
     html! {
         (DOCTYPE)
         html lang=(locale.language.tag()) data-theme=[theme] {
-            head {
-                meta charset="utf-8";
-                title { (page.title) " · " (branding.display_name()) }
-                meta name="viewport"
-                    content="width=device-width, initial-scale=1, viewport-fit=cover";
-                meta name="description" content=(locale.t("about"));
-                meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
-                meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
-                // Block rendering until the whole page has arrived, or centred and edge-aligned elements would move.
-                link rel="expect" href="#say" blocking="render";
-                link rel="preload" href=(assets::address("onest-latin.woff2")) as="font"
-                    type="font/woff2" crossorigin;
-                @if locale.language.is_cyrillic() {
-                    link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font"
-                        type="font/woff2" crossorigin;
-                }
-                link rel="stylesheet" href=(assets::address("mesto.css"));
-                @if page.place == NavItem::Admin {
-                    link rel="stylesheet" href=(assets::address("admin.css"));
-                }
-                @if page.scripts.contains(&"calendar.js") {
-                    @for name in ["event-calendar.css", "calendar.css"] {
-                        link rel="stylesheet" href=(assets::address(name));
-                    }
-                    script defer src=(assets::address("event-calendar.js")) {}
-                }
-                @if page.scripts.contains(&"display.js") {
-                    link rel="stylesheet" href=(assets::address("display.css"));
-                }
-                @if let Some(accent) = branding.accent {
-                    link rel="stylesheet" href=(accent_url(accent));
-                }
-                link rel="icon" href=(logo.as_deref().unwrap_or("/icon.svg"))
-                    type=[logo.is_none().then_some("image/svg+xml")];
-                link rel="apple-touch-icon"
-                    href=(logo.as_deref().unwrap_or("/apple-touch-icon.png"));
-                link rel="manifest" href="/manifest.webmanifest";
-                script type="module" src=(assets::address("app.js")) {}
-                @if page.place == NavItem::Admin {
-                    script type="module" src=(assets::address("staff.js")) {}
-                }
-                @for name in page.scripts {
-                    script type="module" src=(assets::address(name))
-                        blocking=[RENDER_BLOCKING_SCRIPTS.contains(name).then_some("render")]
-                    {}
-                }
-            }
+            (head(locale, page, &branding, logo.as_deref()))
             body data-words=(script_messages(locale)) {
                 a.skip href="#main" { (locale.t("skip")) }
-                (head(locale, ctx, page.place, &branding))
+                (top_bar(locale, ctx, page.place, &branding))
                 @if page.stale {
                     p.banner.stale role="status" { (locale.t("stale")) }
                 }
+
                 main #main .wide[page.wide] tabindex="-1" {
                     @if page.place == NavItem::SignIn && (logo.is_some() || branding.name.is_some())
                     {
@@ -240,25 +194,80 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                             @if let Some(name) = &branding.name { span.user-text { (name) } }
                         }
                     }
-                    @if let Some((ctx, notice)) =
-                        ctx.and_then(|ctx| Some((ctx, ctx.notice.as_ref()?)))
-                    {
-                        (notice.show(ctx))
-                    }
+                    @if let Some(ctx) = ctx && let Some(notice) = &ctx.notice { (notice.show(ctx)) }
                     (page.main)
                 }
-                (foot(locale, ctx.filter(|_| !page.once)))
+
+                (footer(locale, footer_ctx))
                 p #say .vh role="status" aria-live="polite" {}
             }
         }
     }
 }
 
-fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &Branding) -> Markup {
-    let member = ctx.and_then(|ctx| match &ctx.visitor {
-        SignInState::Member(member) => Some(member),
-        SignInState::Anonymous | SignInState::Unknown(_) => None,
-    });
+/// The `head` element: metadata, fonts, styles, icons and scripts. `logo` is the logo's URL.
+fn head(locale: &Locale, page: &Page, branding: &Branding, logo: Option<&str>) -> Markup {
+    html! {
+        head {
+            meta charset="utf-8";
+            title { (page.title) " · " (branding.display_name()) }
+            meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
+            meta name="description" content=(locale.t("about"));
+            meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
+            meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
+
+            // Block rendering until the whole page has arrived, or centred and edge-aligned
+            // elements would move.
+            link rel="expect" href="#say" blocking="render";
+            link rel="preload" href=(assets::address("onest-latin.woff2")) as="font"
+                type="font/woff2" crossorigin;
+            @if locale.language.is_cyrillic() {
+                link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font"
+                    type="font/woff2" crossorigin;
+            }
+
+            link rel="stylesheet" href=(assets::address("mesto.css"));
+            @if page.place == NavItem::Admin {
+                link rel="stylesheet" href=(assets::address("admin.css"));
+            }
+            @if page.scripts.contains(&"calendar.js") {
+                @for name in ["event-calendar.css", "calendar.css"] {
+                    link rel="stylesheet" href=(assets::address(name));
+                }
+                script defer src=(assets::address("event-calendar.js")) {}
+            }
+            @if page.scripts.contains(&"display.js") {
+                link rel="stylesheet" href=(assets::address("display.css"));
+            }
+            @if let Some(accent) = branding.accent {
+                link rel="stylesheet" href=(accent_url(accent));
+            }
+
+            link rel="icon" href=(logo.unwrap_or("/icon.svg"))
+                type=[logo.is_none().then_some("image/svg+xml")];
+            link rel="apple-touch-icon" href=(logo.unwrap_or("/apple-touch-icon.png"));
+            link rel="manifest" href="/manifest.webmanifest";
+
+            script type="module" src=(assets::address("app.js")) {}
+            @if page.place == NavItem::Admin {
+                script type="module" src=(assets::address("staff.js")) {}
+            }
+            @for name in page.scripts {
+                script type="module" src=(assets::address(name))
+                    blocking=[RENDER_BLOCKING_SCRIPTS.contains(name).then_some("render")]
+                {}
+            }
+        }
+    }
+}
+
+/// The bar at the top of every page: the brand and the navigation.
+fn top_bar(
+    locale: &Locale,
+    ctx: Option<&PageContext>,
+    place: NavItem,
+    branding: &Branding,
+) -> Markup {
     let item = |at: NavItem, to: &str, id: &str, picture: &str| {
         html! {
             a href=(to) aria-current=[(at == place).then_some("page")] {
@@ -266,6 +275,7 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
             }
         }
     };
+
     html! {
         header.top {
             a.brand.named[branding.name.is_some()] href="/"
@@ -278,9 +288,10 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
                 }
                 span { (branding.display_name()) }
             }
-            @if ctx.is_some() {
+
+            @if let Some(ctx) = ctx {
                 nav.about aria-label=(locale.t("nav-label")) {
-                    @if let Some(member) = member {
+                    @if let SignInState::Member(member) = &ctx.visitor {
                         (item(NavItem::Home, "/", "nav-home", "home"))
                         (item(NavItem::Find, "/find", "nav-find", "plan"))
                         (item(NavItem::Calendar, "/calendar", "calendar", "calendar"))
@@ -291,14 +302,11 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
                         }
                     } @else {
                         (item(NavItem::Find, "/find", "nav-find", "plan"))
-                        @let back =
-                            ctx.filter(|_| place != NavItem::SignIn).map(PageContext::sign_in);
-                        (item(
-                            NavItem::SignIn,
-                            back.as_deref().unwrap_or("/sign-in"),
-                            "nav-sign-in",
-                            "key",
-                        ))
+                        @if place == NavItem::SignIn {
+                            (item(NavItem::SignIn, "/sign-in", "nav-sign-in", "key"))
+                        } @else {
+                            (item(NavItem::SignIn, &ctx.sign_in(), "nav-sign-in", "key"))
+                        }
                     }
                 }
             }
@@ -306,13 +314,15 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
     }
 }
 
-fn foot(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
+/// The footer. With a context it has the form that chooses the language and the theme.
+fn footer(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
     html! {
         footer.foot {
             @if let Some(ctx) = ctx {
                 form.choices method="post" action="/preferences" {
                     (ctx.hidden_fields())
                     input type="hidden" name="back" value=(ctx.back());
+
                     fieldset {
                         legend { (locale.t("language")) }
                         @for language in Language::all() {
@@ -322,6 +332,7 @@ fn foot(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
                             }
                         }
                     }
+
                     fieldset {
                         legend { (locale.t("theme")) }
                         @for theme in Theme::ALL {

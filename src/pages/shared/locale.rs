@@ -63,16 +63,17 @@ impl Locale {
         if self.t("csv-separator") == ";" { ',' } else { '.' }
     }
 
-    /// The reader that a request speaks of.
+    /// The locale that a request's cookies and `Accept-Language` ask for.
     #[must_use]
     pub fn of(headers: &HeaderMap, uri: &Uri) -> Self {
         let accepted = accepted(headers);
         // An attacker gains nothing by planting a preference cookie, so the prefix is optional.
         let choice = |name| cookies::get(headers, name, false);
         let chosen = choice(LANGUAGE_COOKIE).and_then(Language::parse);
-        let language = chosen.or_else(|| accepted.iter().find_map(|tag| closest(tag)));
-        let language = language.unwrap_or_default();
+        let language =
+            chosen.or_else(|| accepted.iter().find_map(|tag| closest(tag))).unwrap_or_default();
         let american = has_twelve_hours(language, &accepted);
+
         let theme = choice(THEME_COOKIE).and_then(Theme::parse);
         let here = uri.path_and_query().map_or("/", axum::http::uri::PathAndQuery::as_str);
         Self {
@@ -84,14 +85,18 @@ impl Locale {
         }
     }
 
-    /// The reader of a request that is for people: it asks for HTML, and not of the API. None for programs.
+    /// The locale of a request for a page: one that accepts HTML and is not for the API. `None` for any other.
     #[must_use]
     pub fn of_page(parts: &Parts) -> Option<Self> {
         let accept = parts.headers.get(header::ACCEPT);
         let html = accept
             .and_then(|value| value.to_str().ok())
             .is_some_and(|text| text.contains("text/html"));
-        (html && !is_api_path(parts.uri.path())).then(|| Self::of(&parts.headers, &parts.uri))
+        if html && !is_api_path(parts.uri.path()) {
+            Some(Self::of(&parts.headers, &parts.uri))
+        } else {
+            None
+        }
     }
 }
 
@@ -107,7 +112,8 @@ fn primary(tag: &str) -> &str {
 
 /// The language with this tag, or else the first one that differs only in region or script.
 fn closest(tag: &str) -> Option<Language> {
-    Language::parse(tag).or_else(|| Language::all().find(|it| primary(it.tag()) == primary(tag)))
+    Language::parse(tag)
+        .or_else(|| Language::all().find(|language| primary(language.tag()) == primary(tag)))
 }
 
 /// Whether the reader's most wanted variant of the language is of a region with the 12-hour clock.
@@ -115,7 +121,7 @@ fn has_twelve_hours(language: Language, accepted: &[String]) -> bool {
     let wanted = accepted.iter().find(|tag| primary(tag) == primary(language.tag()));
     wanted.and_then(|tag| tag.rsplit_once('-')).is_some_and(|(_, region)| {
         let regions = translate(language, "twelve-hour-regions", &[]);
-        regions.split(' ').any(|it| it.eq_ignore_ascii_case(region))
+        regions.split(' ').any(|listed| listed.eq_ignore_ascii_case(region))
     })
 }
 
@@ -123,27 +129,27 @@ fn has_twelve_hours(language: Language, accepted: &[String]) -> bool {
 fn accepted(headers: &HeaderMap) -> Vec<String> {
     let text =
         headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or("");
-    let mut tags: Vec<(u32, String)> = text
-        .split(',')
-        .take(16)
-        .filter_map(|item| {
-            let mut parts = item.split(';');
-            let tag = parts.next()?.trim().to_ascii_lowercase();
-            let weight = parts
-                .find_map(|part| part.trim().strip_prefix("q=")?.parse::<f64>().ok())
-                .unwrap_or(1.0);
-            // Weights have three decimals at most; a whole number of thousandths sorts without surprises.
-            #[expect(
-                clippy::cast_possible_truncation,
-                clippy::cast_sign_loss,
-                reason = "clamped to 0..=1000"
-            )]
-            let weight = (weight.clamp(0.0, 1.0) * 1_000.0) as u32;
-            (weight > 0 && !tag.is_empty()).then_some((weight, tag))
-        })
-        .collect();
+    let mut tags: Vec<(u32, String)> = text.split(',').take(16).filter_map(weighted_tag).collect();
+
     tags.sort_by_key(|(weight, _)| std::cmp::Reverse(*weight));
     tags.into_iter().map(|(_, tag)| tag).collect()
+}
+
+/// The weight and the tag of one item of `Accept-Language`, unless it is empty or its weight is zero.
+fn weighted_tag(item: &str) -> Option<(u32, String)> {
+    let mut parts = item.split(';');
+    let tag = parts.next()?.trim().to_ascii_lowercase();
+    let weight =
+        parts.find_map(|part| part.trim().strip_prefix("q=")?.parse::<f64>().ok()).unwrap_or(1.0);
+
+    // Weights have three decimals at most; a whole number of thousandths sorts without surprises.
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "clamped to 0..=1000"
+    )]
+    let thousandths = (weight.clamp(0.0, 1.0) * 1_000.0) as u32;
+    if thousandths > 0 && !tag.is_empty() { Some((thousandths, tag)) } else { None }
 }
 
 #[cfg(test)]

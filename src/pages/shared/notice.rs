@@ -56,8 +56,8 @@ impl Notice {
     /// Redirects to the page that held the form, or to `otherwise` if the form named none. Without scripts, the browser scrolls to
     /// the element with the id `anchor`.
     pub(crate) fn back(self, ctx: &PageContext, otherwise: &str, anchor: &str) -> Response<Body> {
-        let page = Some(ctx.back()).filter(|page| *page != "/");
-        self.at(ctx, page.unwrap_or(otherwise), anchor)
+        let page = if ctx.back() == "/" { otherwise } else { ctx.back() };
+        self.at(ctx, page, anchor)
     }
 
     /// As [`Self::back`], to this page.
@@ -67,8 +67,14 @@ impl Notice {
             let json = serde_json::json!([id, reader(ctx), self.text, undo, self.is_refusal]);
             BASE64_URL_SAFE_NO_PAD.encode(json.to_string())
         };
-        let whole = Some(encode(self.undo.as_ref())).filter(|it| it.len() <= COOKIE_BYTES_MAX);
-        let cookie = ctx.cookie(COOKIE, &whole.unwrap_or_else(|| encode(None)), LIFETIME_S);
+
+        // A message that would not fit in a cookie goes without its Undo button.
+        let mut value = encode(self.undo.as_ref());
+        if value.len() > COOKIE_BYTES_MAX {
+            value = encode(None);
+        }
+        let cookie = ctx.cookie(COOKIE, &value, LIFETIME_S);
+
         let mut to = links::replacing(page, "done", Some(&id));
         if !anchor.is_empty() {
             to = format!("{to}#{anchor}");
@@ -79,11 +85,15 @@ impl Notice {
     /// The message that a request's URL names, if it was made for this visitor.
     pub(super) fn of_request(ctx: &PageContext, headers: &HeaderMap, uri: &Uri) -> Option<Self> {
         let wanted = links::parameter(uri.query()?, "done")?;
-        let json = BASE64_URL_SAFE_NO_PAD.decode(ctx.sent_cookie(headers, COOKIE)?);
+        let json = BASE64_URL_SAFE_NO_PAD.decode(ctx.sent_cookie(headers, COOKIE)?).ok()?;
         let (id, user, text, undo, is_refusal): (String, String, String, Option<Undo>, bool) =
-            serde_json::from_slice(&json.ok()?).ok()?;
+            serde_json::from_slice(&json).ok()?;
+        if id != wanted || user != reader(ctx) {
+            return None;
+        }
+
         let undo = undo.filter(|(path, _)| links::own(path).is_some());
-        (id == wanted && user == reader(ctx)).then_some(Self { text, undo, is_refusal })
+        Some(Self { text, undo, is_refusal })
     }
 
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
@@ -112,6 +122,7 @@ impl Notice {
     }
 }
 
+/// The id of the signed-in user, or an empty text for any other visitor.
 fn reader(ctx: &PageContext) -> String {
     ctx.caller().map(|caller| caller.user.to_string()).unwrap_or_default()
 }

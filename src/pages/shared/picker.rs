@@ -30,8 +30,8 @@ pub(crate) struct Picker<'a> {
 impl Picker<'_> {
     pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
         let pointer = format!("/{}", self.name);
-        let wrong =
-            problem.and_then(|it| it.errors().iter().find(|error| error.pointer == pointer));
+        let wrong = problem
+            .and_then(|problem| problem.errors().iter().find(|error| error.pointer == pointer));
         let id = format!("wrong-{}", self.name.replace('/', "-"));
         html! {
             div.picker {
@@ -56,8 +56,8 @@ pub(crate) fn input(
     error: Option<&str>,
 ) -> Markup {
     // A front desk that may not search members would find only the few who have agreed to be shown.
-    let by_name =
-        ctx.staff().is_err() || ctx.caller().is_some_and(|it| ctx.service().shows_members_to(it));
+    let by_name = ctx.staff().is_err()
+        || ctx.caller().is_some_and(|caller| ctx.service().shows_members_to(caller));
     html! {
         input type="text" name=(name) value=(value) required[required]
             maxlength=(PersonSearch::MAX_CHARS)
@@ -80,35 +80,48 @@ async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<SuggestedPerson>, Fa
     let search = PersonSearch::new(&typed);
     let found = read(|consistency| {
         ctx.service().suggest_people(caller, consistency, &search, SUGGESTIONS_MAX)
-    });
-    Ok(found.await?.indexed.value)
+    })
+    .await?;
+    Ok(found.indexed.value)
 }
 
-/// The suggestions for the script. Staff send back an address, and members a name, or an id if several people have that name.
-/// `line` names the person in a list of attendees.
+/// The suggestions for the script.
 pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     ctx.member()?;
     let typed = links::parameter(&query.unwrap_or_default(), "q").unwrap_or_default();
     let people = find(&ctx, &typed).await?;
-    let show = |person: &SuggestedPerson| {
-        let namesakes = text::named(&person.name, people.iter().map(|it| (it.name.as_str(), ())));
-        let email = person.email.as_ref().map(ToString::to_string);
-        let by_name = || {
-            if namesakes.len() > 1 { person.id.to_string() } else { person.name.clone() }
-        };
-        // The reader of pasted lists takes these for punctuation.
-        let plain = person
-            .name
-            .replace(['"', '\'', '“', '”', '<', '>', '(', ')', '[', ']', ',', ';', ':', '@'], "");
-        let line = if namesakes.len() > 1 || plain != person.name {
-            format!("{plain} ({})", person.id)
-        } else {
-            person.name.clone()
-        };
-        json!({ "id": person.id.to_string(), "name": person.name, "email": email, "line": line, "value": email.clone().unwrap_or_else(by_name) })
-    };
-    let body: Vec<_> = people.iter().map(show).collect();
+    let body: Vec<_> = people.iter().map(|person| suggestion(person, &people)).collect();
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
+}
+
+/// One of the suggested `people`. `value` is what the picker sends back: staff send an address, and members a name, or an id if several people have that name. `line` names the person in a list of attendees.
+fn suggestion(person: &SuggestedPerson, people: &[SuggestedPerson]) -> serde_json::Value {
+    let names = people.iter().map(|other| (other.name.as_str(), ()));
+    let has_namesake = text::named(&person.name, names).len() > 1;
+    let email = person.email.as_ref().map(ToString::to_string);
+    let value = match &email {
+        Some(email) => email.clone(),
+        None if has_namesake => person.id.to_string(),
+        None => person.name.clone(),
+    };
+
+    // The reader of pasted lists takes these for punctuation.
+    let plain = person
+        .name
+        .replace(['"', '\'', '“', '”', '<', '>', '(', ')', '[', ']', ',', ';', ':', '@'], "");
+    let line = if has_namesake || plain != person.name {
+        format!("{plain} ({})", person.id)
+    } else {
+        person.name.clone()
+    };
+
+    json!({
+        "id": person.id.to_string(),
+        "name": person.name,
+        "email": email,
+        "line": line,
+        "value": value,
+    })
 }
 
 /// Turns what was typed into the picker `name` into an address. An address, an id that the picker does not offer, and a blank are
@@ -119,15 +132,18 @@ pub(crate) async fn resolve(ctx: &PageContext, name: &str, typed: &str) -> Resul
     if typed.contains(['@', '＠']) || text::clean(typed).is_empty() {
         return Ok(typed.to_owned());
     }
+
     let id = match typed.parse::<UserId>() {
         // To staff an id means the account, whoever has its address.
         Ok(_) if ctx.staff().is_ok() => return Ok(typed.to_owned()),
         Ok(id) => id,
         Err(_) => {
             let people = find(ctx, typed).await?;
-            let equal = text::named(typed, people.iter().map(|it| (it.name.as_str(), it)));
+            let exact =
+                text::named(typed, people.iter().map(|person| (person.name.as_str(), person)));
             let refuse = |code, why| Failure::field(&format!("/{name}"), code, why);
-            match (&equal[..], &people[..]) {
+            // An exact name wins. Otherwise a part of a name must match one person only.
+            match (&exact[..], &people[..]) {
                 ([person], _) => person.id,
                 (_, [person]) => person.id,
                 (_, []) => return Err(refuse("unknown_person", "nobody has this name")),
@@ -135,6 +151,7 @@ pub(crate) async fn resolve(ctx: &PageContext, name: &str, typed: &str) -> Resul
             }
         }
     };
+
     let address = ctx.service().address_of_suggested(caller, id)?;
     Ok(address.map_or_else(|| typed.to_owned(), String::from))
 }
@@ -172,14 +189,19 @@ pub(crate) async fn member_named(
     line: &str,
 ) -> Result<Option<(String, Email)>, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
-    let with_id = line.strip_suffix(')').and_then(|it| it.rsplit_once(" ("));
-    let with_id =
-        with_id.and_then(|(name, id)| Some((name.to_owned(), id.parse::<UserId>().ok()?)));
+
+    // `suggestion` writes "Name (id)" where the name alone would not do.
+    let with_id = line
+        .strip_suffix(')')
+        .and_then(|rest| rest.rsplit_once(" ("))
+        .and_then(|(name, id)| Some((name.to_owned(), id.parse::<UserId>().ok()?)));
+
     let (name, id) = match with_id {
         Some(named) => named,
         None => {
             let people = find(ctx, line).await?;
-            match text::named(line, people.iter().map(|it| (it.name.as_str(), it)))[..] {
+            match text::named(line, people.iter().map(|person| (person.name.as_str(), person)))[..]
+            {
                 [] => return Ok(None),
                 [person] => (person.name.clone(), person.id),
                 _ => {
@@ -192,5 +214,6 @@ pub(crate) async fn member_named(
             }
         }
     };
+
     Ok(ctx.service().address_of_suggested(caller, id)?.map(|address| (name, address)))
 }

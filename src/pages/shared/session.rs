@@ -42,8 +42,8 @@ impl PageContext {
         session_cookies(&self.app, session, self.secure)
     }
 
-    /// Rotates the session's tokens so that a copy of this browser's cookies cannot follow. Until now both would have continued
-    /// the session alike, unnoticed; from here on the copy is a reused token, which closes the session.
+    /// Rotates the session's tokens so that a copy of this browser's cookies cannot follow. Without it both would continue
+    /// the session alike, unnoticed; afterwards the copy is a reused token, which closes the session.
     pub(crate) async fn rotate_session(&self, key: Option<&IdempotencyKey>) -> Vec<HeaderValue> {
         let Some(token) = &self.refresh_token else {
             return Vec::new();
@@ -58,7 +58,7 @@ impl PageContext {
         }
     }
 
-    /// Cookies that close it.
+    /// Cookies that close the session in this browser.
     #[must_use]
     pub fn sign_out_cookies(&self) -> Vec<HeaderValue> {
         sign_out_cookies(self.secure)
@@ -74,6 +74,7 @@ pub(crate) async fn middleware(
     if is_api_path(request.uri().path()) {
         return next.run(request).await;
     }
+
     let (mut parts, body) = request.into_parts();
     let context = context_of(&parts.extensions);
     let secure = cookies::is_secure(&parts.headers, secure_cookies);
@@ -87,6 +88,7 @@ pub(crate) async fn middleware(
     {
         principal.note(&member.caller.user);
     }
+
     let host = mesto_api::host_of(&parts.headers).unwrap_or("");
     let now = Instant::from_ms(app.service().now_ms());
     let locale =
@@ -106,20 +108,29 @@ pub(crate) async fn middleware(
     };
     ctx.notice = super::notice::Notice::of_request(&ctx, &parts.headers, &parts.uri);
     parts.extensions.insert(ctx.clone());
+
     let mut response = next.run(Request::from_parts(parts, body)).await;
     // An error page has the navigation, so it needs the context.
     response.extensions_mut().insert(ctx);
+
     let headers = response.headers_mut();
-    // The handler's cookies come last and take precedence, so that a user who has just signed in is not signed out.
-    let theirs: Vec<HeaderValue> = headers.get_all(header::SET_COOKIE).iter().cloned().collect();
-    headers.remove(header::SET_COOKIE);
-    for line in set_cookies.into_iter().chain(theirs) {
-        headers.append(header::SET_COOKIE, line);
-    }
+    prepend_cookies(headers, set_cookies);
     layout::set_security_headers(headers);
     response
 }
 
+/// Adds the middleware's cookies. The handler's come last and take precedence, so that a user who has just signed in is not signed out.
+fn prepend_cookies(headers: &mut HeaderMap, cookies: Vec<HeaderValue>) {
+    let of_handler: Vec<HeaderValue> =
+        headers.get_all(header::SET_COOKIE).iter().cloned().collect();
+    headers.remove(header::SET_COOKIE);
+    for line in cookies.into_iter().chain(of_handler) {
+        headers.append(header::SET_COOKIE, line);
+    }
+}
+
+/// Identifies the visitor by the access token, or else by exchanging the refresh token. Returns
+/// the visitor and the refresh token that is current afterwards.
 async fn authenticate(
     app: &App,
     context: &Context,
@@ -130,6 +141,7 @@ async fn authenticate(
     let service = app.service();
     let sent = |name| cookies::get(headers, name, secure).filter(|token| !token.is_empty());
     let refresh_token = sent(REFRESH_COOKIE);
+
     if let Some(token) = sent(ACCESS_COOKIE) {
         match service.authenticate(token).await {
             // An API token has no session, so it cannot open pages.
@@ -140,16 +152,19 @@ async fn authenticate(
             Err(failure) => return (SignInState::Unknown(failure), None),
         }
     }
+
     let Some(token) = refresh_token else {
         return (SignInState::Anonymous, None);
     };
+
+    // The key depends only on the browser, so its concurrent requests share one exchange.
     let key = blake3::keyed_hash(csrf_secret, b"refresh").to_hex();
     let key = IdempotencyKey::parse(&key);
     match service.refresh(context, key.as_ref(), token).await {
         Ok(session) => {
             set_cookies.extend(session_cookies(app, &session.value, secure));
-            let authenticated = service.authenticate(session.value.access_token.reveal());
-            let visitor = match authenticated.await {
+            let access_token = session.value.access_token.reveal();
+            let visitor = match service.authenticate(access_token).await {
                 Ok(caller) => member(app, caller).await,
                 Err(failure) => SignInState::Unknown(failure),
             };
@@ -178,12 +193,10 @@ fn is_over(failure: &Failure) -> bool {
 
 /// Builds the visitor for a caller. The name is only displayed, so a local read is enough.
 async fn member(app: &App, caller: Caller) -> SignInState {
-    let local = Consistency::LOCAL;
-    match app.service().me(&caller, local).await {
+    match app.service().me(&caller, Consistency::LOCAL).await {
         Ok(indexed) => {
             let user = indexed.value;
-            let name = user.display_name.map(String::from);
-            let name = name.or_else(|| user.email.map(String::from));
+            let name = user.display_name.map(String::from).or_else(|| user.email.map(String::from));
             SignInState::Member(SignedInUser { caller, name: name.unwrap_or_default() })
         }
         Err(Failure::Unauthenticated) => SignInState::Anonymous,
@@ -192,7 +205,7 @@ async fn member(app: &App, caller: Caller) -> SignInState {
 }
 
 fn session_cookies(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
-    // Both are kept as long as the session can be continued: an access token that has expired costs one look.
+    // Both are kept as long as the session can be continued: an access token that has expired costs one lookup.
     let life_s = app.service().limits().refresh_token_s;
     let access = session.access_token.reveal();
     let refresh = session.refresh_token.reveal();

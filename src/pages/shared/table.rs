@@ -40,6 +40,7 @@ pub(crate) fn pager(
     let link = |offset: usize| links::replacing(url, "offset", Some(&offset.to_string()));
     let range =
         [("first", (offset + 1).min(end).into()), ("last", end.into()), ("total", total.into())];
+
     html! {
         p.pager {
             span { (locale.t_with("table-range", &range)) }

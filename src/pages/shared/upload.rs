@@ -64,6 +64,7 @@ impl<const MAX_BYTES: usize> FromRequest<Arc<App>> for Upload<MAX_BYTES> {
     }
 }
 
+/// Reads the body, and returns the checked form and its files.
 async fn read(
     request: Request,
     app: &Arc<App>,
@@ -72,6 +73,7 @@ async fn read(
     let (mut head, body) = request.into_parts();
     let ctx = PageContext::from_request_parts(&mut head, app).await?;
     ctx.admin()?;
+
     if !has_media_type(&head.headers, "multipart/form-data") {
         let form = Form::from_request(Request::from_parts(head, body), app).await?;
         return Ok((form, Vec::new()));
@@ -79,15 +81,23 @@ async fn read(
     if !csrf::is_same_origin(&head.headers) {
         return Err(csrf::refused().into());
     }
+
     let path = head.uri.path().to_owned();
-    let media_type = head.headers.get(header::CONTENT_TYPE);
-    let media_type = media_type.and_then(|value| value.to_str().ok());
-    let media_type = media_type.unwrap_or_default().to_owned();
+    let media_type = head
+        .headers
+        .get(header::CONTENT_TYPE)
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or_default()
+        .to_owned();
     let body_bytes = max_bytes + app.service().limits().body_bytes;
     let body = match read_upload(Request::from_parts(head, body), body_bytes).await {
-        Err(problem) if problem.code() == Code::PayloadTooLarge => Err(too_large(max_bytes)),
-        read => read,
-    }?;
+        Ok(body) => body,
+        Err(problem) if problem.code() == Code::PayloadTooLarge => {
+            return Err(too_large(max_bytes).into());
+        }
+        Err(problem) => return Err(problem.into()),
+    };
+
     let mut pairs = Vec::new();
     let mut files = Vec::new();
     let malformed = |_| Problem::new(Code::BadRequest, "the body is not multipart/form-data");
@@ -98,12 +108,11 @@ async fn read(
             Some(name) if name.is_empty() && part.bytes.is_empty() => {}
             Some(name) => {
                 pairs.push(form::stand_in_for_file(&part.field, &part.bytes));
-                let field = part.field;
-                let bytes = part.bytes;
-                files.push(UploadedFile { field, name, bytes });
+                files.push(UploadedFile { field: part.field, name, bytes: part.bytes });
             }
         }
     }
+
     let form = Form::checked(&ctx, path, pairs, false)?;
     if files.iter().map(|file| file.bytes.len()).sum::<usize>() > max_bytes {
         return Err(too_large(max_bytes).into());
@@ -116,7 +125,7 @@ fn too_large(max_bytes: usize) -> Problem {
     Problem::new(Code::PayloadTooLarge, why).with("max_file_bytes", max_bytes)
 }
 
-/// Stops after more parts than a form may have.
+/// Splits a multipart body into its fields. Stops after more parts than a form may have.
 async fn parts(media_type: &str, body: Bytes) -> multer::Result<Vec<MultipartField>> {
     let boundary = multer::parse_boundary(media_type)?;
     let mut multipart = multer::Multipart::new(Full::new(body).into_data_stream(), boundary);

@@ -22,7 +22,8 @@ pub(super) fn messages(texts: &Texts) -> impl Iterator<Item = (&'static str, Str
     let mut found: Vec<(&str, String)> = Vec::new();
     let lines = texts.files.iter().flat_map(|(_, source)| source.lines());
     for line in lines.filter(|line| !line.starts_with('#')) {
-        let start = line.split_once('=').filter(|_| line.starts_with(char::is_alphabetic));
+        let begins_message = line.starts_with(char::is_alphabetic);
+        let start = if begins_message { line.split_once('=') } else { None };
         match (start, found.last_mut()) {
             (Some((id, source)), _) => found.push((id.trim(), source.to_owned())),
             (None, Some((_, source))) => source.extend(["\n", line]),
@@ -42,6 +43,7 @@ pub(super) fn faults(texts: &Texts, english: &Texts) -> Vec<String> {
         }
     }
     let parses = found.is_empty();
+
     let english: BTreeMap<_, _> = messages(english).collect();
     let categories = categories(texts.tag);
     let mut seen = BTreeSet::new();
@@ -58,6 +60,7 @@ pub(super) fn faults(texts: &Texts, english: &Texts) -> Vec<String> {
             None if id.starts_with("city-") || is_month_alone(id) => {}
             None => faults.push("is not in English".to_owned()),
         }
+
         // Formatting finds references to messages and functions that do not exist.
         let args = variables(&source).map(|(name, _)| (name, FluentValue::from(5)));
         if parses && texts.format(id, args).contains("{$") {
@@ -65,6 +68,7 @@ pub(super) fn faults(texts: &Texts, english: &Texts) -> Vec<String> {
         }
         found.extend(faults.iter().map(|fault| format!("{id} {fault}")));
     }
+
     let missing = english.keys().filter(|id| !seen.contains(*id));
     found.extend(missing.map(|id| format!("{id} is missing")));
     found
@@ -95,16 +99,18 @@ fn placeholders(source: &str) -> BTreeSet<&str> {
 
 /// A translation must display the same variables as English, but need not use the same selectors.
 fn variable_faults(source: &str, english: &str) -> Vec<String> {
-    let (ours, theirs): (BTreeSet<_>, BTreeSet<_>) =
-        (variables(source).collect(), variables(english).collect());
+    let ours: BTreeSet<_> = variables(source).collect();
+    let theirs: BTreeSet<_> = variables(english).collect();
     let mut found = Vec::new();
+
     for &(name, shown) in ours.union(&theirs) {
-        if !theirs.iter().any(|(it, _)| *it == name) {
+        if !theirs.iter().any(|(other, _)| *other == name) {
             found.push(format!("has ${name}, which English lacks"));
-        } else if shown && !ours.iter().any(|(it, _)| *it == name) {
+        } else if shown && !ours.iter().any(|(other, _)| *other == name) {
             found.push(format!("lacks ${name}"));
         }
     }
+
     if placeholders(source) != placeholders(english) {
         found.push(format!("needs the placeholders {:?}", placeholders(english)));
     }
@@ -130,7 +136,8 @@ fn variant(line: &str) -> Option<(&str, &str)> {
 
 /// The variants of each select expression. Fluent puts every variant, and the closing brace, at the start of a line.
 fn selects(source: &str) -> Vec<BTreeMap<&str, &str>> {
-    let (mut open, mut closed) = (Vec::<BTreeMap<_, _>>::new(), Vec::new());
+    let mut open = Vec::<BTreeMap<_, _>>::new();
+    let mut closed = Vec::new();
     for line in source.lines() {
         if line.trim_start().starts_with('}') {
             closed.extend(open.pop());
@@ -144,29 +151,34 @@ fn selects(source: &str) -> Vec<BTreeMap<&str, &str>> {
     closed
 }
 
+/// Compares the variants of each plural select with the language's plural categories.
 fn plural_faults(source: &str, categories: &BTreeMap<String, Vec<u32>>) -> Vec<String> {
     let mut found = Vec::new();
     for variants in selects(source) {
-        let named = CATEGORIES[..5].iter().filter(|it| variants.contains_key(**it));
+        let named = CATEGORIES[..5].iter().filter(|category| variants.contains_key(**category));
         if named.clone().count() == 0 {
             continue;
         }
-        let unknown = named.filter(|it| !categories.contains_key(**it));
-        found.extend(unknown.map(|it| format!("has [{it}], which no whole number selects")));
+        let unknown = named.filter(|category| !categories.contains_key(**category));
+        found.extend(
+            unknown.map(|category| format!("has [{category}], which no whole number selects")),
+        );
 
         let mut missing = Vec::new();
         for (category, numbers) in categories {
-            let left = numbers.iter().filter(|it| !variants.contains_key(it.to_string().as_str()));
+            let left =
+                numbers.iter().filter(|number| !variants.contains_key(number.to_string().as_str()));
             let left: Vec<_> = left.collect();
             match variants.get(category.as_str()) {
                 None if !left.is_empty() => missing.push(category.as_str()),
                 // Russian has [one] for 21 too, and French for 0.
-                Some(text) if left.len() > 1 && text.split_whitespace().any(|it| it == "1") => {
+                Some(text) if left.len() > 1 && text.split_whitespace().any(|word| word == "1") => {
                     found.push(format!("says 1 in [{category}], which has other numbers too"));
                 }
                 _ => {}
             }
         }
+
         // If `other` is only for fractions, it can cover one more category.
         let spare = variants.contains_key("other") && !categories.contains_key("other");
         if missing.len() > usize::from(spare) {
