@@ -29,8 +29,10 @@ use mesto_api::{
     problem::Problem,
 };
 
+/// `Cache-Control` for a URL that holds the hash of its content.
 const FOREVER: &str = "public, max-age=31536000, immutable";
-const CHECK: &str = "public, max-age=0, must-revalidate";
+/// `Cache-Control` for a fixed URL.
+const REVALIDATE: &str = "public, max-age=0, must-revalidate";
 
 const STYLE: &str = "text/css; charset=utf-8";
 const SCRIPT: &str = "text/javascript; charset=utf-8";
@@ -54,7 +56,7 @@ struct Assets {
     by_address: BTreeMap<String, Arc<Asset>>,
 }
 
-/// Every asset, those first that others name.
+/// The name, media type and bytes of every asset. An asset comes after those that it names.
 const SOURCES: &[(&str, &str, &[u8])] = &[
     ("onest-latin.woff2", FONT, include_bytes!("assets/onest-latin.woff2")),
     ("onest-cyrillic.woff2", FONT, include_bytes!("assets/onest-cyrillic.woff2")),
@@ -101,7 +103,8 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
         let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
         // Fonts and images are already compressed.
         let is_text = !matches!(*kind, FONT | PNG);
-        let compressed = is_text.then(|| gzip(&bytes, Compression::best())).flatten();
+        let compressed = if is_text { gzip(&bytes, Compression::best()) } else { None };
+
         let asset = Arc::new(Asset {
             address: format!("/assets/{stem}-{}.{ending}", &hash[..10]),
             kind,
@@ -117,14 +120,18 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
 });
 
 impl Assets {
-    /// The bytes, with the addresses of the assets that they name. The tokens of the dark theme appear in two places of the
-    /// style: for devices that prefer it and for readers who chose it.
+    /// Returns an asset's bytes as they are served: with the hashed addresses of the assets that it names, and minified if it is one of our styles.
     fn link_assets(&self, name: &str, kind: &str, source: &'static [u8]) -> Bytes {
-        let is_text = !matches!(kind, FONT | PNG);
-        let Some(text) = std::str::from_utf8(source).ok().filter(|_| is_text) else {
+        if matches!(kind, FONT | PNG) {
+            return Bytes::from_static(source);
+        }
+        let Ok(text) = std::str::from_utf8(source) else {
             return Bytes::from_static(source);
         };
         let mut text = text.to_owned();
+
+        // The tokens of the dark theme appear in two places of the style: for devices that prefer
+        // it and for readers who chose it.
         if name == "mesto.css"
             && let Some(dark) = self.by_name.get("dark.css")
         {
@@ -133,6 +140,7 @@ impl Assets {
         if kind == STYLE && !name.starts_with("event-calendar") {
             text = minify(&text);
         }
+
         for (other, asset) in &self.by_name {
             text = text.replace(&format!("\"./{other}\""), &format!("\"{}\"", asset.address));
         }
@@ -140,13 +148,15 @@ impl Assets {
     }
 }
 
-/// A style without its comments, and with one space or line break where there were several: nobody waits for them.
+/// Removes a style's comments, indentation and empty lines, and the spaces around its punctuation.
 fn minify(style: &str) -> String {
-    let mut out = String::with_capacity(style.len());
+    // Every part but the first begins inside a comment.
     let parts = style.split("/*").enumerate().map(|(number, part)| {
         let after = part.split_once("*/").map(|(_, after)| after);
         if number == 0 { part } else { after.unwrap_or("") }
     });
+
+    let mut out = String::with_capacity(style.len());
     for line in parts.collect::<String>().lines() {
         let line = line.trim();
         if !line.is_empty() {
@@ -154,6 +164,7 @@ fn minify(style: &str) -> String {
             out.push('\n');
         }
     }
+
     out.replace(": ", ":")
         .replace("; ", ";")
         .replace(" { ", "{")
@@ -184,10 +195,11 @@ pub(super) fn routes() -> Router<Arc<App>> {
         .route("/apple-touch-icon.png", fixed("icon-192.png"))
 }
 
+/// Serves an asset at a URL that holds no hash.
 fn fixed(name: &'static str) -> axum::routing::MethodRouter<Arc<App>> {
     get(move |headers: HeaderMap| async move {
         let asset = ASSETS.by_name.get(name).expect("the table names assets");
-        serve(asset, &headers, CHECK)
+        serve(asset, &headers, REVALIDATE)
     })
 }
 
@@ -195,11 +207,12 @@ fn fixed(name: &'static str) -> axum::routing::MethodRouter<Arc<App>> {
 async fn manifest(State(app): State<Arc<App>>, headers: HeaderMap) -> Response<Body> {
     let asset = &ASSETS.by_name["manifest.webmanifest"];
     let Some(name) = app.service().local_branding().name else {
-        return serve(asset, &headers, CHECK);
+        return serve(asset, &headers, REVALIDATE);
     };
+
     let name = serde_json::Value::from(name.as_str()).to_string();
     let text = String::from_utf8_lossy(&asset.bytes).replace("\"Mesto\"", &name);
-    let headers = [(header::CONTENT_TYPE, asset.kind), (header::CACHE_CONTROL, CHECK)];
+    let headers = [(header::CONTENT_TYPE, asset.kind), (header::CACHE_CONTROL, REVALIDATE)];
     (headers, text).into_response()
 }
 
@@ -212,12 +225,16 @@ async fn hashed(Path(name): Path<String>, headers: HeaderMap) -> Response<Body> 
 
 fn serve(asset: &Asset, headers: &HeaderMap, cache: &'static str) -> Response<Body> {
     let known = etag::is_known(headers, &asset.etag);
-    let compressed = asset.compressed.as_ref().filter(|_| accepts_gzip(headers));
+    let compressed = match &asset.compressed {
+        Some(bytes) if accepts_gzip(headers) => Some(bytes),
+        _ => None,
+    };
     let (status, body) = if known {
         (StatusCode::NOT_MODIFIED, Bytes::new())
     } else {
         (StatusCode::OK, compressed.unwrap_or(&asset.bytes).clone())
     };
+
     let mut response = Response::new(Body::from(body));
     *response.status_mut() = status;
     let headers = response.headers_mut();
@@ -229,6 +246,7 @@ fn serve(asset: &Asset, headers: &HeaderMap, cache: &'static str) -> Response<Bo
         let encoding = HeaderValue::from_static("gzip");
         headers.insert(header::CONTENT_ENCODING, encoding);
     }
+
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(asset.kind));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache));
     headers.insert(header::ETAG, asset.etag.clone());

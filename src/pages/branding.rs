@@ -22,12 +22,12 @@ use crate::{
     shared::{calls::read, context::PageContext},
 };
 
-/// The logo from the node's own state, so that a page has it without a quorum.
+/// The URL of the logo. It is read from the node's own state, so that a page has it without a quorum.
 pub(crate) fn logo_url(logo: ImageId) -> String {
     mesto_api::branding::wire::logo_url(logo) + "&consistency=local"
 }
 
-/// The API has the picture too, but does not know a browser's session.
+/// The URL of a hall's picture. The API has the picture too, but does not know a browser's session.
 pub(crate) fn hall_image_url(hall: &Hall) -> Option<String> {
     let space = hall.space;
     let id = hall.id;
@@ -54,15 +54,13 @@ pub(crate) async fn accent(Path(name): Path<String>) -> Response<Body> {
 
 /// Overrides four tokens of `mesto.css`, under the same selectors.
 fn style_sheet(accent: Color) -> String {
-    let tokens = |it: Palette| {
-        let brand = it.accent;
-        let on_brand = it.on_accent;
-        let link = it.link;
-        let soft = it.tint;
+    let tokens = |palette: Palette| {
+        let Palette { accent: brand, on_accent: on_brand, link, tint: soft, .. } = palette;
         format!(
             "{{ --brand: {brand}; --on-brand: {on_brand}; --link: {link}; --brand-soft: {soft}; }}"
         )
     };
+
     let light = tokens(Palette::light(accent));
     let dark = tokens(Palette::dark(accent));
     format!(
@@ -87,6 +85,7 @@ pub(crate) async fn hall_image(
     let viewer = ctx.viewer();
     let image =
         read(|consistency| service.hall_image(viewer, consistency, (&space, &hall))).await?;
+
     let mut response = image_response(image.indexed, &ImageVersion(query.v), &headers);
     // Pages vary by cookie, which would make the browser load the picture again with every new access token.
     let vary = HeaderValue::from_static("Accept-Encoding");

@@ -1,49 +1,43 @@
 //! The home page: an introduction for anonymous visitors; upcoming bookings and suggested desks for members.
 
 mod first_run;
+mod offer;
 mod shortcuts;
 
-use crate::meetings::{attendees, rooms, visitors};
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_api::problem::Problem;
 use mesto_booking::{
     Instant, Interval,
     accounts::account::Role,
     query::MAX_PAGE_ITEMS,
-    spaces::layout::{Desk, DeskKind},
-    statistics::Month,
+    spaces::layout::{DeskKind, Space},
 };
 use mesto_service::{
-    Failure,
+    Caller, Consistency, Failure,
     bookings::{history::Listing, my_bookings::BookingWithPlace},
     collation::sorted_by_name,
     spaces::{
         calendar::{CalendarPeriod, CalendarSubject},
-        day::{Cell, Day, WhichDay},
+        day::{Day, WhichDay},
     },
 };
 
 use crate::{
     PageResult,
     bookings::{self, running::check_in_due},
-    memberships::{kind_name, month_name},
+    meetings::{attendees, rooms},
     shared::{
         calls::read,
         context::{PageContext, SignedInUser},
-        empty, errors,
-        layout::{NavItem, Page, icon, redirect},
+        empty,
+        layout::{NavItem, Page, redirect},
         links,
     },
-    spaces::{DayParams, DayView, DeskState, TimeRange, draw},
+    spaces::{DayParams, DayView, TimeRange, draw},
 };
 
 /// The number of upcoming bookings shown, in addition to any that are running or due for check-in.
 const NEXT: usize = 2;
-/// The number of desks offered at once.
-const OFFERED: usize = 3;
-/// The most desks that are held against the rules to find them.
-const TRIED: usize = 30;
 /// The maximum number of spaces that are shown.
 const SPACES: usize = 4;
 
@@ -51,6 +45,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     if let Some(Role::FrontDesk(_)) = ctx.caller().map(|caller| caller.role) {
         return Ok(redirect("/admin/today", Vec::new()));
     }
+
     let service = ctx.service();
     let spaces =
         read(|consistency| service.spaces(ctx.viewer(), consistency, None, MAX_PAGE_ITEMS)).await?;
@@ -64,36 +59,13 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             return Ok(first_run::show(&ctx));
         }
     }
-    let mut days = Vec::new();
-    let mut outside_plan = Vec::new();
-    for space in &spaces.indexed.value.items {
-        let local = mesto_service::Consistency::LOCAL;
-        let slug = space.details.slug.as_str();
-        let day = service.day(ctx.caller(), local, slug, WhichDay::Next, None);
-        let day = day.await?.value;
-        if day.halls.is_empty() || day.halls_outside_plan.len() < day.halls.len() {
-            days.push(day);
-        } else if outside_plan.is_empty() {
-            outside_plan.push(day);
-        }
-        if days.len() == SPACES {
-            break;
-        }
-    }
-    if days.is_empty() {
-        days = outside_plan;
-    }
-    let days = sorted_by_name(days, |day| day.space.details.name.as_str());
+
+    let days = next_days(&ctx, &spaces.indexed.value.items).await?;
     let locale = &ctx.locale;
     let main = match ctx.member() {
         Ok(member) => {
-            member_main(
-                &ctx,
-                member,
-                &days,
-                links::parameter(query.as_deref().unwrap_or_default(), "kind"),
-            )
-            .await?
+            let kind = links::parameter(query.as_deref().unwrap_or_default(), "kind");
+            member_main(&ctx, member, &days, kind.as_deref()).await?
         }
         Err(_) => anonymous_main(&ctx, &days, erased),
     };
@@ -101,9 +73,38 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     Ok(page.at_index(spaces.indexed.index, spaces.stale).wide().show(&ctx))
 }
 
+/// The next day of each space to show, by name. A space in which every hall has desks outside
+/// the member's plan is shown only if there is no other.
+async fn next_days(ctx: &PageContext, spaces: &[Space]) -> Result<Vec<Day>, Failure> {
+    let mut days = Vec::new();
+    let mut first_outside_plan = None;
+    for space in spaces {
+        let slug = space.details.slug.as_str();
+        let day = ctx
+            .service()
+            .day(ctx.caller(), Consistency::LOCAL, slug, WhichDay::Next, None)
+            .await?
+            .value;
+        if day.halls.is_empty() || day.halls_outside_plan.len() < day.halls.len() {
+            days.push(day);
+        } else if first_outside_plan.is_none() {
+            first_outside_plan = Some(day);
+        }
+        if days.len() == SPACES {
+            break;
+        }
+    }
+
+    if days.is_empty() {
+        days.extend(first_outside_plan);
+    }
+    Ok(sorted_by_name(days, |day| day.space.details.name.as_str()))
+}
+
 fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
     let locale = &ctx.locale;
     let is_by_invitation = ctx.service().is_by_invitation();
+
     html! {
         @if erased { div.banner.done role="status" { strong { (locale.t("done-erased")) } } }
         div.hero {
@@ -116,6 +117,7 @@ fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
                     }
                     a.button.main[is_by_invitation] href="/sign-in" { (locale.t("sign-in")) }
                 }
+
                 @for space in ctx.service().spaces_with_public_rooms() {
                     p {
                         a href={ "/spaces/" (space.details.slug) "/request" } {
@@ -139,24 +141,26 @@ fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
     let Some(day) = days.first() else {
         return html! {};
     };
+
     let view =
         DayView { ctx, day, params: &params, chosen: TimeRange::of(&params, day), moving: None };
-    let Some(hall) = view.hall().filter(|_| view.chosen.is_some()) else {
+    let (Some(hall), Some(chosen)) = (view.hall(), view.chosen) else {
         return html! {};
     };
+
     let drawing = crate::spaces::Drawing { live: false, ..view.drawing(hall) };
     html! {
         figure.hero-plan {
             a.plan.picture href={ "/spaces/" (day.space.details.slug) } { (draw(&drawing)) }
-            figcaption { (day.space.details.name)
-                @if let Some(chosen) = view.chosen { " · " (when(ctx, day, chosen)) }
-                " · " (view.summary()) }
+            figcaption {
+                (day.space.details.name) " · " (time_label(ctx, day, chosen)) " · " (view.summary())
+            }
         }
     }
 }
 
 /// From when to when, by the clock of the space.
-fn when(ctx: &PageContext, day: &Day, time: TimeRange) -> String {
+fn time_label(ctx: &PageContext, day: &Day, time: TimeRange) -> String {
     let span = Interval::new(time.from, time.to);
     span.map_or_else(|_| String::new(), |span| ctx.interval(span, &day.space.details.time_zone))
 }
@@ -165,94 +169,56 @@ async fn member_main(
     ctx: &PageContext,
     member: &SignedInUser,
     days: &[Day],
-    kind: Option<String>,
+    wanted_kind: Option<&str>,
 ) -> Result<Markup, Failure> {
     let locale = &ctx.locale;
     let caller = &member.caller;
     let service = ctx.service();
     let active = bookings::upcoming(ctx, caller).await?.indexed.value;
     let newest = Listing::newest(None, 20);
-    let recent = read(|consistency| service.bookings_with_places(caller, consistency, newest));
-    let recent = recent.await?.indexed.value.0;
-    let booked: Vec<Interval> = active
-        .iter()
-        .filter(|placed| !placed.shown.details.booking.is_guest())
-        .filter(|placed| placed.desk.kind() == DeskKind::Desk)
-        .map(|placed| placed.shown.details.booking.interval)
-        .collect();
+    let (recent, _) = read(|consistency| service.bookings_with_places(caller, consistency, newest))
+        .await?
+        .indexed
+        .value;
     let now = Instant::from_ms(service.now_ms());
-    let needs_attention = |placed: &BookingWithPlace| {
-        placed.running.is_some() || check_in_due(&placed.shown.details.booking, now).is_some()
-    };
-    let shown = active.iter().enumerate();
-    let shown = shown.filter(|(number, placed)| *number < NEXT || needs_attention(placed));
+
     let membership = crate::memberships::summary(ctx, None).await?;
     let own_desk = crate::memberships::own_desk(ctx).await?;
     let invitations = attendees::invitations(ctx).await?;
     let groups = bookings::group_page::for_others(ctx, caller).await?;
-    let has = |kind: &DeskKind| {
-        days.iter().flat_map(|day| &day.desks).any(|(desk, _)| desk.kind() == *kind)
+
+    let kinds = offered_kinds(days);
+    let wanted_kind = kinds.iter().find(|kind| Some(kind.name()) == wanted_kind);
+    let kind = wanted_kind.or(kinds.first()).copied().unwrap_or_default();
+    let week = match days.first() {
+        Some(day) if !day.halls.is_empty() => coming_days(ctx, caller, day, kind).await?,
+        _ => html! {},
     };
-    let kinds = Vec::from_iter([DeskKind::Desk, DeskKind::Room].into_iter().filter(has));
-    let kind = kinds
-        .iter()
-        .find(|it| Some(it.name()) == kind.as_deref())
-        .or(kinds.first())
-        .copied()
-        .unwrap_or_default();
-    let mut week = html! {};
-    if let Some(day) = days.first().filter(|day| !day.halls.is_empty()) {
-        let slug = day.space.details.slug.as_str();
-        let local = mesto_service::Consistency::LOCAL;
-        let coming = service
-            .calendar(
-                Some(caller),
-                local,
-                slug,
-                (CalendarPeriod::Coming, None),
-                &CalendarSubject::Viewer,
-            )
-            .await?
-            .value;
-        let free = |date| {
-            DayParams {
-                date: Some(date),
-                kind: Some(kind).filter(|it| *it == DeskKind::Room),
-                ..DayParams::default()
-            }
-            .link(&format!("/spaces/{slug}"))
-        };
-        week = crate::calendar::coming_days(ctx, &coming, free);
-    }
+    let booked = times_at_desks(&active);
+
     Ok(html! {
         h1.hello { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         div.home-top { (week) (membership) }
         @if caller.is_stranger { (crate::accounts::email_links::verification_notice(ctx)) }
+
         @if days.is_empty() {
             @if !caller.is_stranger { (empty::no_spaces(ctx)) }
-        }
-        @else if let Some(day) = days.first().filter(|_| days.iter().all(|day| day.halls.is_empty())) {
+        } @else if let Some(day) = days.first() && days.iter().all(|day| day.halls.is_empty()) {
             (empty::no_desks(ctx, day.space.details.slug.as_str()))
         } @else {
             div.start {
                 section.next {
-                    @if let Some(own) = own_desk.filter(|_| active.is_empty()) {
+                    @if active.is_empty() && let Some(own) = own_desk {
                         h2 { (own) }
                     } @else {
                         h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
                         @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
                     }
-                    ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
-                    @if active.len() > NEXT {
-                        p {
-                            a href="/bookings" {
-                                (locale.t_with("all-upcoming", &[("count", active.len().into())]))
-                            }
-                        }
-                    }
+                    (next_bookings(ctx, &active, now))
                     (groups)
                     (invitations)
                 }
+
                 div.offers-of #offers {
                     (crate::spaces::kind_switch(locale, &kinds, kind, |kind| {
                         format!("/?kind={}#offers", kind.name())
@@ -261,143 +227,77 @@ async fn member_main(
                         @if kind == DeskKind::Room {
                             (rooms::offer(ctx, day))
                         } @else {
-                            (offer(ctx, day, &recent, &booked))
+                            (offer::show(ctx, day, &recent, &booked))
                         }
                     }
                 }
+
                 (right_now(ctx, days))
             }
         }
     })
 }
 
-/// Renders a space with desks that the user is likely to want: previously used desks first, then those that are free longest. A
-/// user cannot be at two desks at once, so the offer is for a time when the user has none.
-fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[Interval]) -> Markup {
-    let locale = &ctx.locale;
-    let params = DayParams::default();
-    let view =
-        DayView { ctx, day, params: &params, chosen: TimeRange::beside(day, booked), moving: None };
-    let name = day.space.details.name.as_str();
-    let path = format!("/spaces/{}", day.space.details.slug);
-    let viewer = ctx.caller().map(|caller| caller.user);
-    let here = recent.iter().filter(|placed| {
-        let booking = &placed.shown.details.booking;
-        booking.space == day.space.id
-            && booking.is_active()
-            && !booking.is_guest()
-            && placed.desk.active
-            && !placed.desk.is_archived()
-            && placed.desk.owner().is_none_or(|owner| Some(owner) == viewer)
-            && placed.desk.kind() == DeskKind::Desk
-    });
-    // The last one that has started, or else the newest.
-    let last =
-        here.clone().filter(|placed| placed.shown.details.booking.interval.starts() <= day.now);
-    let last = last.max_by_key(|placed| placed.shown.details.booking.interval);
-    let shortcuts = shortcuts::show(ctx, day, last.or(here.clone().next()), booked);
-    let meetings = html! { p { (visitors::link(ctx, &day.space)) } };
-    let Some(chosen) = view.chosen else {
-        let why = if day.slots.is_empty() { "shut-why" } else { "offer-booked" };
-        return html! {
-            section.offer {
-                h2 { (name) }
-                p { (locale.t(why)) }
-                (shortcuts)
-                a.button href=(path) { (locale.t("to-plan")) }
-                (meetings)
-            }
-        };
+/// Which of desks and rooms these spaces have.
+fn offered_kinds(days: &[Day]) -> Vec<DeskKind> {
+    let exists = |kind: &DeskKind| {
+        days.iter().flat_map(|day| &day.desks).any(|(desk, _)| desk.kind() == *kind)
     };
-    let left_ms = day.allowance_ms.get(&DeskKind::Desk);
-    if left_ms.is_some_and(|it| *it < chosen.to.ms_since(chosen.from)) {
-        let args = [
-            ("kinds", kind_name(locale, DeskKind::Desk).into()),
-            ("month", month_name(locale, Month::of(day.date)).into()),
-        ];
-        return html! {
-            section.offer {
-                h2 { (name) }
-                p { (locale.t_with("allowance-nothing-left", &args)) }
-                a.button href=(path) { (locale.t("to-plan")) }
-                (meetings)
-            }
-        };
-    }
-    let rank = |desk: &Desk| {
-        let before = here.clone().filter(|placed| placed.desk.id == desk.id);
-        std::cmp::Reverse((desk.owner() == viewer, before.count()))
-    };
-    let free_count = |cells: &[Cell]| cells.iter().filter(|cell| **cell == Cell::Free).count();
-    let mut free: Vec<&(Desk, Vec<Cell>)> = day
-        .desks
+    [DeskKind::Desk, DeskKind::Room].into_iter().filter(exists).collect()
+}
+
+/// The times at which the member has a desk for their own use.
+fn times_at_desks(active: &[BookingWithPlace]) -> Vec<Interval> {
+    active
         .iter()
-        .filter(|(desk, _)| desk.kind() == DeskKind::Desk)
-        .filter(|(_, cells)| chosen.state(day, cells) == DeskState::Free)
-        .filter(|(desk, _)| day.grids.allows_length(desk, chosen.to.ms_since(chosen.from)))
-        .collect();
-    let all = free.len();
-    free.sort_by_key(|(desk, cells)| (rank(desk), std::cmp::Reverse(free_count(cells)), desk.hall));
-    let mut refusal = None;
-    let can_book = |(desk, _): &&&(Desk, Vec<Cell>)| {
-        let time = view.chosen_for(desk).and_then(|it| Interval::new(it.from, it.to).ok());
-        let refused = ctx
-            .caller()
-            .zip(time)
-            .and_then(|(caller, time)| ctx.service().refusal_of(caller, desk.id, time));
-        let can_book = refused.is_none();
-        refusal = refusal.take().or(refused);
-        can_book
+        .filter(|placed| !placed.shown.details.booking.is_guest())
+        .filter(|placed| placed.desk.kind() == DeskKind::Desk)
+        .map(|placed| placed.shown.details.booking.interval)
+        .collect()
+}
+
+/// Renders the member's coming days in the space of `day`, with links to its plan.
+async fn coming_days(
+    ctx: &PageContext,
+    caller: &Caller,
+    day: &Day,
+    kind: DeskKind,
+) -> Result<Markup, Failure> {
+    let slug = day.space.details.slug.as_str();
+    let period = (CalendarPeriod::Coming, None);
+    let coming = ctx
+        .service()
+        .calendar(Some(caller), Consistency::LOCAL, slug, period, &CalendarSubject::Viewer)
+        .await?
+        .value;
+
+    let kind = if kind == DeskKind::Room { Some(kind) } else { None };
+    let plan_link = |date| {
+        let params = DayParams { date: Some(date), kind, ..DayParams::default() };
+        params.link(&format!("/spaces/{slug}"))
     };
-    let offered = Vec::from_iter(free.iter().take(TRIED).filter(can_book).take(OFFERED));
-    let refusal =
-        refusal.filter(|_| offered.is_empty()).map(|it| Problem::from(Failure::refused(it, 0)));
+    Ok(crate::calendar::coming_days(ctx, &coming, plan_link))
+}
+
+/// Lists the first of the active bookings, and every one that is running or due for check-in.
+fn next_bookings(ctx: &PageContext, active: &[BookingWithPlace], now: Instant) -> Markup {
+    let locale = &ctx.locale;
+    let needs_attention = |placed: &BookingWithPlace| {
+        placed.running.is_some() || check_in_due(&placed.shown.details.booking, now).is_some()
+    };
+
     html! {
-        section.offer {
-            div.offer-head {
-                h2 { (name) }
-                p {
-                    (when(ctx, day, chosen)) " · "
-                    (locale.t_with("free-count", &[("count", all.into())]))
-                }
+        ol.bookings {
+            @for (number, placed) in active.iter().enumerate() {
+                @if number < NEXT || needs_attention(placed) { (bookings::row(ctx, placed, now)) }
             }
-            @if let Some(problem) = &refusal {
-                p { (errors::title(locale, problem)) ". " (errors::explanation(locale, problem)) }
-            }
-            ul.offers {
-                @for (desk, cells) in &offered {
-                    @let usual = here
-                        .clone()
-                        .any(|placed| placed.desk.id == desk.id)
-                        .then(|| locale.t("usual"));
-                    @let zone = view.zone_name(desk.zone).map(str::to_owned);
-                    @let description: Vec<String> = usual.into_iter().chain(zone).collect();
-                    li {
-                        a.offer-desk href=[view.book_link(desk, cells)] {
-                            strong { (desk.label) }
-                            span { (description.join(" · ")) }
-                            span.feature-icons {
-                                @for feature in &desk.features { (icon(feature.as_str())) }
-                            }
-                            em { (locale.t("book")) }
-                        }
-                    }
-                }
-            }
-            @if !offered.is_empty() {
-                (crate::spaces::any_desk::button(
-                    ctx,
-                    &day.space,
-                    Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")),
-                ))
-            }
-            (shortcuts)
+        }
+        @if active.len() > NEXT {
             p {
-                a.button href=(links::with_query(&path, [])) {
-                    (icon("plan")) (locale.t("to-plan"))
+                a href="/bookings" {
+                    (locale.t_with("all-upcoming", &[("count", active.len().into())]))
                 }
             }
-            (meetings)
         }
     }
 }

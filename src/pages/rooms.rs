@@ -35,17 +35,18 @@ pub(crate) fn room_id(text: &str) -> Result<DeskId, Failure> {
 /// The photo and the description, as far as the room has them.
 pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Markup {
     html! {
-        @if let Some(own) = room.room().filter(|it| it.photo.is_some() || it.description.is_some())
+        @if let Some(details) = room.room()
+            && (details.photo.is_some() || details.description.is_some())
         {
             div.about-room {
-                @if let Some(photo) = own.photo {
+                @if let Some(photo) = details.photo {
                     img src={ (path(room.id)) "/photo?v=" (photo) }
                         alt=(ctx.locale.t_with(
                             "room-photo-of",
                             &[("room", room.label.to_string().into())],
                         )) width="600" height="400";
                 }
-                @if let Some(text) = &own.description { p.lines.user-text { (text) } }
+                @if let Some(text) = &details.description { p.lines.user-text { (text) } }
             }
         }
     }
@@ -59,7 +60,7 @@ pub(crate) async fn show(
     page(&ctx, room_id(&id)?, &query.unwrap_or_default(), None).await
 }
 
-/// `sent` is an administrator's change that was refused.
+/// Renders a room's page. `sent` is an administrator's change that was refused.
 pub(crate) async fn page(
     ctx: &PageContext,
     id: DeskId,
@@ -68,11 +69,16 @@ pub(crate) async fn page(
 ) -> PageResult {
     let found = read(|consistency| ctx.service().room(ctx.viewer(), consistency, id)).await;
     let room = found.map_err(|failure| ctx.unless_unknown(failure))?.indexed.value;
+
     let locale = &ctx.locale;
     let details = &room.space.details;
     let mut week = RequestedCalendar::read(ctx, details.slug.as_str(), query, Some(id)).await?;
-    week.request_link = (ctx.caller().is_none() && room.is_open_to_requests)
-        .then(|| crate::meetings::public::link(&room.space, id));
+    week.request_link = if ctx.caller().is_none() && room.is_open_to_requests {
+        Some(crate::meetings::public::link(&room.space, id))
+    } else {
+        None
+    };
+
     let main = html! {
         div.room {
             div.room-side {
@@ -101,6 +107,7 @@ pub(crate) async fn page(
             (week.show())
         }
     };
+
     let page = Page::new(room.desk.label.to_string(), NavItem::Calendar, main)
         .scripts(calendar::SCRIPTS)
         .wide();

@@ -1,7 +1,7 @@
 //! Shortcuts of the home page: the next day, the same as last time, and next week.
 
 use maud::{Markup, html};
-use mesto_booking::{Interval, spaces::calendar::LocalDate};
+use mesto_booking::{Interval, ids::DeskId, spaces::calendar::LocalDate};
 use mesto_service::{
     bookings::my_bookings::BookingWithPlace,
     spaces::{day::Day, schedule::Schedule},
@@ -27,12 +27,14 @@ pub(super) fn show(
     };
     let locale = &ctx.locale;
     let details = &day.space.details;
-    let dates = schedule.days_from(day.today).take(DAYS);
-    let dates: Vec<LocalDate> = dates.filter(|date| *date <= day.last).collect();
+
+    let dates: Vec<LocalDate> =
+        schedule.days_from(day.today).take(DAYS).filter(|date| *date <= day.last).collect();
     let is_open = |date: &&LocalDate| !schedule.slots(**date).is_empty();
     let next = dates.iter().skip(1).find(is_open);
     let next_week = dates.iter().skip(usize::from(7 - day.today.weekday()));
-    let monday = next_week.take(5).find(is_open);
+    let week_start = next_week.take(5).find(is_open);
+
     let path = format!("/spaces/{}", details.slug);
     let all_day = |date: LocalDate| DayParams {
         date: Some(date),
@@ -40,22 +42,17 @@ pub(super) fn show(
         hall: last.map(|last| last.hall.id.to_string()),
         ..DayParams::default()
     };
-    let week = |monday: LocalDate| {
-        let pairs = [("date", monday.to_string()), ("week", "1".to_owned())];
+    let week = |first: LocalDate| {
+        let pairs = [("date", first.to_string()), ("week", "1".to_owned())];
         let usual = last.map(|last| ("desk", last.desk.id.to_string()));
         links::with_query(&format!("{path}/again"), pairs.into_iter().chain(usual))
     };
+
+    // The same desk at the same time, on the first date when the member can have it.
     let again = last.and_then(|last| {
         let before = last.shown.details.booking.interval;
         let mut times = dates.iter().filter_map(|date| same_time(&schedule, before, *date));
-        let time = times.find(|time| {
-            time.starts() >= day.bookable
-                && !booked.iter().any(|own| own.overlaps(*time))
-                && ctx
-                    .caller()
-                    .and_then(|it| ctx.service().refusal_of(it, last.desk.id, *time))
-                    .is_none()
-        })?;
+        let time = times.find(|time| is_bookable(ctx, day, last.desk.id, *time, booked))?;
         let pairs = [
             ("desk", last.desk.id.to_string()),
             ("starts_at", links::instant(time.starts())),
@@ -64,6 +61,7 @@ pub(super) fn show(
         let link = links::with_query(&format!("{path}/book"), pairs);
         Some((link, &last.desk.label, ctx.interval(time, &details.time_zone)))
     });
+
     html! {
         ul.shortcuts {
             @if let Some((link, label, when)) = again {
@@ -75,6 +73,7 @@ pub(super) fn show(
                     }
                 }
             }
+
             @if let Some(date) = next {
                 li {
                     a href=(all_day(*date).link(&path)) {
@@ -84,7 +83,8 @@ pub(super) fn show(
                     }
                 }
             }
-            @if let Some(date) = monday {
+
+            @if let Some(date) = week_start {
                 li {
                     a href=(week(*date)) {
                         strong { (locale.t("working-week")) }
@@ -95,6 +95,19 @@ pub(super) fn show(
             }
         }
     }
+}
+
+/// Whether the member can book a desk at a time: it is not too late, they have no other desk then, and no rule refuses it.
+fn is_bookable(
+    ctx: &PageContext,
+    day: &Day,
+    desk: DeskId,
+    time: Interval,
+    booked: &[Interval],
+) -> bool {
+    time.starts() >= day.bookable
+        && !booked.iter().any(|own| own.overlaps(time))
+        && ctx.caller().is_none_or(|caller| ctx.service().refusal_of(caller, desk, time).is_none())
 }
 
 /// The local times of an interval on another date, if the space is open then.
