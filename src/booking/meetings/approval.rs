@@ -77,21 +77,21 @@ pub struct ApprovedAs {
 }
 
 impl From<&Booking> for ApprovedAs {
-    fn from(it: &Booking) -> Self {
+    fn from(booking: &Booking) -> Self {
         Self {
-            space: it.space,
-            hall: it.hall,
-            desk: it.desk,
-            interval: it.interval,
-            slots: it.slots,
-            zone: it.zone,
-            kind: it.kind.get(),
-            local: it.local,
-            check_in: it.check_in,
-            checked_in_at: it.checked_in_at,
-            approval: it.approval.get(),
-            unavailable: it.unavailable.get(),
-            waived_minutes: it.waived_minutes.get(),
+            space: booking.space,
+            hall: booking.hall,
+            desk: booking.desk,
+            interval: booking.interval,
+            slots: booking.slots,
+            zone: booking.zone,
+            kind: booking.kind.get(),
+            local: booking.local,
+            check_in: booking.check_in,
+            checked_in_at: booking.checked_in_at,
+            approval: booking.approval.get(),
+            unavailable: booking.unavailable.get(),
+            waived_minutes: booking.waived_minutes.get(),
         }
     }
 }
@@ -100,21 +100,21 @@ impl Booking {
     /// The booking that it returns to if its waiting change is not approved.
     #[must_use]
     pub fn as_approved(&self) -> Option<Booking> {
-        let it = self.approved_as.as_ref()?;
+        let place = self.approved_as.as_ref()?;
         Some(Booking {
-            space: it.space,
-            hall: it.hall,
-            desk: it.desk,
-            interval: it.interval,
-            slots: it.slots,
-            zone: it.zone,
-            kind: Added(it.kind),
-            local: it.local,
-            check_in: it.check_in,
-            checked_in_at: it.checked_in_at,
-            approval: Added(it.approval),
-            unavailable: Added(it.unavailable),
-            waived_minutes: Added(it.waived_minutes),
+            space: place.space,
+            hall: place.hall,
+            desk: place.desk,
+            interval: place.interval,
+            slots: place.slots,
+            zone: place.zone,
+            kind: Added(place.kind),
+            local: place.local,
+            check_in: place.check_in,
+            checked_in_at: place.checked_in_at,
+            approval: Added(place.approval),
+            unavailable: Added(place.unavailable),
+            waived_minutes: Added(place.waived_minutes),
             approved_as: Added(None),
             ..self.clone()
         })
@@ -125,7 +125,7 @@ impl Booking {
     pub fn first_start(&self) -> Instant {
         let own = self.interval.starts();
         let approved = self.approved_as.as_ref();
-        approved.map_or(own, |it| own.min(it.interval.starts()))
+        approved.map_or(own, |place| own.min(place.interval.starts()))
     }
 
     /// The bookings that it is charged as. See `charged_while_waiting`.
@@ -133,14 +133,15 @@ impl Booking {
         let Some(approved) = self.as_approved() else {
             return [Some(self), None].into_iter().flatten();
         };
-        let (own, is_held) =
+
+        let (own, is_approved_charged) =
             charged_while_waiting(CountedBooking::from(&self), CountedBooking::from(&approved));
-        let own = own.map(|it| Booking {
-            interval: it.interval,
-            waived_minutes: Added(Some(it.waived_minutes).filter(|it| *it > 0)),
+        let own = own.map(|part| Booking {
+            interval: part.interval,
+            waived_minutes: Added(Some(part.waived_minutes).filter(|minutes| *minutes > 0)),
             ..self
         });
-        [own, is_held.then_some(approved)].into_iter().flatten()
+        [own, is_approved_charged.then_some(approved)].into_iter().flatten()
     }
 }
 
@@ -152,17 +153,19 @@ pub(crate) fn charged_while_waiting(
     new: CountedBooking,
     approved: CountedBooking,
 ) -> (Option<CountedBooking>, bool) {
-    let allowance = |it: CountedBooking| (it.kind, Month::of(it.local.date));
+    let allowance = |booking: CountedBooking| (booking.kind, Month::of(booking.local.date));
     if new.kind == approved.kind && new.interval.covers(approved.interval) {
         return (Some(new), false);
     }
     if allowance(new) != allowance(approved) {
         return (Some(new), true);
     }
+
     let added_ms = new.interval.length_ms().saturating_sub(approved.interval.length_ms());
     if added_ms > 0 && new.local.date == approved.local.date {
         return (Some(new), false);
     }
+
     let added = Interval::new(new.interval.starts(), new.interval.starts().plus_ms(added_ms)).ok();
     let waived_minutes = new.waived_minutes.saturating_sub(approved.waived_minutes);
     (added.map(|interval| CountedBooking { interval, waived_minutes, ..new }), true)

@@ -100,10 +100,10 @@ impl Attendee {
     }
 }
 
-/// Checks a list of attendees by itself.
+/// Checks that a list of attendees is not too long, and that each has a name or an address and is listed once.
 pub(crate) fn check_people(people: &[Person]) -> Result<(), Refusal> {
-    let is_good = |(at, it): (usize, &Person)| {
-        !it.label().is_empty() && !people[..at].iter().any(|other| other.is(it))
+    let is_good = |(index, person): (usize, &Person)| {
+        !person.label().is_empty() && !people[..index].iter().any(|other| other.is(person))
     };
     if people.len() > MAX_ATTENDEES || !people.iter().enumerate().all(is_good) {
         return Err(Refusal::Invalid(Invalid::Attendees));

@@ -101,7 +101,7 @@ pub enum DeviceAction {
 }
 
 impl Device {
-    /// Whether its token works. It stops when the administrator who issued it is none any more.
+    /// Whether its token works. It stops when the administrator who issued it loses that role.
     #[must_use]
     pub fn is_active(&self, store: &dyn Store) -> bool {
         require_admin(store, self.issued_by).is_ok()

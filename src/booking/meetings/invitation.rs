@@ -27,7 +27,7 @@ impl Meeting {
     }
 }
 
-/// `Debug` redacts it.
+/// Proves that its holder has one attendee's invitation. `Debug` redacts it.
 #[derive(Clone, Copy, Serialize, Deserialize, PartialEq, Eq)]
 pub struct InvitationToken {
     pub meeting: Meeting,
@@ -45,10 +45,10 @@ impl InvitationToken {
         token
     }
 
-    /// Compares in constant time.
+    /// Whether the token was made for this address. It compares in constant time.
     pub(crate) fn is_for(&self, secret: &KeySecret, address: &Email) -> bool {
-        let right = Self::new(secret, self.meeting, self.number, address);
-        blake3::hash(&right.mac) == blake3::hash(&self.mac)
+        let expected = Self::new(secret, self.meeting, self.number, address);
+        blake3::hash(&expected.mac) == blake3::hash(&self.mac)
     }
 
     #[must_use]
@@ -65,6 +65,7 @@ impl InvitationToken {
         let (mac, rest) = bytes.split_first_chunk()?;
         let (kind, rest) = rest.split_first()?;
         let (id, number) = rest.split_first_chunk()?;
+
         let meeting = match (kind, u64::from_be_bytes(*id)) {
             (0, id) => Meeting::Booking(BookingId::from_number(id)),
             (1, id) => Meeting::Series(SeriesId::from_number(id)),

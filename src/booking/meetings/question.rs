@@ -56,12 +56,12 @@ impl Question {
         self.is(&answer.key, &answer.label)
     }
 
-    /// Whether a key and a label mean this question. Keys that the pages made were once numbered within each space and zone, so
-    /// those prove nothing without the label.
+    /// Whether a key and a label mean this question. A generated key with one or two digits is unique
+    /// only within its space or zone, so its label must match too.
     #[must_use]
     pub fn is(&self, key: &QuestionKey, label: &Title) -> bool {
         let number = self.key.as_str().strip_prefix(GENERATED_KEY_PREFIX);
-        self.key == *key && (number.is_none_or(|it| it.len() > 2) || self.label == *label)
+        self.key == *key && (number.is_none_or(|digits| digits.len() > 2) || self.label == *label)
     }
 }
 
@@ -87,13 +87,14 @@ pub(crate) fn check_questions(
     questions: &[Question],
     record: &impl Serialize,
 ) -> Result<(), Invalid> {
-    let keys = BTreeSet::from_iter(questions.iter().map(|it| &it.key));
-    let has_its_options = |it: &Question| {
-        let count = BTreeSet::from_iter(&it.options).len();
-        count == it.options.len()
+    let keys = BTreeSet::from_iter(questions.iter().map(|question| &question.key));
+    let has_its_options = |question: &Question| {
+        let count = BTreeSet::from_iter(&question.options).len();
+        count == question.options.len()
             && count <= MAX_OPTIONS
-            && (count > 0) == (it.kind == QuestionKind::Choice)
+            && (count > 0) == (question.kind == QuestionKind::Choice)
     };
+
     if questions.len() > MAX_QUESTIONS || keys.len() < questions.len() {
         Err(Invalid::Questions)
     } else if !questions.iter().all(has_its_options) {
@@ -112,7 +113,7 @@ pub(crate) fn fits(details: &impl Serialize) -> bool {
 
 /// Refuses more answers than an honest proposer sends, which might not fit one value of the store.
 pub(crate) fn check_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
-    if answers.is_some_and(|it| it.len() > MAX_QUESTIONS) {
+    if answers.is_some_and(|answers| answers.len() > MAX_QUESTIONS) {
         return Err(Refusal::BadCommand);
     }
     Ok(())
@@ -120,7 +121,7 @@ pub(crate) fn check_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
 
 /// As [`check_answers`], for answers that several desks share.
 pub(crate) fn check_shared_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
-    if answers.is_some_and(|it| codec::encode(&it).len() > keys::MAX_VALUE_BYTES) {
+    if answers.is_some_and(|answers| codec::encode(&answers).len() > keys::MAX_VALUE_BYTES) {
         return Err(Refusal::BadCommand);
     }
     Ok(())

@@ -30,12 +30,15 @@ impl Applier<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
-        (booking.approval, booking.approved_as) = (Added(Some(Approval::Approved)), Added(None));
+
+        booking.approval = Added(Some(Approval::Approved));
+        booking.approved_as = Added(None);
         let mut info = keys::booking_info::get(self.store, &booking);
         if info.approved_answers.take().is_some() {
             keys::booking_info::put(self.store, &booking, &info);
         }
         self.commit(&mut booking);
+
         self.record(booking.space, EventKind::Approved { booking: id });
         self.email_user_of_series(&booking, Topic::Booked);
         self.notify_invitees(&booking, Topic::Booked);
@@ -52,6 +55,7 @@ impl Applier<'_> {
         if booking.approval.get() == Some(Approval::Declined) {
             return Ok(Outcome::Booking(booking));
         }
+
         check_pending(&booking, expected_version)?;
         Ok(Outcome::Booking(self.end_request(booking, Approval::Declined, reason)))
     }
@@ -74,6 +78,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Approves or declines the pending bookings among these dates of a series.
     pub(super) fn decide_series(
         &mut self,
         id: SeriesId,
@@ -83,7 +88,8 @@ impl Applier<'_> {
         let authority = self.authority()?;
         let (series, mut chosen) =
             query::series(self.store, id).ok_or(Refusal::NotFound(RecordKind::Series))?;
-        chosen.retain(|it| authority.manages(it.space));
+
+        chosen.retain(|booking| authority.manages(booking.space));
         if chosen.is_empty() {
             return Err(if authority.covers(series.user) {
                 Refusal::Forbidden
@@ -91,15 +97,22 @@ impl Applier<'_> {
                 Refusal::NotFound(RecordKind::Series)
             });
         }
-        chosen.retain(|it| match dates {
-            Dates::Between(first, last) => (*first..=*last).contains(&it.interval.starts()),
-            Dates::Seen(seen) => seen.contains(&(it.id, it.version)),
+
+        chosen.retain(|booking| match dates {
+            Dates::Between(first, last) => (*first..=*last).contains(&booking.interval.starts()),
+            Dates::Seen(seen) => seen.contains(&(booking.id, booking.version)),
         });
+
+        // As for a single booking, repeating a decision succeeds and changes nothing.
         let wanted =
             if *decision == Decision::Approve { Approval::Approved } else { Approval::Declined };
-        if !chosen.iter().any(|it| it.is_pending() || it.approval.get() == Some(wanted)) {
+        if !chosen
+            .iter()
+            .any(|booking| booking.is_pending() || booking.approval.get() == Some(wanted))
+        {
             return Err(Refusal::NotPending);
         }
+
         chosen.retain(Booking::is_pending);
         for booking in chosen {
             match decision {
@@ -109,16 +122,19 @@ impl Applier<'_> {
                 }
             }
         }
+
         Ok(self.series_outcome(series))
     }
 
+    /// Looks up a booking, and checks that the caller is staff of its space.
     fn booking_to_decide(&self, id: BookingId) -> Result<Booking, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
         Ok(booking)
     }
 
-    /// Unlike a hold, a request also expires if the cluster was down.
+    /// Ends a request that nobody has decided by its start. Unlike a hold, a request also expires
+    /// if the cluster was down.
     pub(in crate::apply) fn expire_request(&mut self, timer: Timer) {
         let booking = self.stored_booking(BookingId::from_number(timer.id));
         self.end_request(booking, Approval::Expired, None);
@@ -135,13 +151,18 @@ impl Applier<'_> {
         {
             return Ok(old.approval.get());
         }
+
         if !self.authority()?.manages(old.space) {
             return Ok(needs_approval.then_some(Approval::Pending));
         }
-        let is_open = |it| it != Approval::Approved && old.interval.starts() > self.now();
-        Ok(old.approval.map(|it| if is_open(it) { Approval::Pending } else { Approval::Approved }))
+
+        Ok(old.approval.map(|approval| {
+            let is_open = approval != Approval::Approved && old.interval.starts() > self.now();
+            if is_open { Approval::Pending } else { Approval::Approved }
+        }))
     }
 
+    /// Indexes a pending booking and sets the timer at which it expires.
     pub(in crate::apply) fn await_decision(&mut self, booking: &Booking) {
         if booking.is_pending() {
             self.arm(expiry(booking));
@@ -152,6 +173,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Reverses [`Self::await_decision`].
     pub(in crate::apply) fn stop_awaiting_decision(&mut self, booking: &Booking) {
         if booking.is_pending() {
             self.disarm(expiry(booking));

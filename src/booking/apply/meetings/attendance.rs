@@ -27,15 +27,20 @@ impl Applier<'_> {
     /// The caller's invitations to a meeting. After a change of address, an account can be listed twice.
     fn own_invitations(&self, meeting: Meeting) -> Result<Vec<InvitedDate>, Refusal> {
         self.authority()?;
-        let is_own = |it: &Attendee| {
-            it.user.map(Actor::Member) == Some(self.actor) && it.state != Attendance::Removed
+
+        let is_own = |attendee: &Attendee| {
+            attendee.user.map(Actor::Member) == Some(self.actor)
+                && attendee.state != Attendance::Removed
         };
         let mut own = Vec::new();
         for booking in query::dates_of(self.store, meeting) {
             let listed = keys::ATTENDEE.all_of(self.store, booking.id).into_iter().filter(is_own);
             own.extend(listed.map(|attendee| InvitedDate { booking: booking.clone(), attendee }));
         }
-        own.first().ok_or(Refusal::NotFound(RecordKind::Booking))?;
+
+        if own.is_empty() {
+            return Err(Refusal::NotFound(RecordKind::Booking));
+        }
         Ok(own)
     }
 
@@ -53,49 +58,61 @@ impl Applier<'_> {
         self.respond(self.own_invitations(meeting)?, response)
     }
 
+    /// Carries out an action by the holder of an invitation's link.
     pub(super) fn use_invitation(
         &mut self,
         token: InvitationToken,
         action: LinkAction,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
+
         let mut dates = query::invitation(self.store, token);
-        let address = dates.first().and_then(|it| it.attendee.person.email.as_ref());
-        let key = digest(address.ok_or(Refusal::TokenInvalid)?);
-        dates.retain(|it| it.attendee.state != Attendance::Removed);
+        let address = dates
+            .first()
+            .and_then(|date| date.attendee.person.email.as_ref())
+            .ok_or(Refusal::TokenInvalid)?;
+        let key = digest(address);
+        dates.retain(|date| date.attendee.state != Attendance::Removed);
+
         match action {
             LinkAction::SetEmails(true) => keys::OPTED_OUT.remove(self.store, key),
             LinkAction::SetEmails(false) => keys::OPTED_OUT.insert(self.store, key),
             LinkAction::Respond(response, only) => {
-                dates.retain(|it| only.is_none_or(|id| id == it.booking.id));
+                dates.retain(|date| only.is_none_or(|id| id == date.booking.id));
                 return self.respond(dates, response);
             }
-            LinkAction::CheckIn => {
-                dates.retain(|it| it.attendee.is_invited());
-                let next = self.still_to_come(dates)?.swap_remove(0);
-                let booking = &next.booking;
-                let opens_at = next.check_in_opens_at();
-                if booking.is_pending() {
-                    return Err(Refusal::ApprovalPending);
-                }
-                if self.now() < opens_at {
-                    return Err(Refusal::CheckInTooEarly { opens_at });
-                }
-                self.mark_arrived(booking, next.attendee.clone());
-            }
+            LinkAction::CheckIn => self.check_in_by_invitation(dates)?,
         }
         Ok(Outcome::Done)
     }
 
+    /// Checks an attendee in to the next of these dates that they are invited to.
+    fn check_in_by_invitation(&mut self, mut dates: Vec<InvitedDate>) -> Result<(), Refusal> {
+        dates.retain(|date| date.attendee.is_invited());
+        let next = self.still_to_come(dates)?.swap_remove(0);
+
+        let opens_at = next.check_in_opens_at();
+        if next.booking.is_pending() {
+            return Err(Refusal::ApprovalPending);
+        }
+        if self.now() < opens_at {
+            return Err(Refusal::CheckInTooEarly { opens_at });
+        }
+
+        self.mark_arrived(&next.booking, next.attendee);
+        Ok(())
+    }
+
     /// The dates that are not over or cancelled, in order of start; at least one.
     fn still_to_come(&self, mut dates: Vec<InvitedDate>) -> Result<Vec<InvitedDate>, Refusal> {
-        dates.sort_by_key(|it| it.booking.interval.starts());
-        let refusal = match dates.last().map(|it| &it.booking) {
+        dates.sort_by_key(|date| date.booking.interval.starts());
+        let refusal = match dates.last().map(|date| &date.booking) {
             None => Refusal::TokenInvalid,
             Some(last) if last.cancelled_at.is_some() => Refusal::BookingCancelled,
             Some(_) => Refusal::AlreadyStarted,
         };
-        dates.retain(|it| it.is_to_come(self.now()));
+
+        dates.retain(|date| date.is_to_come(self.now()));
         if dates.is_empty() { Err(refusal) } else { Ok(dates) }
     }
 
@@ -103,7 +120,10 @@ impl Applier<'_> {
         let dates = self.still_to_come(dates)?;
         match response {
             Response::Accepted => {
-                self.atomically(|entry| dates.into_iter().try_for_each(|it| entry.accept(it)))?;
+                // A room that has filled up on one date refuses the reply for all of them.
+                self.atomically(|applier| {
+                    dates.into_iter().try_for_each(|date| applier.accept(date))
+                })?;
             }
             Response::Declined => self.decline_dates(dates),
         }
@@ -118,12 +138,17 @@ impl Applier<'_> {
         if before == Some(Response::Accepted) {
             return Ok(());
         }
-        (attendee.state, attendee.accepted) = (Attendance::Invited, Added(Some(())));
+
+        attendee.state = Attendance::Invited;
+        attendee.accepted = Added(Some(()));
         if before == Some(Response::Declined) {
             // Their decline took the event out of their calendar.
             self.email_attendee(&booking, &mut attendee, Topic::Changed);
         }
+
         self.save_attendee(&booking, &attendee);
+
+        // The check counts the stored attendees, so it follows the save.
         if before == Some(Response::Declined) {
             check_room_for(self.view(), booking.desk, &booking)?;
         }
@@ -131,21 +156,27 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// The organiser is told once.
+    /// Declines the invitations to these dates. The organiser is told once, of the first date that
+    /// is still to come.
     fn decline_dates(&mut self, mut dates: Vec<InvitedDate>) {
-        dates.retain(|it| it.attendee.is_invited());
-        let first = dates.iter().find(|it| it.is_to_come(self.now())).cloned();
+        dates.retain(|date| date.attendee.is_invited());
+        let first = dates.iter().find(|date| date.is_to_come(self.now())).cloned();
+
         for InvitedDate { booking, mut attendee } in dates {
             self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
-            (attendee.state, attendee.accepted) = (Attendance::Declined, Added(None));
+            attendee.state = Attendance::Declined;
+            attendee.accepted = Added(None);
             self.save_attendee(&booking, &attendee);
+
+            // In later formats, `commit_version` records this event.
             if !self.is_enabled(gate::REPORTS_EVERY_CHANGE) {
                 self.record(booking.space, EventKind::DetailsChanged { booking: booking.id });
             }
             self.commit_version(self.stored_booking(booking.id));
         }
-        if let Some(InvitedDate { booking, attendee }) =
-            first.filter(|_| self.is_enabled(gate::HAS_ATTENDEE_REPLIES))
+
+        if self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
+            && let Some(InvitedDate { booking, attendee }) = first
         {
             self.record(
                 booking.space,
@@ -163,10 +194,12 @@ impl Applier<'_> {
         if !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
             return;
         }
+
         let listed = query::attendees(self.store, booking);
-        let mut coming =
-            Vec::from_iter(listed.iter().filter(|it| it.is_invited()).map(|it| &it.person));
-        for old in listed.iter().filter(|it| it.response().is_some()) {
+        let mut coming = Vec::from_iter(
+            listed.iter().filter(|attendee| attendee.is_invited()).map(|attendee| &attendee.person),
+        );
+        for old in listed.iter().filter(|attendee| attendee.response().is_some()) {
             if !old.is_invited() {
                 coming.push(&old.person);
                 if check_capacity(self.view(), booking.desk, booking.user, coming.iter().copied())
@@ -175,9 +208,10 @@ impl Applier<'_> {
                     continue;
                 }
             }
-            let state = Attendance::Invited;
-            let accepted = Added(None);
-            self.save_attendee(booking, &Attendee { state, accepted, ..old.clone() });
+
+            let asked =
+                Attendee { state: Attendance::Invited, accepted: Added(None), ..old.clone() };
+            self.save_attendee(booking, &asked);
         }
     }
 
@@ -188,14 +222,18 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
-        let attendee = keys::ATTENDEE.get(self.store, (id, number)).filter(Attendee::is_invited);
-        let attendee = attendee.ok_or(Refusal::NotFound(RecordKind::Attendee))?;
+        let attendee = keys::ATTENDEE
+            .get(self.store, (id, number))
+            .filter(Attendee::is_invited)
+            .ok_or(Refusal::NotFound(RecordKind::Attendee))?;
+
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
         if booking.is_pending() {
             return Err(Refusal::ApprovalPending);
         }
+
         self.mark_arrived(&booking, attendee);
         Ok(Outcome::Booking(self.stored_booking(id)))
     }
@@ -205,10 +243,10 @@ impl Applier<'_> {
         if attendee.arrived_at.is_none() {
             attendee.arrived_at = Some(self.now());
             self.save_attendee(booking, &attendee);
-            let id = booking.id;
-            let number = attendee.number;
-            self.record(booking.space, EventKind::AttendeeArrived { booking: id, number });
+            let event = EventKind::AttendeeArrived { booking: booking.id, number: attendee.number };
+            self.record(booking.space, event);
         }
+
         let booking = self.stored_booking(booking.id);
         let now = self.now();
         let is_near =

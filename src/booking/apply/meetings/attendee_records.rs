@@ -27,6 +27,7 @@ const MAX_ERASED: usize = 50;
 const MAX_OF_ADDRESS: usize = 400;
 
 impl Applier<'_> {
+    /// Indexes an attendee under their account, or else under their address.
     pub(super) fn index_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
         if let Some(user) = attendee.user {
             keys::BOOKING_OF_ATTENDEE.insert(self.store, (user, booking));
@@ -40,27 +41,30 @@ impl Applier<'_> {
 
     pub(super) fn unindex_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
         if let Some(user) = attendee.user {
+            // After a change of address, one booking can list an account twice.
             let all = keys::ATTENDEE.all_of(self.store, booking);
-            if all.iter().all(|it| it.user != attendee.user || it.number == attendee.number) {
+            if all
+                .iter()
+                .all(|other| other.user != attendee.user || other.number == attendee.number)
+            {
                 keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, booking));
             }
         } else if let Some(address) = &attendee.person.email {
             let mut listed = keys::OUTSIDER.get(self.store, address).unwrap_or_default();
-            listed.retain(|it| *it != (booking, attendee.number));
+            listed.retain(|key| *key != (booking, attendee.number));
             keys::OUTSIDER.put_unless_default(self.store, address, &listed);
         }
     }
 
-    /// Gives an account that is being erased the invitations of its address, so that they go with it. Somebody who registers an
-    /// address and deletes the account again removes none from before.
+    /// Gives an account that is being erased the invitations of its address, so that they are erased
+    /// with it. If the address is unproven and the member deletes the account, invitations from before
+    /// the account stay: otherwise anybody could remove them by registering the address.
     pub(in crate::apply) fn take_over_invitations_to_erase(&mut self, user: &User) {
         if self.is_enabled(gate::ERASES_ADDRESSES_EVERYWHERE) {
             let is_unvouched =
                 self.actor == Actor::Member(user.id) && is_unproven(self.store, user);
-            self.take_over_invitations(
-                user,
-                if is_unvouched { index_of(user.id.number()) } else { 0 },
-            );
+            let after_index = if is_unvouched { index_of(user.id.number()) } else { 0 };
+            self.take_over_invitations(user, after_index);
         } else if !is_stranger(self.store, user) {
             self.take_over_invitations(user, 0);
         }
@@ -69,18 +73,22 @@ impl Applier<'_> {
     /// Gives an account the invitations that its address got as an outsider's, to bookings that were made or changed after this log
     /// index.
     pub(in crate::apply) fn take_over_invitations(&mut self, user: &User, after_index: u64) {
-        let Some(address) = user.email.as_ref().filter(|_| self.is_enabled(gate::HAS_MEETINGS))
-        else {
+        if !self.is_enabled(gate::HAS_MEETINGS) {
+            return;
+        }
+        let Some(address) = &user.email else {
             return;
         };
         let Some(listed) = keys::OUTSIDER.get(self.store, address) else {
             return;
         };
+
         let is_taken = |key: &(BookingId, u16)| {
             after_index == 0 || self.stored_booking(key.0).index > after_index
         };
         let (taken, left): (Vec<_>, Vec<_>) = listed.into_iter().partition(is_taken);
         keys::OUTSIDER.put_unless_default(self.store, address, &left);
+
         for key in taken {
             if let Some(mut attendee) = keys::ATTENDEE.get(self.store, key) {
                 attendee.user = Some(user.id);
@@ -99,10 +107,12 @@ impl Applier<'_> {
         if !is_claim || !self.is_enabled(gate::KEEPS_INVITATIONS_WITH_ADDRESSES) {
             return Vec::new();
         }
+
         keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user.id, None, MAX_OF_ADDRESS + 1)
     }
 
-    /// Refuses a member's own change of address that would keep some of those invitations.
+    /// Refuses a member's own change of address if the account holds more
+    /// [claimed invitations](Self::claimed_invitations) than can be given back at once.
     pub(in crate::apply) fn check_can_return_invitations(
         &self,
         user: &User,
@@ -120,12 +130,14 @@ impl Applier<'_> {
                 if attendee.user == Some(user.id) && attendee.person.email == user.email {
                     self.unindex_attendee(booking, &attendee);
                     attendee.user = None;
+
                     // As a member's, the address got its invitation despite the daily limit, so it must be told of changes.
                     let meeting = self.stored_booking(booking);
                     if !attendee.emailed && meeting.user != user.id {
                         attendee.emailed = true;
                         self.record_details_changed(&meeting);
                     }
+
                     keys::ATTENDEE.put(self.store, (booking, attendee.number), &attendee);
                     self.index_attendee(booking, &attendee);
                 }
@@ -133,6 +145,8 @@ impl Applier<'_> {
         }
     }
 
+    /// The timer that erases a booking's attendees.
+    ///
     /// A booking whose end changes gets a second timer. Both look at the booking as it is then. They are due at whole UTC days, so
     /// that repeated changes set the same one.
     pub(super) fn attendees_expire(&self, booking: &Booking) -> Timer {
@@ -144,29 +158,33 @@ impl Applier<'_> {
         }
     }
 
+    /// Erases a booking's attendees once the retention period is over.
     pub(in crate::apply) fn expire_attendees(&mut self, timer: Timer) {
         let booking = self.stored_booking(BookingId::from_number(timer.id));
         let attendees = keys::ATTENDEE.all_of(self.store, booking.id);
         if attendees.is_empty() || !self.has_expired(over_at(&booking), timer) {
             return;
         }
-        // Whoever is invited to a recurring event's last date keeps the past ones, which each update sends to their calendar again.
+
+        // A person who is invited to a recurring event's last date keeps the past ones, which each update sends to their calendar again.
         let series = booking.recurring_event().and_then(|id| query::series(self.store, id));
         let dates = series.into_iter().flat_map(|(_, dates)| dates).filter(Booking::is_active);
         let last = dates
-            .max_by_key(|it| it.interval.ends())
-            .filter(|it| it.interval.ends() > self.now() && booking.is_active());
+            .max_by_key(|date| date.interval.ends())
+            .filter(|date| date.interval.ends() > self.now() && booking.is_active());
+
         let mut has_erased = false;
         for attendee in attendees {
             let later = last
                 .as_ref()
-                .and_then(|it| keys::ATTENDEE.get(self.store, (it.id, attendee.number)));
-            if !later.is_some_and(|it| it.is_invited()) {
+                .and_then(|date| keys::ATTENDEE.get(self.store, (date.id, attendee.number)));
+            if !later.is_some_and(|later| later.is_invited()) {
                 keys::ATTENDEE.delete(self.store, (booking.id, attendee.number));
                 self.unindex_attendee(booking.id, &attendee);
                 has_erased = true;
             }
         }
+
         if has_erased {
             self.record_details_changed(&booking);
         }
@@ -187,25 +205,27 @@ impl Applier<'_> {
         if !self.is_enabled(gate::HAS_MEETINGS) {
             return false;
         }
+
         self.erase_visitors_of(user);
         let bookings = keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user, None, MAX_ERASED + 1);
         for booking in bookings.iter().take(MAX_ERASED) {
             // The number stays taken, so that no email that is still due reaches another attendee.
-            for old in keys::ATTENDEE
-                .all_of(self.store, *booking)
-                .into_iter()
-                .filter(|it| it.user == Some(user))
-            {
+            let mut attendees = keys::ATTENDEE.all_of(self.store, *booking);
+            attendees.retain(|attendee| attendee.user == Some(user));
+            for old in attendees {
                 let person = Person { email: None, name: None, is_picked: Added(None) };
                 let erased = Attendee { person, user: None, state: Attendance::Removed, ..old };
                 keys::ATTENDEE.put(self.store, (*booking, erased.number), &erased);
             }
+
             keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));
+
             // A list that was read before must not bring the address back.
             if self.is_enabled(gate::ERASES_ADDRESSES_EVERYWHERE) {
                 self.commit_version(self.stored_booking(*booking));
             }
         }
+
         bookings.len() > MAX_ERASED
     }
 }

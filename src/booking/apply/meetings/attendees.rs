@@ -15,23 +15,27 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Removes every attendee who is not among these people.
     pub(in crate::apply) fn remove_attendees_but(&mut self, booking: &Booking, people: &[Person]) {
         for mut attendee in query::attendees(self.store, booking) {
             if attendee.state != Attendance::Removed
-                && !people.iter().any(|it| it.is(&attendee.person))
+                && !people.iter().any(|person| person.is(&attendee.person))
             {
                 if attendee.is_invited() {
                     self.email_attendee(booking, &mut attendee, Topic::Cancelled);
                 }
+
                 let is_remembered = attendee.state == Attendance::Declined
                     && self.is_enabled(gate::KEEPS_INVITATIONS_WITH_ADDRESSES);
                 attendee.had_declined = Added(is_remembered.then_some(()));
-                (attendee.state, attendee.accepted) = (Attendance::Removed, Added(None));
+                attendee.state = Attendance::Removed;
+                attendee.accepted = Added(None);
                 self.save_attendee(booking, &attendee);
             }
         }
     }
 
+    /// Invites these people, and then checks the result. A refusal does not take the writes back.
     pub(in crate::apply) fn add_attendees(
         &mut self,
         booking: &Booking,
@@ -42,19 +46,21 @@ impl Applier<'_> {
         if query::attendees(self.store, booking).len() > MAX_ATTENDEES_EVER {
             return Err(full(MAX_ATTENDEES_EVER));
         }
-        match query::invited(self.store, booking).len() {
-            now if now == before => Ok(()),
-            _ if !booking.is_active() || booking.interval.ends() <= self.now() => {
-                Err(Refusal::AlreadyStarted)
-            }
-            _ if self.actor == Actor::Member(booking.user)
-                && query::user(self.store, booking.user)
-                    .is_some_and(|it| is_stranger(self.store, &it)) =>
-            {
-                Err(Refusal::EmailUnverified)
-            }
-            _ => check_room_for(self.view(), booking.desk, booking),
+
+        if query::invited(self.store, booking).len() == before {
+            return Ok(());
         }
+
+        if !booking.is_active() || booking.interval.ends() <= self.now() {
+            return Err(Refusal::AlreadyStarted);
+        }
+        if self.actor == Actor::Member(booking.user)
+            && query::user(self.store, booking.user)
+                .is_some_and(|user| is_stranger(self.store, &user))
+        {
+            return Err(Refusal::EmailUnverified);
+        }
+        check_room_for(self.view(), booking.desk, booking)
     }
 
     /// Invites those of these people who are not listed. The others only get their new names.
@@ -62,58 +68,84 @@ impl Applier<'_> {
         if people.is_empty() {
             return;
         }
+
         let listed = query::attendees(self.store, booking);
-        let mut next = listed.last().map_or(0, |it| it.number.wrapping_add(1));
+        let mut next_number = listed.last().map_or(0, |last| last.number.wrapping_add(1));
         for person in people {
-            // A name alone does not bring back a picked member, who may have a namesake.
-            let is_gone = |it: &Attendee| {
-                it.state == Attendance::Removed
-                    && it.person.is_picked.is_some()
-                    && person.email.is_none()
-            };
-            let old = listed.iter().find(|it| it.person.is(&person) && !is_gone(it));
+            let old = find_listed(&listed, &person);
             // A picked member who is listed again keeps their address, and it stays hidden.
-            let picked = old.map(|it| &it.person).filter(|it| it.is_picked.is_some());
-            let person = picked.cloned().unwrap_or(person);
-            let is_listed = |it: &&Attendee| it.state != Attendance::Removed;
-            // A visitor's name that turns out to be a member's gets an invitation.
-            let has_address = |it: &&Attendee| it.person.email == person.email;
-            if let Some(old) =
-                old.filter(has_address).filter(|it| is_listed(it) || it.had_declined.is_some())
-            {
-                let state = if is_listed(&old) { old.state } else { Attendance::Declined };
-                let new = Attendee { person, state, ..old.clone() };
-                if new != *old || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
-                    self.save_attendee(booking, &new);
-                }
-                continue;
-            }
-            let account = person.email.as_ref().and_then(|it| query::user_by_email(self.store, it));
-            let account = account.filter(|it| it.is_active() && !is_stranger(self.store, it));
-            let in_series = booking.recurring_event().map(|id| self.listed_in_series(id, &person));
-            let mut attendee = Attendee {
-                number: old
-                    .map(|it| it.number)
-                    .or(in_series.as_ref().map(|it| it.number))
-                    .unwrap_or(next),
-                person,
-                user: account.map(|it| it.id),
-                state: Attendance::Invited,
-                emailed: in_series.is_some_and(|it| it.emailed),
-                missed_change: false,
-                arrived_at: None,
-                had_declined: Added(None),
-                accepted: Added(None),
+            let person = match old {
+                Some(old) if old.person.is_picked.is_some() => old.person.clone(),
+                _ => person,
             };
-            next = next.wrapping_add(old.is_none().into());
-            if let Some(old) = old {
-                self.unindex_attendee(booking.id, old);
+
+            // The addresses differ if a visitor's name turns out to be a member's, who then gets an invitation.
+            if let Some(old) = old
+                && old.person.email == person.email
+                && (old.state != Attendance::Removed || old.had_declined.is_some())
+            {
+                self.list_attendee_again(booking, old, person);
+            } else {
+                self.invite_person(booking, person, old, next_number);
+                if old.is_none() {
+                    next_number = next_number.wrapping_add(1);
+                }
             }
-            self.index_attendee(booking.id, &attendee);
-            self.email_attendee(booking, &mut attendee, Topic::Booked);
-            self.save_attendee(booking, &attendee);
         }
+
         self.arm(self.attendees_expire(booking));
+    }
+
+    /// Updates an attendee's name without inviting them. One who was removed after declining is
+    /// listed as declined again.
+    fn list_attendee_again(&mut self, booking: &Booking, old: &Attendee, person: Person) {
+        let state = if old.state == Attendance::Removed { Attendance::Declined } else { old.state };
+        let new = Attendee { person, state, ..old.clone() };
+        if new != *old || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
+            self.save_attendee(booking, &new);
+        }
+    }
+
+    /// Lists and emails one person, in place of `old` if the booking has listed them before.
+    fn invite_person(
+        &mut self,
+        booking: &Booking,
+        person: Person,
+        old: Option<&Attendee>,
+        next_number: u16,
+    ) {
+        let account = person
+            .email
+            .as_ref()
+            .and_then(|address| query::user_by_email(self.store, address))
+            .filter(|user| user.is_active() && !is_stranger(self.store, user));
+
+        // A person has the same number on all dates of a recurring event.
+        let in_series = booking.recurring_event().map(|id| self.listed_in_series(id, &person));
+        let number = match (old, &in_series) {
+            (Some(old), _) => old.number,
+            (None, Some(listed)) => listed.number,
+            (None, None) => next_number,
+        };
+
+        let mut attendee = Attendee {
+            number,
+            person,
+            user: account.map(|user| user.id),
+            state: Attendance::Invited,
+            emailed: in_series.is_some_and(|listed| listed.emailed),
+            missed_change: false,
+            arrived_at: None,
+            had_declined: Added(None),
+            accepted: Added(None),
+        };
+
+        if let Some(old) = old {
+            self.unindex_attendee(booking.id, old);
+        }
+        self.index_attendee(booking.id, &attendee);
+        self.email_attendee(booking, &mut attendee, Topic::Booked);
+        self.save_attendee(booking, &attendee);
     }
 
     /// Tells everybody who is invited that a booking was approved, restored, changed, cancelled or released.
@@ -121,10 +153,12 @@ impl Applier<'_> {
         if !self.is_enabled(gate::HAS_MEETINGS) {
             return;
         }
+
         let attendees = query::attendees(self.store, booking);
         if !attendees.is_empty() {
             self.arm(self.attendees_expire(booking));
         }
+
         let topic = if matches!(topic, Topic::Booked | Topic::Changed) {
             Topic::Changed
         } else {
@@ -141,7 +175,9 @@ impl Applier<'_> {
         }
     }
 
-    /// The limits of guests apply to every address alike, but hold back only the emails to outsiders. The caller saves the attendee.
+    /// Records that an email to an attendee is due, if the limits allow it. The caller saves the attendee.
+    ///
+    /// The limits of guests apply to every address alike, but hold back only the emails to outsiders.
     pub(super) fn email_attendee(
         &mut self,
         booking: &Booking,
@@ -151,8 +187,9 @@ impl Applier<'_> {
         let Some(address) = &attendee.person.email else {
             return;
         };
+
         // An invitation that the limit held back is tried again with each change.
-        let is_first = topic == Topic::Booked || topic == Topic::Changed && !attendee.emailed;
+        let is_first = topic == Topic::Booked || (topic == Topic::Changed && !attendee.emailed);
         let topic = if is_first && attendee.user.is_none() { Topic::Booked } else { topic };
         match topic {
             _ if is_first => {
@@ -171,10 +208,12 @@ impl Applier<'_> {
             }
             _ => attendee.missed_change = false,
         }
+
         // An organiser who lists their own address has their own emails.
-        let is_due = attendee
-            .user
-            .map_or(attendee.emailed && !attendee.missed_change, |user| user != booking.user);
+        let is_due = match attendee.user {
+            Some(user) => user != booking.user,
+            None => attendee.emailed && !attendee.missed_change,
+        };
         if is_due {
             self.record_email_due(booking, attendee.number, topic);
         }
@@ -185,14 +224,19 @@ impl Applier<'_> {
         if !self.is_enabled(gate::HAS_MEETINGS) || booking.interval.ends() <= self.now() {
             return;
         }
+
         let attendees = query::attendees(self.store, booking);
         if attendees.is_empty() || !self.count_guest_email(booking, false) {
             return;
         }
+
         let tells_outsiders = self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
             && query::is_trusted_host(self.store, booking.user);
-        for attendee in attendees.iter().filter(|it| it.is_invited()) {
-            if attendee.user.map_or(tells_outsiders && attendee.emailed, |it| it != booking.user) {
+        for attendee in attendees.iter().filter(|attendee| attendee.is_invited()) {
+            if attendee
+                .user
+                .map_or(tells_outsiders && attendee.emailed, |user| user != booking.user)
+            {
                 self.record_email_due(booking, attendee.number, Topic::Changed);
             }
         }
@@ -222,4 +266,15 @@ impl Applier<'_> {
     pub(super) fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
         keys::ATTENDEE.put(self.store, (booking.id, attendee.number), attendee);
     }
+}
+
+/// The attendee who is this person, even if they were removed.
+fn find_listed<'a>(listed: &'a [Attendee], person: &Person) -> Option<&'a Attendee> {
+    // A name alone does not bring back a picked member, who may have a namesake.
+    let is_gone = |attendee: &Attendee| {
+        attendee.state == Attendance::Removed
+            && attendee.person.is_picked.is_some()
+            && person.email.is_none()
+    };
+    listed.iter().find(|attendee| attendee.person.is(person) && !is_gone(attendee))
 }

@@ -45,6 +45,7 @@ impl Applier<'_> {
         if keys::DEVICE.all(self.store).len() >= MAX_DEVICES {
             return Err(full(MAX_DEVICES));
         }
+
         let id = DeviceId::assigned(self.stamp.index, self.ordinal());
         keys::DEVICE_BY_SECRET.put(self.store, token, &id);
         Ok(self.save_device(&Device {
@@ -62,19 +63,20 @@ impl Applier<'_> {
         id: DeviceId,
         settings: DeviceSettings,
     ) -> Result<Outcome, Refusal> {
-        let device = self.device(id)?;
-        // Whoever holds its token was given one kind of right, in one space.
+        let device = self.device_to_manage(id)?;
+        // The holder of its token was given one kind of right, in one space.
         if (settings.kind, settings.space) != (device.settings.kind, device.settings.space) {
             return Err(Refusal::BadCommand);
         }
+
         // A desk that it has already may have been deleted since.
-        let desks = &settings.desks - &device.settings.desks;
-        self.check_device(&settings, &desks)?;
+        let added = &settings.desks - &device.settings.desks;
+        self.check_device(&settings, &added)?;
         Ok(self.save_device(&Device { settings, ..device }))
     }
 
     pub(super) fn delete_device(&mut self, id: DeviceId) -> Result<Outcome, Refusal> {
-        let mut device = self.device(id)?;
+        let mut device = self.device_to_manage(id)?;
         self.end_pairing(&mut device);
         keys::DEVICE_BY_SECRET.delete(self.store, device.token);
         keys::DEVICE.delete(self.store, id);
@@ -87,45 +89,55 @@ impl Applier<'_> {
         id: DeviceId,
         code: TokenHash,
     ) -> Result<Outcome, Refusal> {
-        let mut device = self.device(id)?;
+        let mut device = self.device_to_manage(id)?;
         if device.settings.kind != DeviceKind::Display {
             return Err(Refusal::NotFound(RecordKind::Device));
         }
         check_unknown(keys::DEVICE_BY_SECRET.get(self.store, code).is_some())?;
+
         self.end_pairing(&mut device);
         keys::DEVICE_BY_SECRET.put(self.store, code, &id);
         device.pairing = Some(Pairing { code, offered_by: self.actor, offered_at: self.now() });
         Ok(self.save_device(&device))
     }
 
+    /// Exchanges a pairing code for a new token, which replaces the device's old one.
     pub(super) fn pair_device(
         &mut self,
         code: TokenHash,
         token: TokenHash,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        let device = keys::DEVICE_BY_SECRET
+
+        let mut device = keys::DEVICE_BY_SECRET
             .get(self.store, code)
-            .and_then(|id| keys::DEVICE.get(self.store, id));
-        let mut device = device.ok_or(Refusal::TokenInvalid)?;
-        let is_valid = |it: &Pairing| {
-            it.code == code
-                && (it.offered_at..it.offered_at.plus_ms(PAIRING_TTL_MS)).contains(&self.now())
+            .and_then(|id| keys::DEVICE.get(self.store, id))
+            .ok_or(Refusal::TokenInvalid)?;
+        let is_valid = |pairing: &Pairing| {
+            let expires_at = pairing.offered_at.plus_ms(PAIRING_TTL_MS);
+            pairing.code == code && (pairing.offered_at..expires_at).contains(&self.now())
         };
-        device.issued_by = device.pairing.filter(is_valid).ok_or(Refusal::TokenInvalid)?.offered_by;
+        let pairing = device.pairing.filter(is_valid).ok_or(Refusal::TokenInvalid)?;
+
+        // The new token works only while the person who offered the code is an administrator.
+        device.issued_by = pairing.offered_by;
         if !device.is_active(self.store) {
             return Err(Refusal::TokenInvalid);
         }
         check_unknown(keys::DEVICE_BY_SECRET.get(self.store, token).is_some())?;
+
         self.end_pairing(&mut device);
-        keys::DEVICE_BY_SECRET.delete(self.store, std::mem::replace(&mut device.token, token));
+        keys::DEVICE_BY_SECRET.delete(self.store, device.token);
+        device.token = token;
         keys::DEVICE_BY_SECRET.put(self.store, token, &device.id);
         keys::DEVICE.save(self.store, &device);
+
         self.record(device.settings.space, EventKind::DevicePaired { device: device.id });
         Ok(Outcome::Device(device.id))
     }
 
-    fn device(&self, id: DeviceId) -> Result<Device, Refusal> {
+    /// Checks that the caller is an administrator, and looks up a device.
+    fn device_to_manage(&self, id: DeviceId) -> Result<Device, Refusal> {
         self.require_admin()?;
         keys::DEVICE.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Device))
     }
@@ -137,7 +149,7 @@ impl Applier<'_> {
     ) -> Result<(), Refusal> {
         keys::SPACE.get(self.store, settings.space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         let is_there = |id: &DeskId| {
-            keys::DESK.get(self.store, id).is_some_and(|it| it.space == settings.space)
+            keys::DESK.get(self.store, id).is_some_and(|desk| desk.space == settings.space)
         };
         if settings.desks.len() > MAX_DESKS_PER_DEVICE || !added.iter().all(is_there) {
             return Err(Refusal::Invalid(Invalid::DeviceDesks));
@@ -158,7 +170,7 @@ impl Applier<'_> {
             if device.issued_by == former {
                 keys::DEVICE_BY_SECRET.delete(self.store, device.token);
             }
-            if device.pairing.is_some_and(|it| it.offered_by == former) {
+            if device.pairing.is_some_and(|pairing| pairing.offered_by == former) {
                 self.end_pairing(&mut device);
                 keys::DEVICE.save(self.store, &device);
             }
@@ -178,111 +190,146 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let device = query::device_by_token(self.store, token).ok_or(Refusal::TokenInvalid)?;
-        if matches!(action, DeviceAction::Enter { .. })
-            != (device.settings.kind == DeviceKind::Door)
-        {
+
+        // A door only lets people in, and a display does everything else.
+        let is_entering = matches!(action, DeviceAction::Enter { .. });
+        if is_entering != (device.settings.kind == DeviceKind::Door) {
             return Err(Refusal::Forbidden);
         }
-        self.atomically(|entry| {
+
+        self.atomically(|applier| {
             // The audit log names the device before the events that it causes.
-            entry.record(device.settings.space, EventKind::DeviceUsed { device: device.id });
-            entry.act(&device, action)
+            applier.record(device.settings.space, EventKind::DeviceUsed { device: device.id });
+            applier.act(&device, action)
         })
     }
 
     fn act(&mut self, device: &Device, action: DeviceAction) -> Result<Outcome, Refusal> {
         match action {
             DeviceAction::Enter { email } => Ok(self.enter(device, &email)),
-            DeviceAction::CheckIn { booking } => {
-                let booking = self.booking_at(device, booking)?;
-                let opens_at = booking
-                    .check_in
-                    .map_or(booking.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
-                if self.now() < opens_at {
-                    return Err(Refusal::CheckInTooEarly { opens_at });
-                }
-                Ok(Outcome::Booking(self.arrive(booking)))
-            }
-            DeviceAction::Undo { booking, .. } => {
-                let booking = self.booking_at(device, booking)?;
-                if !undo::is_open_at_display(self.view(), device.id, &booking) {
-                    return Err(Refusal::Forbidden);
-                }
-                keys::DISPLAY_UNDO.put(self.store, booking.desk, &booking.interval.starts());
-                Ok(Outcome::Booking(self.cancel(booking)))
-            }
+            DeviceAction::CheckIn { booking } => self.check_in_at_display(device, booking),
+            DeviceAction::Undo { booking, .. } => self.undo_at_display(device, booking),
             DeviceAction::End { booking, ends_at } => {
                 self.booking_at(device, booking)?;
                 self.end_booking(booking, ends_at, None)
             }
             DeviceAction::Extend { booking, placement, placed_from } => {
-                let old = self.booking_at(device, booking)?;
-                if !old.is_running(self.now()) || !placement.interval.covers(old.interval) {
-                    return Err(Refusal::NotRunning);
-                }
-                self.check_added(device, old.desk, &placement, Some(&old))?;
-                query::check_extension(self.view(), &old, &placement)?;
                 let to = MoveTo { desk: None, placement, placed_from };
-                self.change_booking(booking, Patch { to: Some(to.into()), ..Patch::default() })
+                self.extend_at_display(device, booking, to)
             }
             DeviceAction::BookNow { desk, placement } => {
-                self.check_added(device, desk, &placement, None)?;
-                if placement.interval.starts() > self.now() {
-                    return Err(Refusal::NotRunning);
-                }
-                let name =
-                    device.settings.name.as_str().parse().map_err(|_| Refusal::BadCommand)?;
-                let info =
-                    NewInfo { guest: Some(Guest { name, email: None }), ..NewInfo::default() };
-                check_coherent(&placement)?;
-                let admission = Admission::new(self.view(), Origin::Display, UserId::NOBODY);
-                let admitted = admission.for_guest(true).admit(desk, &placement)?;
-                Ok(Outcome::Booking(self.create(&admitted, Draft::with(Some(info)))))
+                self.book_at_display(device, desk, &placement)
             }
         }
     }
 
+    fn check_in_at_display(&mut self, device: &Device, id: BookingId) -> Result<Outcome, Refusal> {
+        let booking = self.booking_at(device, id)?;
+        let opens_at = booking
+            .check_in
+            .map_or(booking.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
+        if self.now() < opens_at {
+            return Err(Refusal::CheckInTooEarly { opens_at });
+        }
+
+        Ok(Outcome::Booking(self.check_in_once(booking)))
+    }
+
+    fn undo_at_display(&mut self, device: &Device, id: BookingId) -> Result<Outcome, Refusal> {
+        let booking = self.booking_at(device, id)?;
+        if !undo::is_open_at_display(self.view(), device.id, &booking) {
+            return Err(Refusal::Forbidden);
+        }
+
+        keys::DISPLAY_UNDO.put(self.store, booking.desk, &booking.interval.starts());
+        Ok(Outcome::Booking(self.cancel(booking)))
+    }
+
+    fn extend_at_display(
+        &mut self,
+        device: &Device,
+        id: BookingId,
+        to: MoveTo,
+    ) -> Result<Outcome, Refusal> {
+        let old = self.booking_at(device, id)?;
+        if !old.is_running(self.now()) || !to.placement.interval.covers(old.interval) {
+            return Err(Refusal::NotRunning);
+        }
+        self.check_display_may_take(device, old.desk, &to.placement, Some(&old))?;
+        query::check_extension(self.view(), &old, &to.placement)?;
+
+        self.change_booking(id, Patch { to: Some(to.into()), ..Patch::default() })
+    }
+
+    fn book_at_display(
+        &mut self,
+        device: &Device,
+        desk: DeskId,
+        placement: &Placement,
+    ) -> Result<Outcome, Refusal> {
+        self.check_display_may_take(device, desk, placement, None)?;
+        if placement.interval.starts() > self.now() {
+            return Err(Refusal::NotRunning);
+        }
+
+        // The booking is for a guest who has the display's name, and no host.
+        let name = device.settings.name.as_str().parse().map_err(|_| Refusal::BadCommand)?;
+        let info = NewInfo { guest: Some(Guest { name, email: None }), ..NewInfo::default() };
+
+        check_coherent(placement)?;
+        let admission = Admission::new(self.view(), Origin::Display, UserId::NOBODY);
+        let admitted = admission.for_guest(true).admit(desk, placement)?;
+        Ok(Outcome::Booking(self.create(&admitted, Draft::with(Some(info)))))
+    }
+
     /// A booking that is certain and not over, in one of a display's own rooms.
     fn booking_at(&self, device: &Device, id: BookingId) -> Result<Booking, Refusal> {
-        let is_here = |it: &Booking| {
-            device.settings.desks.contains(&it.desk)
-                && it.is_active()
-                && it.hold.is_none()
-                && it.interval.ends() > self.now()
+        let is_here = |booking: &Booking| {
+            device.settings.desks.contains(&booking.desk)
+                && booking.is_active()
+                && booking.hold.is_none()
+                && booking.interval.ends() > self.now()
         };
         let booking = keys::BOOKING
             .get(self.store, id)
             .filter(is_here)
             .ok_or(Refusal::NotFound(RecordKind::Booking))?;
+
         if booking.is_pending() {
             return Err(Refusal::ApprovalPending);
         }
         Ok(booking)
     }
 
-    /// Whether a display may take this time, beyond what `old` has. Anybody can stand in front of it.
-    fn check_added(
+    /// Checks that a display may take this time, beyond what `old` has. The limits are narrow,
+    /// because anybody can stand in front of it.
+    fn check_display_may_take(
         &self,
         device: &Device,
         desk: DeskId,
         placement: &Placement,
         old: Option<&Booking>,
     ) -> Result<(), Refusal> {
-        let desk =
-            keys::DESK.get(self.store, desk).filter(|it| device.settings.desks.contains(&it.id));
-        let desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
+        let desk = keys::DESK
+            .get(self.store, desk)
+            .filter(|desk| device.settings.desks.contains(&desk.id))
+            .ok_or(Refusal::NotFound(RecordKind::Desk))?;
+
         if ZoneContext::of_desk(self.store, &desk).limits().approval.is_some()
-            || old.is_some_and(|it| it.approval.is_some())
+            || old.is_some_and(|booking| booking.approval.is_some())
         {
             return Err(Refusal::ApprovalRequired);
         }
         if old.is_none() && query::meetings::is_kept_for_teams(self.store, &desk) {
             return Err(Refusal::TeamsOnly);
         }
-        let slots =
-            placement.grid.map_or(0, |it| it.slots).saturating_sub(old.map_or(0, |it| it.slots));
-        let from = old.map_or(self.now(), |it| it.interval.ends());
-        if slots > 1
+
+        let added_slots = placement
+            .grid
+            .map_or(0, |grid| grid.slots)
+            .saturating_sub(old.map_or(0, |booking| booking.slots));
+        let from = old.map_or(self.now(), |booking| booking.interval.ends());
+        if added_slots > 1
             && placement.interval.ends().ms_since(from)
                 > max_booked_at_display_ms(self.stamp.format)
         {
@@ -291,20 +338,21 @@ impl Applier<'_> {
         Ok(())
     }
 
-    fn arrive(&mut self, booking: Booking) -> Booking {
+    fn check_in_once(&mut self, booking: Booking) -> Booking {
         if booking.checked_in_at.is_some() { booking } else { self.mark_checked_in(booking) }
     }
 
+    /// Checks in the bookings and invitations that admit an address at a door.
     fn enter(&mut self, door: &Device, email: &Email) -> Outcome {
-        let entry = query::entry(self.store, self.now(), door, email);
-        for id in entry.undoable(self.view()) {
+        let rights = query::entry(self.store, self.now(), door, email);
+        for id in rights.undoable(self.view()) {
             keys::OPENED_DOOR.insert(self.store, id);
         }
-        for (booking, attendee) in entry.arrivals() {
+        for (booking, attendee) in rights.arrivals() {
             self.mark_arrived(booking, attendee.clone());
         }
-        for booking in entry.bookings {
-            self.arrive(booking);
+        for booking in rights.bookings {
+            self.check_in_once(booking);
         }
         Outcome::Done
     }

@@ -86,6 +86,7 @@ impl Applier<'_> {
     fn has_expired(&mut self, over_at: Instant, timer: Timer) -> bool {
         let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
         let expires = over_at.plus_ms(u64::from(days) * DAY_MS);
+
         if expires > self.now() {
             let due = expires.min(over_at.max(self.now()).plus_ms(DAY_MS));
             self.arm(Timer { due, ..timer });

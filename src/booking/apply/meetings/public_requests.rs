@@ -16,6 +16,8 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Makes the booking for a request whose address is confirmed. A token that has made one
+    /// returns it again.
     pub(super) fn confirm_request(
         &mut self,
         token: TokenHash,
@@ -29,12 +31,14 @@ impl Applier<'_> {
         if let Some(booking) = query::booking_of_request(self.store, token) {
             return Ok(Outcome::Booking(booking));
         }
+
         check_answers(Some(&answers))?;
         let address = guest.email.as_ref().ok_or(Refusal::BadCommand)?;
         let admitted = query::meetings::admit_request(self.view(), desk, placement, Some(address))?;
+
         let info = NewInfo {
             guest: Some(guest),
-            answers: Added(Some(answers).filter(|it| !it.is_empty())),
+            answers: Added(Some(answers).filter(|answers| !answers.is_empty())),
             ..NewInfo::default()
         };
         let draft = Draft { request_token: Some(token), language, ..Draft::with(Some(info)) };
@@ -53,6 +57,7 @@ impl Applier<'_> {
         if booking.cancelled_at.is_some() {
             return Ok(Outcome::Booking(booking));
         }
+
         may_change(&booking, self.now())?;
         may_give_up(self.store, &booking, self.now())?;
         Ok(Outcome::Booking(self.cancel(booking)))

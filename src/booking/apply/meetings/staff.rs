@@ -17,7 +17,7 @@ use crate::{
 
 /// How many users one timer looks through.
 const USERS_PER_STEP: usize = 128;
-/// How many of the index are read for one request, newest first.
+/// How many entries of the staff index are read for one request, newest first.
 const MAX_STAFF_READ: usize = 1_000;
 
 impl Applier<'_> {
@@ -37,25 +37,29 @@ impl Applier<'_> {
                 continue;
             }
             self.record(request.space, EventKind::ApprovalRequested { booking: id });
-            let together =
+
+            let series_or_group =
                 request.series.map(SeriesId::number).or(request.group.map(GroupId::number));
-            if together.is_none_or(|it| !announced.contains(&it))
+            if series_or_group.is_none_or(|number| !announced.contains(&number))
                 && self.count_announcement(request.user)
             {
-                for user in self.staff_of(request.space) {
-                    self.record(request.space, EventKind::StaffEmailDue { booking: id, user });
-                }
+                self.email_staff_about(&request);
             }
-            announced.extend(together);
+            announced.extend(series_or_group);
         }
+
         // One entry changes the answers of one booking, or of one series.
         if let Some(id) = std::mem::take(&mut self.new_answers).first() {
             let booking = self.stored_booking(*id);
             if announced.is_empty() && self.count_announcement(booking.user) {
-                for user in self.staff_of(booking.space) {
-                    self.record(booking.space, EventKind::StaffEmailDue { booking: *id, user });
-                }
+                self.email_staff_about(&booking);
             }
+        }
+    }
+
+    fn email_staff_about(&mut self, booking: &Booking) {
+        for user in self.staff_of(booking.space) {
+            self.record(booking.space, EventKind::StaffEmailDue { booking: booking.id, user });
         }
     }
 
@@ -65,6 +69,7 @@ impl Applier<'_> {
         let of_today =
             keys::ANNOUNCED_REQUESTS.get(self.store, user).filter(|(day, _)| *day == today);
         let count = of_today.map_or(0, |(_, count)| count);
+
         let max =
             if user == UserId::NOBODY { MAX_ANNOUNCED_OF_PUBLIC } else { MAX_ANNOUNCED_PER_MEMBER };
         if count < max {
@@ -73,11 +78,12 @@ impl Applier<'_> {
         count < max
     }
 
-    /// The front desk of a space, and then the administrators.
+    /// The staff to email: the front desk of a space, and then the administrators. Removes from the
+    /// index those who are no longer staff.
     fn staff_of(&mut self, space: SpaceId) -> Vec<UserId> {
         let mut staff = Vec::new();
         for id in keys::STAFF.newest_of(self.store, (), None, MAX_STAFF_READ) {
-            match keys::USER.get(self.store, id).filter(User::is_active).map(|it| it.role) {
+            match keys::USER.get(self.store, id).filter(User::is_active).map(|user| user.role) {
                 Some(Role::FrontDesk(own)) if own != space => {}
                 Some(role @ (Role::FrontDesk(_) | Role::Admin)) => {
                     staff.push((role == Role::Admin, id));
@@ -85,11 +91,12 @@ impl Applier<'_> {
                 Some(Role::Member) | None => keys::STAFF.remove(self.store, ((), id)),
             }
         }
+
         staff.sort_unstable();
         staff.into_iter().map(|(_, id)| id).take(MAX_STAFF_EMAILED).collect()
     }
 
-    /// Call this for every account that is saved.
+    /// Adds an account to the staff index, if that is in use. Call this for every account that is saved.
     pub(in crate::apply) fn index_staff(&mut self, user: &User) {
         if user.role != Role::Member
             && self.is_enabled(gate::HAS_MEETINGS)
@@ -109,6 +116,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Takes the next step in filling the index.
     pub(in crate::apply) fn index_some_staff(&mut self, timer: Timer) {
         self.index_staff_after(UserId::from_number(timer.id));
     }
@@ -118,6 +126,8 @@ impl Applier<'_> {
         for user in &users {
             self.index_staff(user);
         }
+
+        // After a full page there may be more users. Commands wait for a timer that is due.
         if let Some(last) = users.get(USERS_PER_STEP - 1) {
             self.arm(Timer { due: self.now(), kind: TimerKind::IndexStaff, id: last.id.number() });
         }

@@ -30,16 +30,21 @@ impl Applier<'_> {
         if !is_own {
             self.require_staff_of(space)?;
         }
+
         if let Some(host) = host {
-            let account = keys::USER.get(self.store, host).filter(User::is_active);
-            if is_stranger(self.store, &account.ok_or(Refusal::NotFound(RecordKind::User))?) {
+            let account = keys::USER
+                .get(self.store, host)
+                .filter(User::is_active)
+                .ok_or(Refusal::NotFound(RecordKind::User))?;
+            if is_stranger(self.store, &account) {
                 return Err(Refusal::EmailUnverified);
             }
             if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
                 return Err(full(MAX_VISITORS_PER_HOST));
             }
         }
-        if keys::SPACE.get(self.store, space).is_none_or(|it| it.is_archived()) {
+
+        if keys::SPACE.get(self.store, space).is_none_or(|stored| stored.is_archived()) {
             return Err(Refusal::NotFound(RecordKind::Space));
         }
         let possible =
@@ -47,10 +52,12 @@ impl Applier<'_> {
         if !possible.contains(&expected_at) {
             return Err(Refusal::Invalid(Invalid::ExpectedAt));
         }
+
         let day = (space, expected_at.day());
         if keys::VISITOR_OF_DAY.all_of(self.store, day).len() >= MAX_VISITORS_PER_DAY {
             return Err(full(MAX_VISITORS_PER_DAY));
         }
+
         let id = VisitorId::assigned(self.stamp.index, self.ordinal());
         keys::VISITOR
             .save(self.store, &Visitor { id, space, person, host, expected_at, arrived_at: None });
@@ -58,6 +65,7 @@ impl Applier<'_> {
         if let Some(host) = host {
             keys::VISITOR_OF_HOST.insert(self.store, (host, id));
         }
+
         let due = expected_at.max(self.now()).plus_ms(DAY_MS);
         self.arm(Timer { due, kind: TimerKind::VisitorExpires, id: id.number() });
         self.record(space, EventKind::VisitorExpected { visitor: id });
@@ -67,10 +75,14 @@ impl Applier<'_> {
     /// A visitor of the caller's, or of a space that the caller manages.
     fn own_visitor(&self, id: VisitorId) -> Result<Visitor, Refusal> {
         let authority = self.authority()?;
-        let may = |it: &Visitor| {
-            authority.manages(it.space) || it.host.is_some_and(|host| authority.covers(host))
+        let may_see = |visitor: &Visitor| {
+            authority.manages(visitor.space)
+                || visitor.host.is_some_and(|host| authority.covers(host))
         };
-        keys::VISITOR.get(self.store, id).filter(may).ok_or(Refusal::NotFound(RecordKind::Visitor))
+        keys::VISITOR
+            .get(self.store, id)
+            .filter(may_see)
+            .ok_or(Refusal::NotFound(RecordKind::Visitor))
     }
 
     pub(super) fn check_in_visitor(&mut self, id: VisitorId) -> Result<Outcome, Refusal> {
@@ -91,7 +103,7 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// The timer of a visitor who was removed does nothing.
+    /// Erases a visitor once the retention period is over. The timer of a visitor who was removed does nothing.
     pub(in crate::apply) fn expire_visitor(&mut self, timer: Timer) {
         if let Some(visitor) = keys::VISITOR.get(self.store, VisitorId::from_number(timer.id))
             && self.has_expired(visitor.expected_at, timer)
