@@ -42,7 +42,7 @@ pub struct DeskKinds(u8);
 impl DeskKinds {
     #[must_use]
     pub const fn includes(self, kind: DeskKind) -> bool {
-        self.0 == 0 || self.0 & 1 << kind as u8 != 0
+        self.0 == 0 || self.0 & (1 << kind as u8) != 0
     }
 
     /// The kinds that are named; none if it stands for all.
@@ -54,7 +54,7 @@ impl DeskKinds {
 
 impl FromIterator<DeskKind> for DeskKinds {
     fn from_iter<I: IntoIterator<Item = DeskKind>>(kinds: I) -> DeskKinds {
-        DeskKinds(kinds.into_iter().fold(0, |bits, it| bits | 1 << it as u8))
+        DeskKinds(kinds.into_iter().fold(0, |bits, kind| bits | (1 << kind as u8)))
     }
 }
 
@@ -72,17 +72,19 @@ impl Allowance {
     /// The amount in minutes or days; `None` is unlimited.
     #[must_use]
     pub fn quantity(&self) -> Option<u32> {
-        self.amount.map(|it| it.saturating_mul(self.unit.scale()))
+        self.amount.map(|amount| amount.saturating_mul(self.unit.scale()))
     }
 }
 
 /// Checks the allowances of one plan, team or pass.
 pub fn validate(allowances: &[Allowance]) -> Result<(), Invalid> {
-    if allowances.iter().any(|it| it.amount > Some(MAX_AMOUNT)) {
+    if allowances.iter().any(|allowance| allowance.amount > Some(MAX_AMOUNT)) {
         return Err(Invalid::AllowanceAmount);
     }
-    let count = |kind| allowances.iter().filter(|it| it.kinds.includes(kind)).count();
-    let has_unknown_kind = |it: &Allowance| it.kinds.0 >> DeskKind::ALL.len() != 0;
+
+    // A kind may have only one allowance.
+    let count = |kind| allowances.iter().filter(|allowance| allowance.kinds.includes(kind)).count();
+    let has_unknown_kind = |allowance: &Allowance| allowance.kinds.0 >> DeskKind::ALL.len() != 0;
     if DeskKind::ALL.into_iter().any(|kind| count(kind) > 1)
         || allowances.iter().any(has_unknown_kind)
     {

@@ -44,20 +44,27 @@ impl Sums {
         let days = keys::CHARGED_DAY.all_of(store, (month, user));
         let parts = parts(bookings(store, user, month, format), month, format);
         let used = Used::of(&parts, now);
+
         for kind in DeskKind::ALL {
             for of_guests in [false, true] {
-                let is_meant =
-                    |it: &&ChargedPart| (it.booking.kind, it.booking.is_guest) == (kind, of_guests);
+                let is_counted = |part: &&ChargedPart| {
+                    (part.booking.kind, part.booking.is_guest) == (kind, of_guests)
+                };
                 let booked_ms: u64 =
-                    parts.iter().filter(is_meant).map(|it| it.interval.length_ms()).sum();
-                let charged = days.iter().filter(|it| (it.person > 0) == of_guests);
-                let charged: u64 = charged.map(|it| u64::from(it.minutes(kind))).sum();
+                    parts.iter().filter(is_counted).map(|part| part.interval.length_ms()).sum();
+                let charged: u64 = days
+                    .iter()
+                    .filter(|day| (day.person > 0) == of_guests)
+                    .map(|day| u64::from(day.minutes(kind)))
+                    .sum();
+
                 // A no-show counts only against an allowance.
                 let uncharged = (booked_ms / MINUTE_MS).saturating_sub(charged);
                 sums.uncharged[kind as usize][usize::from(of_guests)] +=
                     uncharged.min(used.booked_minutes(kind, of_guests));
             }
         }
+
         sums.used.absorb(&used);
         sums.add_charges(&days);
         sums
@@ -78,8 +85,8 @@ pub(crate) fn hides_paid_dates(
     kind: DeskKind,
 ) -> bool {
     let sums = keys::ANONYMOUS_SUMS.get(store, (month, user));
-    sums.is_some_and(|it| {
-        it.charges.keys().any(|(key, _)| key.unit == Unit::Days && key.kinds.includes(kind))
+    sums.is_some_and(|sums| {
+        sums.charges.keys().any(|(key, _)| key.unit == Unit::Days && key.kinds.includes(kind))
     })
 }
 
@@ -107,6 +114,8 @@ pub(crate) fn keep(
 ) {
     let key = (month, user);
     keys::ANONYMOUS_BOOKING.put(store, (key, booked.id), booked);
+
+    // With the month's last booking, the times and the charged dates are reduced to sums.
     if month::bookings(store, user, month).is_empty() {
         let sums = Sums::of_month(store, user, month, stamp.now, stamp.format);
         keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);
@@ -127,14 +136,19 @@ pub(super) fn unfreeze(
     let bookings = bookings(store, user, month, format);
     let mut days = keys::CHARGED_DAY.all_of(store, key);
     days.retain(|day| {
-        !bookings.iter().flat_map(|it| it.days_in(month)).any(|(date, _)| date == day.date)
+        !bookings
+            .iter()
+            .flat_map(|booking| booking.days_in(month))
+            .any(|(date, _)| date == day.date)
     });
+
     let mut sums = keys::ANONYMOUS_SUMS.get(store, key).unwrap_or_default();
     sums.add_charges(&days);
     keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);
     for day in days {
         keys::CHARGED_DAY.delete(store, (key, (day.date, day.person)));
     }
+
     settled.is_frozen = false;
     keys::SETTLED_MONTH.put(store, key, settled);
 }

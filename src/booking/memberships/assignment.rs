@@ -27,10 +27,12 @@ impl Assignment {
         self.releases.retain(|other| {
             let is_apart = !other.overlaps(interval.widened(1));
             if !is_apart {
-                (starts, ends) = (starts.min(other.starts()), ends.max(other.ends()));
+                starts = starts.min(other.starts());
+                ends = ends.max(other.ends());
             }
             is_apart
         });
+
         self.releases.extend(Interval::new(starts, ends));
         self.releases.sort_unstable();
     }
@@ -61,14 +63,13 @@ impl Desk {
     /// When its owner lets others book it.
     #[must_use]
     pub fn releases(&self) -> &[Interval] {
-        self.assignment.as_ref().map_or(&[], |it| &it.releases)
+        self.assignment.as_ref().map_or(&[], |assignment| &assignment.releases)
     }
 
-    /// Whether the desk is reserved for anyone other than `user` during any part of an interval. Time that has passed by `now` is
-    /// nobody's to keep.
+    /// Whether the desk is reserved for anyone other than `user` during any part of an interval. Time before `now` does not count.
     #[must_use]
     pub fn is_reserved_from(&self, now: Instant, user: Option<UserId>, interval: Interval) -> bool {
-        let is_kept = |ahead| !self.releases().iter().any(|it| it.covers(ahead));
+        let is_kept = |ahead| !self.releases().iter().any(|release| release.covers(ahead));
         self.owner().is_some_and(|owner| Some(owner) != user)
             && Interval::new(interval.starts().max(now), interval.ends()).is_ok_and(is_kept)
     }

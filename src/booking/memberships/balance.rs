@@ -34,12 +34,12 @@ pub struct Balance {
 impl Balance {
     fn of(source: AllowanceSource, allowance: &Allowance, sum: &Quantities) -> Balance {
         let key = AllowanceKey::of(source, allowance);
-        let of = |cover| sum.get(&(key, cover)).copied().unwrap_or(0);
+        let charged = |cover| sum.get(&(key, cover)).copied().unwrap_or(0);
         Balance {
             source,
             allowance: *allowance,
-            used: of(Cover::Included),
-            overage: of(Cover::Overage) + of(Cover::Excess),
+            used: charged(Cover::Included),
+            overage: charged(Cover::Overage) + charged(Cover::Excess),
             expires_on: None,
         }
     }
@@ -77,7 +77,10 @@ pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
     let is_over = |day: &DayCharges| {
         (day.person > 0) == booked.is_guest
             && booked.local.days(booked.interval).any(|(date, _)| date == day.date)
-            && day.charges.iter().any(|it| it.kind == booked.kind && it.cover != Cover::Included)
+            && day
+                .charges
+                .iter()
+                .any(|charge| charge.kind == booked.kind && charge.cover != Cover::Included)
     };
     booking.is_active()
         && !booking.is_waived()
@@ -93,7 +96,7 @@ pub fn of_team(
     month: Month,
 ) -> Vec<Balance> {
     let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
-    let balance = |it| Balance::of(AllowanceSource::Team(team), it, &sum);
+    let balance = |allowance| Balance::of(AllowanceSource::Team(team), allowance, &sum);
     allowances.iter().map(balance).collect()
 }
 
@@ -102,14 +105,18 @@ pub fn of_team(
 pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> {
     let terms = settlement::terms(store, user, month);
     let own = charges(store, user, month);
+
     let of_plan = terms.plan_allowances.iter();
-    let mut all = Vec::from_iter(of_plan.map(|it| Balance::of(AllowanceSource::Plan, it, &own)));
+    let mut all = Vec::from_iter(
+        of_plan.map(|allowance| Balance::of(AllowanceSource::Plan, allowance, &own)),
+    );
     if let Some(team) = terms.team {
         all.extend(of_team(store, team, &terms.team_allowances, month));
     }
+
     let mut passes = keys::PASS.all_of(store, user);
-    passes.retain(|it| it.expires_on.is_none_or(|last| month <= Month::of(last)));
-    passes.sort_by_key(|it| (it.expires_on.is_none(), it.expires_on, it.id));
+    passes.retain(|pass| pass.expires_on.is_none_or(|last| month <= Month::of(last)));
+    passes.sort_by_key(|pass| (pass.expires_on.is_none(), pass.expires_on, pass.id));
     all.extend(passes.iter().map(|pass: &Pass| Balance {
         used: pass.used,
         expires_on: pass.expires_on,
@@ -122,7 +129,11 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
 #[must_use]
 pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate) -> Option<Left> {
     let month = Month::of(date);
-    let terms = Some(settlement::terms(store, user, month)).filter(|it| it.limits(kind))?;
+    let terms = settlement::terms(store, user, month);
+    if !terms.limits(kind) {
+        return None;
+    }
+
     // A booking is never judged in a month with anonymous ones.
     let own = quantities(&charged_days(store, user, month));
     let passes = keys::PASS.all_of(store, user);
@@ -137,17 +148,28 @@ pub fn minutes_that_fit(
     kind: DeskKind,
     date: LocalDate,
 ) -> Option<u32> {
-    let left = left_on(store, user, kind, date).filter(|it| it.days == 0)?;
+    let left = left_on(store, user, kind, date)?;
+    if left.days > 0 {
+        return None;
+    }
+
+    // If the date has already cost a day of an allowance, more time on it is free.
     let month = Month::of(date);
-    let permits = |it: &Balance| {
-        it.allowance.overage
-            && it.allowance.kinds.includes(kind)
-            && it.expires_on.is_none_or(|last| date <= last)
-    };
     let day = keys::CHARGED_DAY.get(store, ((month, user), (date, 0)));
-    let mut charged = day.iter().flat_map(|day| &day.charges).map(|it| it.allowance);
-    let is_paid = charged.any(|it| it.unit == Unit::Days && it.kinds.includes(kind));
-    (!is_paid && !of_member(store, user, month).iter().any(permits)).then_some(left.minutes)
+    let mut charged = day.iter().flat_map(|day| &day.charges).map(|charge| charge.allowance);
+    if charged.any(|key| key.unit == Unit::Days && key.kinds.includes(kind)) {
+        return None;
+    }
+
+    let permits_overage = |balance: &Balance| {
+        balance.allowance.overage
+            && balance.allowance.kinds.includes(kind)
+            && balance.expires_on.is_none_or(|last| date <= last)
+    };
+    if of_member(store, user, month).iter().any(permits_overage) {
+        return None;
+    }
+    Some(left.minutes)
 }
 
 /// Bookings that are not stored: new ones, or those that take the place of a stored one.
@@ -166,24 +188,23 @@ impl Proposal<'_> {
     /// Settles the months that it touches, first those that lose time.
     pub(crate) fn settle(&self, scratch: &mut ScratchStore<'_>) -> Vec<(Month, Settlement)> {
         let edit = |bookings: &mut Vec<CountedBooking>| {
-            bookings.retain(|it| self.replaced.is_none_or(|old| old.id != it.id));
+            bookings.retain(|booking| self.replaced.is_none_or(|old| old.id != booking.id));
             bookings.extend(self.added);
         };
+
+        // The booking has no log index yet, and will come after every stored one.
+        let index = u64::MAX;
+        let occasion = Occasion {
+            stamp: Stamp { index, now: self.now, format: self.format },
+            cause: SettlementCause::Booked(index),
+            saved: &[],
+        };
+
         let mut settled: Vec<(Month, Settlement)> = Vec::new();
         for month in self.replaced.iter().chain(self.added).flat_map(CountedBooking::months) {
             if settled.iter().all(|(done, _)| *done != month) {
-                let index = u64::MAX;
-                let now = self.now;
-                let format = self.format;
-                let occasion = Occasion {
-                    stamp: Stamp { index, now, format },
-                    cause: SettlementCause::Booked(index),
-                    saved: &[],
-                };
-                settled.push((
-                    month,
-                    settlement::settle(scratch, (self.user, month), occasion, &edit),
-                ));
+                let settlement = settlement::settle(scratch, (self.user, month), occasion, &edit);
+                settled.push((month, settlement));
             }
         }
         settled
@@ -197,8 +218,10 @@ impl Proposal<'_> {
         for (month, settlement) in self.settle(&mut scratch) {
             let balances = of_member(&scratch, self.user, month);
             for (allowance, cover, difference) in settlement.changes() {
-                let after = balances.iter().find(|it| it.key() == allowance);
-                if let (Some(after), Ok(quantity)) = (after.copied(), u32::try_from(difference)) {
+                let after = balances.iter().find(|balance| balance.key() == allowance);
+                if let Some(&after) = after
+                    && let Ok(quantity) = u32::try_from(difference)
+                {
                     uses.push(AllowanceUse { month, after, cover, quantity });
                 }
             }
@@ -224,7 +247,7 @@ impl Terms {
             AllowanceSource::Plan => &self.plan_allowances,
             _ => &self.team_allowances,
         };
-        let found = own.iter().find(|it| AllowanceKey::of(key.source, it) == key);
-        found.and_then(|it| it.amount).unwrap_or(0)
+        let found = own.iter().find(|allowance| AllowanceKey::of(key.source, allowance) == key);
+        found.and_then(|allowance| allowance.amount).unwrap_or(0)
     }
 }

@@ -26,16 +26,18 @@ impl ChargedPart {
     fn midnights(&self) -> (Instant, Instant) {
         let local = self.booking.local;
         let starts = self.booking.interval.starts();
-        let number = self.date.days_since_epoch() - local.date.days_since_epoch();
-        let before = match number {
+        let day_offset = self.date.days_since_epoch() - local.date.days_since_epoch();
+        let before = match day_offset {
             0 => starts.minus_ms(u64::from(local.minute) * MINUTE_MS),
-            _ => local.midnight(starts, number),
+            _ => local.midnight(starts, day_offset),
         };
-        (before, local.midnight(starts, number + 1))
+        (before, local.midnight(starts, day_offset + 1))
     }
 }
 
 impl CountedBooking {
+    /// Its interval without the waived minutes, which are taken off the start. `None` if nothing
+    /// is left.
     fn unwaived(&self) -> Option<Interval> {
         let waived_ms = u64::from(self.waived_minutes) * MINUTE_MS;
         Interval::new(self.interval.starts().plus_ms(waived_ms), self.interval.ends()).ok()
@@ -59,24 +61,29 @@ impl CountedBooking {
 /// The charged parts of one member's bookings in a month, in order of booking's start. Waived time is left out.
 #[must_use]
 pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Vec<ChargedPart> {
-    bookings.sort_unstable_by_key(|it| (it.interval, it.id));
+    bookings.sort_unstable_by_key(|booking| (booking.interval, booking.id));
+
     let mut parts = Vec::with_capacity(bookings.len());
     let mut used_guests = BTreeSet::new();
     let mut charged = Vec::new();
     for booking in &bookings {
         charged.clear();
         charged.extend(booking.unwaived());
+
+        // A no-show is not charged for the time that was booked again. One guest's booking
+        // replaces one guest's no-show.
         if booking.released_index.is_some() && gate::CHARGES_BY_DATE.is_enabled(format) {
-            let others = bookings.iter().filter(|it| it.replaces(booking));
-            let others = others.filter(|it| !it.is_guest || used_guests.insert(it.id));
-            let most = if booking.is_guest { 1 } else { usize::MAX };
-            for other in others.take(most).filter_map(CountedBooking::unwaived) {
-                let rest = charged.iter().flat_map(|it| it.without(other));
+            let others = bookings.iter().filter(|other| other.replaces(booking));
+            let others = others.filter(|other| !other.is_guest || used_guests.insert(other.id));
+            let max_others = if booking.is_guest { 1 } else { usize::MAX };
+            for other in others.take(max_others).filter_map(CountedBooking::unwaived) {
+                let rest = charged.iter().flat_map(|interval| interval.without(other));
                 charged = rest.flatten().collect();
             }
         }
+
         for (date, of_date) in booking.days_in(month) {
-            let within = charged.iter().filter_map(|it| it.intersection(of_date));
+            let within = charged.iter().filter_map(|interval| interval.intersection(of_date));
             parts.extend(within.map(|interval| ChargedPart { booking: *booking, date, interval }));
         }
     }
@@ -95,10 +102,27 @@ pub(crate) struct DayToCharge {
     /// Its midnight, and the end of its last booking.
     pub(crate) begins: Instant,
     pub(crate) booked_until: Instant,
-    /// Never set before format 9.
+    /// Whether its date has ended. Never set before format 9.
     pub(crate) is_over: bool,
     /// Whether an Undo has given it its former charges.
     pub(crate) is_restored: bool,
+}
+
+impl DayToCharge {
+    fn add_part(&mut self, part: &ChargedPart, stamp: Stamp) {
+        let ChargedPart { booking, interval, .. } = part;
+        let added = u16::try_from(interval.length_ms().div_ceil(MINUTE_MS)).unwrap_or(u16::MAX);
+        let minutes = &mut self.minutes[booking.kind as usize];
+        *minutes = minutes.saturating_add(added);
+
+        self.first = self.first.min(booking.id);
+        self.last = self.last.max(booking.id);
+
+        let (begins, ends) = part.midnights();
+        self.begins = self.begins.min(begins);
+        self.booked_until = self.booked_until.max(interval.ends());
+        self.is_over |= ends <= stamp.now && gate::CHARGES_BY_DATE.is_enabled(stamp.format);
+    }
 }
 
 /// The days that have charges or bookings, in the order in which they were booked.
@@ -118,37 +142,37 @@ pub(crate) fn wanted_days(
         is_over: false,
         is_restored: false,
     };
-    let old = old.iter().enumerate();
     let mut days = BTreeMap::from_iter(
-        old.map(|(at, it)| ((it.date, it.person), wanted(it.clone(), Some(at)))),
+        old.iter()
+            .enumerate()
+            .map(|(at, day)| ((day.date, day.person), wanted(day.clone(), Some(at)))),
     );
-    // For each date and kind, when each guest leaves. A guest who comes later takes the same number.
-    let mut guests: BTreeMap<(LocalDate, DeskKind), Vec<Instant>> = BTreeMap::new();
+
+    let mut guests_leave_at: BTreeMap<(LocalDate, DeskKind), Vec<Instant>> = BTreeMap::new();
     for part in parts {
-        let booking = &part.booking;
-        let date = part.date;
-        let interval = part.interval;
-        let mut person = 0;
-        if booking.is_guest {
-            let ends = guests.entry((date, booking.kind)).or_default();
-            let free = ends.iter().position(|it| *it <= interval.starts());
-            let free = free.unwrap_or(ends.len());
-            ends.resize(ends.len().max(free + 1), interval.ends());
-            ends[free] = interval.ends();
-            person = u16::try_from(free + 1).unwrap_or(u16::MAX);
-        }
-        let day = days.entry((date, person));
-        let day = day.or_insert_with(|| wanted(DayCharges::new(date, person), None));
-        let minutes = &mut day.minutes[booking.kind as usize];
-        let more = u16::try_from(interval.length_ms().div_ceil(MINUTE_MS));
-        *minutes = minutes.saturating_add(more.unwrap_or(u16::MAX));
-        (day.first, day.last) = (day.first.min(booking.id), day.last.max(booking.id));
-        let (begins, ends) = part.midnights();
-        day.begins = day.begins.min(begins);
-        day.booked_until = day.booked_until.max(interval.ends());
-        day.is_over |= ends <= stamp.now && gate::CHARGES_BY_DATE.is_enabled(stamp.format);
+        let person = if part.booking.is_guest {
+            let leave_at = guests_leave_at.entry((part.date, part.booking.kind)).or_default();
+            number_guest(leave_at, part.interval)
+        } else {
+            0
+        };
+        days.entry((part.date, person))
+            .or_insert_with(|| wanted(DayCharges::new(part.date, person), None))
+            .add_part(part, stamp);
     }
+
     let mut days = Vec::from_iter(days.into_values());
-    days.sort_by_key(|it| it.first);
+    days.sort_by_key(|day| day.first);
     days
+}
+
+/// Gives a guest the lowest [number](DayCharges::person) that is free at their arrival, so that one who comes after another has
+/// left takes the same number. `leave_at` holds when the last guest with each number leaves.
+fn number_guest(leave_at: &mut Vec<Instant>, stay: Interval) -> u16 {
+    let free = leave_at.iter().position(|end| *end <= stay.starts()).unwrap_or(leave_at.len());
+    match leave_at.get_mut(free) {
+        Some(end) => *end = stay.ends(),
+        None => leave_at.push(stay.ends()),
+    }
+    u16::try_from(free + 1).unwrap_or(u16::MAX)
 }

@@ -109,14 +109,14 @@ impl DayCharges {
     }
 
     pub(crate) fn minutes_on_passes(&self, kind: DeskKind) -> u16 {
-        let on_passes = self.charges.iter().filter(|it| {
-            it.kind == kind && matches!(it.allowance.source, AllowanceSource::Pass(_))
+        let on_passes = self.charges.iter().filter(|charge| {
+            charge.kind == kind && matches!(charge.allowance.source, AllowanceSource::Pass(_))
         });
-        on_passes.map(|it| it.minutes).sum()
+        on_passes.map(|charge| charge.minutes).sum()
     }
 
     pub(crate) fn spends_a_pass(&self) -> bool {
-        let mut sources = self.charges.iter().map(|it| it.allowance.source);
+        let mut sources = self.charges.iter().map(|charge| charge.allowance.source);
         sources.any(|source| matches!(source, AllowanceSource::Pass(_)))
     }
 }
@@ -132,21 +132,24 @@ pub fn quantities<'a>(days: impl IntoIterator<Item = &'a DayCharges>) -> Quantit
 
 /// One day pays for all kinds of its allowance, so only the first charge to it counts.
 fn of_one_day(charges: &[Charge]) -> impl Iterator<Item = ((AllowanceKey, Cover), u32)> {
-    let key = |it: &Charge| (it.allowance, it.cover);
+    let key = |charge: &Charge| (charge.allowance, charge.cover);
     charges.iter().enumerate().map(move |(at, charge)| {
         let quantity = match charge.allowance.unit {
             Unit::Hours => charge.minutes.into(),
-            Unit::Days => u32::from(charges[..at].iter().all(|it| key(it) != key(charge))),
+            Unit::Days => {
+                u32::from(charges[..at].iter().all(|earlier| key(earlier) != key(charge)))
+            }
         };
         (key(charge), quantity)
     })
 }
 
 fn minutes_of(charges: &[Charge], kind: DeskKind) -> u16 {
-    let of_kind = charges.iter().filter(|it| it.kind == kind);
-    of_kind.map(|it| it.minutes).sum()
+    let of_kind = charges.iter().filter(|charge| charge.kind == kind);
+    of_kind.map(|charge| charge.minutes).sum()
 }
 
+/// How much of an allowance's amount the charges of one day use.
 fn included(charges: &[Charge], allowance: AllowanceKey) -> i64 {
     let own = of_one_day(charges).filter(|(key, _)| *key == (allowance, Cover::Included));
     own.map(|(_, quantity)| i64::from(quantity)).sum()
@@ -162,12 +165,12 @@ pub(crate) struct Available {
     pub(crate) expires_on: Option<LocalDate>,
 }
 
-/// The allowances of a member in a month, in the order of charging.
+/// A member's budget: what is left of their allowances in a month, in the order of charging.
 pub(crate) struct MonthAllowances(pub(crate) Vec<Available>);
 
 /// The facts about a day that say which of its charges can move.
 #[derive(Clone, Copy)]
-pub(crate) struct MonthStanding {
+pub(crate) struct DayStanding {
     /// The member's team in the month.
     pub(crate) team: Option<TeamId>,
     pub(crate) is_over: bool,
@@ -179,25 +182,29 @@ impl MonthAllowances {
     pub(crate) fn is_final(
         &self,
         charge: &Charge,
-        MonthStanding { team, is_over }: MonthStanding,
+        DayStanding { team, is_over }: DayStanding,
     ) -> bool {
-        let limits = |it: &Available| {
-            !matches!(it.key.source, AllowanceSource::Pass(_)) && it.key.kinds.includes(charge.kind)
+        let limits_kind = |available: &Available| {
+            !matches!(available.key.source, AllowanceSource::Pass(_))
+                && available.key.kinds.includes(charge.kind)
         };
         match charge.allowance.source {
             AllowanceSource::Plan => false,
             AllowanceSource::Team(own) => Some(own) != team,
             AllowanceSource::Pass(_) if is_over && charge.cover == Cover::Included => true,
             AllowanceSource::Pass(_) => {
-                self.0.iter().all(|it| it.key != charge.allowance) || !self.0.iter().any(limits)
+                self.0.iter().all(|available| available.key != charge.allowance)
+                    || !self.0.iter().any(limits_kind)
             }
         }
     }
 
     /// Whether a pass was given after a log index.
     pub(crate) fn has_pass_after(&self, index: u64) -> bool {
-        let is_later = |it: &Available| matches!(it.key.source, AllowanceSource::Pass(id) if ids::index_of(id.number()) > index);
-        self.0.iter().any(is_later)
+        self.0.iter().any(|available| match available.key.source {
+            AllowanceSource::Pass(id) => ids::index_of(id.number()) > index,
+            AllowanceSource::Plan | AllowanceSource::Team(_) => false,
+        })
     }
 
     /// Gives back the charges of a day for which `is_kept` is false.
@@ -211,20 +218,29 @@ impl MonthAllowances {
         self.replace(day, kept);
     }
 
-    /// Whether what is left can pay for these charges. A pass that was removed can pay only if it does so at `present`, or is
-    /// among `sold`.
-    pub(crate) fn has_room(&self, charges: &[Charge], present: &[Charge], sold: &[PassId]) -> bool {
-        charges.iter().map(|it| it.allowance).all(|key| {
-            match self.0.iter().find(|it| it.key == key) {
-                Some(available) => available.left.max(0) >= included(charges, key),
-                None => {
-                    !matches!(key.source, AllowanceSource::Pass(id) if !sold.contains(&id))
-                        || present.iter().any(|it| it.allowance == key)
+    /// Whether what is left can pay for these charges. A pass that was removed can pay only if it has one of the day's `present`
+    /// charges, or is among `removed_passes`.
+    pub(crate) fn has_room(
+        &self,
+        charges: &[Charge],
+        present: &[Charge],
+        removed_passes: &[PassId],
+    ) -> bool {
+        charges.iter().map(|charge| charge.allowance).all(|key| {
+            if let Some(available) = self.0.iter().find(|available| available.key == key) {
+                return available.left.max(0) >= included(charges, key);
+            }
+            match key.source {
+                AllowanceSource::Pass(id) => {
+                    removed_passes.contains(&id)
+                        || present.iter().any(|charge| charge.allowance == key)
                 }
+                AllowanceSource::Plan | AllowanceSource::Team(_) => true,
             }
         })
     }
 
+    /// Gives a day other charges, and updates what is left by the difference.
     pub(crate) fn replace(&mut self, day: &mut DayCharges, charges: Vec<Charge>) {
         for available in &mut self.0 {
             available.left +=
@@ -239,10 +255,13 @@ impl MonthAllowances {
         &mut self,
         day: &mut DayCharges,
         minutes: MinutesByKind,
-        standing: MonthStanding,
+        standing: DayStanding,
     ) {
         self.release(day, |budget, charge| budget.is_final(charge, standing));
         let mut kept = day.charges.clone();
+
+        // On a day that is over, what passes have paid is final, so those minutes spend no further
+        // pass.
         let mut for_passes = day.pass_minutes;
         if standing.is_over {
             for kind in DeskKind::ALL {
@@ -252,23 +271,16 @@ impl MonthAllowances {
             // `charge_kind` takes the kept charges off what is left.
             self.replace(day, Vec::new());
         }
-        let mut rest = minutes;
-        kept.retain_mut(|charge| {
-            let rest = &mut rest[charge.kind as usize];
-            charge.minutes = match charge.allowance.unit {
-                Unit::Hours => charge.minutes.min(*rest),
-                Unit::Days => *rest,
-            };
-            *rest -= charge.minutes;
-            charge.minutes > 0
-        });
+
+        let rest = fit_to_minutes(&mut kept, minutes);
         if !standing.is_over {
             day.charges.clone_from(&kept);
         }
+
         let mut kinds = Vec::from(DeskKind::ALL);
         kinds.retain(|kind| rest[*kind as usize] > 0);
         // Kinds can compete for one allowance, or share one day, so every order of them is tried.
-        let charged = orders(&kinds).into_iter().map(|order| {
+        let charged = permutations(&kinds).into_iter().map(|order| {
             let mut charges = kept.clone();
             for kind in order {
                 self.charge_kind(
@@ -285,6 +297,8 @@ impl MonthAllowances {
         self.replace(day, cheapest.unwrap_or_default());
     }
 
+    /// Adds to `charges` those for the minutes of one kind, of which at most `for_passes` may
+    /// spend passes.
     fn charge_kind(
         &self,
         day: &DayCharges,
@@ -293,21 +307,30 @@ impl MonthAllowances {
         mut for_passes: u16,
         charges: &mut Vec<Charge>,
     ) {
-        let is_for_kind = |it: &&Available| it.key.kinds.includes(kind);
-        let first = self.0.iter().find(is_for_kind);
-        let Some(first) = first.filter(|it| !matches!(it.key.source, AllowanceSource::Pass(_)))
-        else {
+        // A kind that neither the plan nor the team limits is not charged, even if a pass includes it.
+        let is_for_kind = |available: &&Available| available.key.kinds.includes(kind);
+        let Some(first) = self.0.iter().find(is_for_kind) else {
             return;
         };
-        let charge = |allowance, cover, minutes| Charge { allowance, cover, kind, minutes };
-        let is_paid = |it: &&Charge| it.allowance.unit == Unit::Days && it.cover == Cover::Included;
-        let mut paid = charges.iter().filter(is_paid).map(|it| it.allowance);
-        if let Some(paid) = paid.find(|it| it.kinds.includes(kind)) {
-            return charges.push(charge(paid, Cover::Included, minutes));
+        if matches!(first.key.source, AllowanceSource::Pass(_)) {
+            return;
         }
+
+        // A day that was spent on another kind pays for this one too.
+        let charge = |allowance, cover, minutes| Charge { allowance, cover, kind, minutes };
+        let pays_for_kind = |other: &&Charge| {
+            other.allowance.unit == Unit::Days
+                && other.cover == Cover::Included
+                && other.allowance.kinds.includes(kind)
+        };
+        if let Some(paid) = charges.iter().find(pays_for_kind) {
+            return charges.push(charge(paid.allowance, Cover::Included, minutes));
+        }
+
+        // Hours are collected apart from `charges`, because a day takes the place of all of them.
         let mut hours = Vec::new();
         let mut rest = minutes;
-        let mut permits_overage = None;
+        let mut overage_key = None;
         for available in self.0.iter().filter(is_for_kind) {
             let mut wanted = rest;
             if let AllowanceSource::Pass(pass) = available.key.source {
@@ -320,8 +343,10 @@ impl MonthAllowances {
                     continue;
                 }
             }
-            permits_overage =
-                permits_overage.or(available.permits_overage.then_some(available.key));
+            if overage_key.is_none() && available.permits_overage {
+                overage_key = Some(available.key);
+            }
+
             let left = available.left - included(charges, available.key);
             if left <= 0 {
                 continue;
@@ -329,6 +354,7 @@ impl MonthAllowances {
             if available.key.unit == Unit::Days {
                 return charges.push(charge(available.key, Cover::Included, minutes));
             }
+
             let taken = wanted.min(u16::try_from(left).unwrap_or(u16::MAX));
             hours.push(charge(available.key, Cover::Included, taken));
             rest -= taken;
@@ -339,8 +365,12 @@ impl MonthAllowances {
                 for_passes -= taken;
             }
         }
-        let (allowance, cover) =
-            permits_overage.map_or((first.key, Cover::Excess), |it| (it, Cover::Overage));
+
+        // The rest is overage of the first allowance that permits it, or else excess.
+        let (allowance, cover) = match overage_key {
+            Some(key) => (key, Cover::Overage),
+            None => (first.key, Cover::Excess),
+        };
         match allowance.unit {
             Unit::Days => charges.push(charge(allowance, cover, minutes)),
             Unit::Hours => {
@@ -350,13 +380,31 @@ impl MonthAllowances {
     }
 }
 
-fn orders(kinds: &[DeskKind]) -> Vec<Vec<DeskKind>> {
+/// Fits the charges that a day keeps to its minutes, and returns the minutes that they leave uncharged. Hours can only shrink,
+/// and a day covers all that remain of its kind.
+fn fit_to_minutes(kept: &mut Vec<Charge>, minutes: MinutesByKind) -> MinutesByKind {
+    let mut rest = minutes;
+    kept.retain_mut(|charge| {
+        let of_kind = &mut rest[charge.kind as usize];
+        charge.minutes = match charge.allowance.unit {
+            Unit::Hours => charge.minutes.min(*of_kind),
+            Unit::Days => *of_kind,
+        };
+        *of_kind -= charge.minutes;
+        charge.minutes > 0
+    });
+    rest
+}
+
+/// All permutations of these kinds, beginning with the given order.
+fn permutations(kinds: &[DeskKind]) -> Vec<Vec<DeskKind>> {
     if kinds.len() <= 1 {
         return vec![kinds.to_vec()];
     }
+
     let ending_with = |last: &DeskKind| {
-        let others = Vec::from_iter(kinds.iter().copied().filter(|it| it != last));
-        let mut all = orders(&others);
+        let others = Vec::from_iter(kinds.iter().copied().filter(|kind| kind != last));
+        let mut all = permutations(&others);
         all.iter_mut().for_each(|order| order.push(*last));
         all
     };

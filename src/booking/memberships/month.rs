@@ -72,6 +72,7 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
     };
     let first = around.starts().day();
     let timetables = around.days().count();
+
     let mut all = Vec::new();
     for kind in DeskKind::ALL {
         let stays = keys::user_timetable::of_kind_from_day(store, user, kind, first, timetables);
@@ -80,20 +81,26 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
             add_charged(&mut all, booking);
         }
     }
-    let others =
-        others_ending_after(store, user, around.starts()).filter(|(_, at)| at.overlaps(around));
-    let others = others.filter_map(|(id, _)| keys::BOOKING.get(store, id));
-    others.for_each(|booking| add_charged(&mut all, booking));
-    all.retain(|it| Month::of(it.local.date) == month || it.days_in(month).next().is_some());
+
+    let others = others_ending_after(store, user, around.starts())
+        .filter(|(_, interval)| interval.overlaps(around))
+        .filter_map(|(id, _)| keys::BOOKING.get(store, id));
+    for booking in others {
+        add_charged(&mut all, booking);
+    }
+
+    all.retain(|booking| {
+        Month::of(booking.local.date) == month || booking.days_in(month).next().is_some()
+    });
     all
 }
 
-/// A booking with a waiting change can be found several times.
+/// Adds what a booking is charged as. One with a waiting change can be found several times, and is added once.
 fn add_charged(all: &mut Vec<CountedBooking>, booking: Booking) {
     if booking.approved_as.is_none() {
         all.push(CountedBooking::from(&booking));
-    } else if all.iter().all(|it| it.id != booking.id) {
-        all.extend(booking.as_charged().map(|it| CountedBooking::from(&it)));
+    } else if all.iter().all(|listed| listed.id != booking.id) {
+        all.extend(booking.as_charged().map(|charged| CountedBooking::from(&charged)));
     }
 }
 
@@ -107,7 +114,7 @@ fn others_ending_after(
     let after = Some((moment, BookingId::from_number(u64::MAX)));
     let no_shows = keys::CHARGED_NO_SHOW.list_of(store, user, after, MAX_LISTED);
     let approved = keys::APPROVED_GUEST_TIME.list_of(store, user, after, MAX_LISTED);
-    guests.into_iter().map(|it| (it.booking, it.interval)).chain(approved).chain(no_shows)
+    guests.into_iter().map(|guest| (guest.booking, guest.interval)).chain(approved).chain(no_shows)
 }
 
 /// The months from `first` on in which a user may have bookings.
@@ -115,11 +122,19 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     let Some(starts) = in_utc(first).map(|utc| utc.widened(DAY_MS).starts()) else {
         return Vec::new();
     };
+
     let stays = all_stays(store, user, starts.day(), MAX_LISTED);
     let others = others_ending_after(store, user, starts).map(|(_, interval)| interval);
-    let near = stays.iter().map(|it| it.interval).chain(others).map(|it| it.widened(DAY_MS));
-    let mut months =
-        Vec::from_iter(near.flat_map(|it| [it.starts(), it.ends()]).map(Month::in_utc_at));
+
+    // The local month is not known here, so each month within a day of a booking counts.
+    let near = stays
+        .iter()
+        .map(|stay| stay.interval)
+        .chain(others)
+        .map(|interval| interval.widened(DAY_MS));
+    let mut months = Vec::from_iter(
+        near.flat_map(|interval| [interval.starts(), interval.ends()]).map(Month::in_utc_at),
+    );
     months.retain(|month| *month >= first);
     months.sort_unstable();
     months.dedup();
@@ -167,19 +182,26 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
     let around = utc.widened(DAY_MS);
     let first = around.starts().day();
     let timetables = around.days().count();
+
     let part = |stay: &Stay| {
+        // A stay that is in the month in every time zone spares reading its booking.
         if utc.covers(stay.interval.widened(DAY_MS)) {
             return Some(stay.interval);
         }
         part_in(month, stay.interval, booking_of(store, stay).local)
     };
+
     let mut stays = all_stays(store, user, first, timetables);
     stays.retain(|stay| stay.interval.overlaps(around));
+
+    // A booking with a waiting change counts as it is charged, and not by its rows in the
+    // timetables.
     let waiting =
-        BTreeSet::from_iter(stays.iter().filter(|it| it.is_reserved).map(|it| it.booking));
+        BTreeSet::from_iter(stays.iter().filter(|stay| stay.is_reserved).map(|stay| stay.booking));
     let charged =
         waiting.iter().filter_map(|id| keys::BOOKING.get(store, id)).flat_map(Booking::as_charged);
-    let of_waiting = charged.filter_map(|it| part_in(month, it.interval, it.local));
-    let others = stays.iter().filter(|it| !waiting.contains(&it.booking));
+    let of_waiting = charged.filter_map(|booking| part_in(month, booking.interval, booking.local));
+
+    let others = stays.iter().filter(|stay| !waiting.contains(&stay.booking));
     others.filter_map(part).chain(of_waiting).map(Interval::length_ms).sum()
 }

@@ -47,7 +47,7 @@ impl MembershipPlan {
     /// Whether a member with this plan may book a desk. A member's own desk is part of every plan.
     #[must_use]
     pub fn allows(&self, member: Option<UserId>, desk: &Desk) -> bool {
-        self.includes(desk) || member.is_some() && desk.owner() == member
+        self.includes(desk) || (member.is_some() && desk.owner() == member)
     }
 
     #[must_use]
@@ -95,15 +95,16 @@ impl PlanChange {
                 self.allowances
                     .into_inner()
                     .or(plan.allowances.into_inner())
-                    .filter(|it| !it.is_empty()),
+                    .filter(|allowances| !allowances.is_empty()),
             ),
             charges_guests: self
                 .charges_guests
                 .map_or(plan.charges_guests, |on| Added(on.then_some(()))),
             ..plan
         };
+
         allowance::validate(plan.allowances())?;
-        let mut named = plan.allowances().iter().flat_map(|it| it.kinds.listed());
+        let mut named = plan.allowances().iter().flat_map(|allowance| allowance.kinds.listed());
         if !plan.kinds.is_empty() && named.any(|kind| !plan.kinds.contains(&kind)) {
             return Err(Invalid::AllowanceOutsidePlan);
         }

@@ -56,21 +56,26 @@ pub(super) fn restore(
     terms: &Terms,
     saved: &[SavedDay],
 ) -> bool {
+    // All days that may be restored give back what they have first, so that their former charges find room.
     let mut found = Vec::new();
     for (at, wanted) in days.iter_mut().enumerate() {
-        let is_same = |it: &&SavedDay| {
-            (it.day.date, it.day.person, it.minutes)
+        let former = saved.iter().find(|former| {
+            (former.day.date, former.day.person, former.minutes)
                 == (wanted.day.date, wanted.day.person, wanted.minutes)
-                && it.terms == *terms
-        };
-        let former = saved.iter().find(is_same);
+                && former.terms == *terms
+        });
+        if let Some(former) = former {
+            found.push((at, former, wanted.day.charges.clone()));
+        }
+
+        // A day without bookings needs no charges.
         wanted.is_restored = wanted.minutes == MinutesByKind::default();
         if former.is_some() || wanted.is_restored {
-            found.extend(former.map(|it| (at, it, wanted.day.charges.clone())));
             budget.replace(&mut wanted.day, Vec::new());
         }
     }
     let is_complete = found.len() == saved.len();
+
     for (at, former, present) in found {
         let wanted = &mut days[at];
         wanted.is_restored = budget.has_room(&former.day.charges, &present, &former.removed_passes);
@@ -81,5 +86,6 @@ pub(super) fn restore(
             budget.replace(&mut wanted.day, present);
         }
     }
-    is_complete && days.iter().all(|it| it.is_restored)
+
+    is_complete && days.iter().all(|wanted| wanted.is_restored)
 }

@@ -8,8 +8,8 @@ use super::{
     anonymous,
     charged_time::{DayToCharge, parts, wanted_days},
     charges::{
-        AllowanceKey, AllowanceSource, Available, Charge, Cover, DayCharges, MinutesByKind,
-        MonthAllowances, MonthStanding, Quantities, quantities,
+        AllowanceKey, AllowanceSource, Available, Charge, Cover, DayCharges, DayStanding,
+        MinutesByKind, MonthAllowances, Quantities, quantities,
     },
     former_teams,
     month::CountedBooking,
@@ -68,8 +68,8 @@ impl Settlement {
     pub(crate) fn changes(&self) -> impl Iterator<Item = (AllowanceKey, Cover, i64)> {
         let gone = self.before.keys().filter(|key| !self.after.contains_key(key));
         let changes = self.after.keys().chain(gone).map(|key| {
-            let of = |sum: &Quantities| sum.get(key).map_or(0, |it| i64::from(*it));
-            (key.0, key.1, of(&self.after) - of(&self.before))
+            let quantity = |sum: &Quantities| i64::from(sum.get(key).copied().unwrap_or(0));
+            (key.0, key.1, quantity(&self.after) - quantity(&self.before))
         });
         changes.filter(|(.., difference)| *difference != 0)
     }
@@ -84,6 +84,7 @@ pub fn terms(store: &dyn Store, user: UserId, month: Month) -> Terms {
     }
 }
 
+/// The terms that a member had in a month, whatever it was last charged by.
 pub(crate) fn terms_by_history(store: &dyn Store, user: UserId, month: Month) -> Terms {
     let user = keys::USER.get(store, user);
     user.map_or_else(Terms::default, |user| Terms::of(store, &user, month))
@@ -98,79 +99,108 @@ pub(crate) fn settle(
 ) -> Settlement {
     let is_by_date = gate::CHARGES_BY_DATE.is_enabled(stamp.format);
     let mut stored = keys::SETTLED_MONTH.get(store, (month, user));
-    match &mut stored {
-        Some(it) if it.is_frozen && is_by_date => {
-            anonymous::unfreeze(store, user, month, it, stamp.format);
+    if let Some(settled) = &mut stored
+        && settled.is_frozen
+    {
+        if !is_by_date {
+            return Settlement::default();
         }
-        Some(it) if it.is_frozen => return Settlement::default(),
-        _ => {}
+        anonymous::unfreeze(store, user, month, settled, stamp.format);
     }
+
+    // A month keeps the terms that it was charged by, until it is settled for new ones.
     let terms = match &stored {
         Some(stored) if cause != SettlementCause::NewTerms => stored.terms.clone(),
         _ => terms_by_history(store, user, month),
     };
-    let left = is_by_date.then(|| keys::LEFT_TEAMS.get(store, (month, user)));
-    let left = left.flatten().unwrap_or_default();
-    if stored.is_none() && !terms.has_allowances() && saved.is_empty() && left.is_empty() {
+    let left_teams = if is_by_date {
+        keys::LEFT_TEAMS.get(store, (month, user)).unwrap_or_default()
+    } else {
+        Vec::new()
+    };
+    if stored.is_none() && !terms.has_allowances() && saved.is_empty() && left_teams.is_empty() {
         return Settlement::default();
     }
+
+    // If the new terms are the same for this month, its charges only move to what is free.
     if is_by_date
         && cause == SettlementCause::NewTerms
-        && stored.as_ref().is_some_and(|it| it.terms == terms)
+        && stored.as_ref().is_some_and(|settled| settled.terms == terms)
     {
         cause = SettlementCause::Refund;
     }
+
     let old = keys::CHARGED_DAY.all_of(store, (month, user));
     let mut days = days_of(store, (user, month), &terms, &old, stamp, edit);
     let before = quantities(&old);
-    let sums = is_by_date.then(|| keys::ANONYMOUS_SUMS.get(store, (month, user))).flatten();
+
+    // Charges that were reduced to sums still use up the plan's allowances.
+    let sums = if is_by_date { keys::ANONYMOUS_SUMS.get(store, (month, user)) } else { None };
     let has_sums = sums.is_some();
     let mut own = sums.unwrap_or_default();
     own.add_charges(&old);
     let passes = keys::PASS.all_of(store, user);
     let mut budget = budget(store, month, &terms, &passes, &own.charges);
-    if saved.is_empty() || !saved::restore(&mut budget, &mut days, &terms, saved) {
+
+    // An Undo that restores the whole month leaves nothing to charge.
+    let is_restored = !saved.is_empty() && saved::restore(&mut budget, &mut days, &terms, saved);
+    if !is_restored {
         if is_by_date && cause == SettlementCause::NewTerms {
             former_teams::release(store, (user, month), terms.team, stamp.now, &mut days);
         }
         let occasion = Occasion { stamp, cause, saved };
-        let is_late = former_teams::charge_late(
+        let has_late_time = former_teams::charge_late(
             store,
             month,
-            &left,
+            &left_teams,
             (&terms, &mut budget),
             &mut days,
             occasion,
         );
         charge_all(&mut budget, &mut days, &terms, cause, stamp);
-        if is_late || is_by_date && !matches!(cause, SettlementCause::Booked(_)) {
+        if has_late_time || (is_by_date && !matches!(cause, SettlementCause::Booked(_))) {
             former_teams::cover(store, month, terms.team, &before, &mut days);
         }
     }
 
-    for DayToCharge { day, stored, .. } in &days {
-        let key = ((month, user), (day.date, day.person));
-        match stored.map(|at| &old[at]) {
-            Some(_) if day.charges.is_empty() => keys::CHARGED_DAY.delete(store, key),
-            old if day.charges.is_empty() || old == Some(day) => {}
-            _ => keys::CHARGED_DAY.put(store, key, day),
-        }
-    }
-    let after = quantities(days.iter().map(|it| &it.day));
-    let is_frozen = false;
+    store_days(store, (user, month), &old, &days);
+    let after = quantities(days.iter().map(|wanted| &wanted.day));
+
     // An erased account's month does not follow later edits of its plan, so its terms stay even without charges.
     let has_own_terms =
         || is_by_date && stored.is_some() && terms != terms_by_history(store, user, month);
-    match (has_sums || !after.is_empty() || has_own_terms())
-        .then_some(SettledMonth { terms, is_frozen })
-    {
-        new if new == stored => {}
-        Some(new) => keys::SETTLED_MONTH.put(store, (month, user), &new),
-        None => keys::SETTLED_MONTH.delete(store, (month, user)),
+    let keeps_terms = has_sums || !after.is_empty() || has_own_terms();
+    let settled = keeps_terms.then_some(SettledMonth { terms, is_frozen: false });
+    if settled != stored {
+        match settled {
+            Some(settled) => keys::SETTLED_MONTH.put(store, (month, user), &settled),
+            None => keys::SETTLED_MONTH.delete(store, (month, user)),
+        }
     }
+
     let settlement = Settlement { before, after };
     update_sums(store, month, passes, &settlement);
     settlement
+}
+
+/// Writes the days that differ from the `old` ones. A day without charges is not stored.
+fn store_days(
+    store: &mut dyn StoreMut,
+    (user, month): (UserId, Month),
+    old: &[DayCharges],
+    days: &[DayToCharge],
+) {
+    for DayToCharge { day, stored, .. } in days {
+        let key = ((month, user), (day.date, day.person));
+        let stored = stored.map(|at| &old[at]);
+        if day.charges.is_empty() {
+            if stored.is_some() {
+                keys::CHARGED_DAY.delete(store, key);
+            }
+        } else if stored != Some(day) {
+            keys::CHARGED_DAY.put(store, key, day);
+        }
+    }
 }
 
 /// The days of a member's month under these terms.
@@ -184,7 +214,7 @@ fn days_of(
 ) -> Vec<DayToCharge> {
     let mut bookings = anonymous::bookings(store, user, month, stamp.format);
     edit(&mut bookings);
-    bookings.retain(|it| !it.is_guest || terms.charges_guests);
+    bookings.retain(|booking| !booking.is_guest || terms.charges_guests);
     wanted_days(stored, &parts(bookings, month, stamp.format), stamp)
 }
 
@@ -198,6 +228,7 @@ pub(crate) fn days_to_save(
     let terms = terms(store, user, month);
     let stored = keys::CHARGED_DAY.all_of(store, (month, user));
     let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
+
     let removed_pass = |charge: &Charge| match charge.allowance.source {
         AllowanceSource::Pass(id) => keys::PASS.get(store, (user, id)).is_none().then_some(id),
         AllowanceSource::Plan | AllowanceSource::Team(_) => None,
@@ -226,6 +257,7 @@ pub(crate) fn budget(
         left: i64::from(allowance.quantity().unwrap_or(u32::MAX)) - i64::from(used),
         expires_on: None,
     };
+
     let mut all = Vec::new();
     let mut add = |source, allowances: &[Allowance], sum: &Quantities| {
         for allowance in allowances {
@@ -238,8 +270,10 @@ pub(crate) fn budget(
         let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
         add(AllowanceSource::Team(team), &terms.team_allowances, &sum);
     }
+
+    // The pass that expires first pays first.
     let mut passes = Vec::from_iter(passes);
-    passes.sort_by_key(|it| (it.expires_on.is_none(), it.expires_on, it.id));
+    passes.sort_by_key(|pass| (pass.expires_on.is_none(), pass.expires_on, pass.id));
     all.extend(passes.into_iter().map(|pass| Available {
         expires_on: pass.expires_on,
         ..available(AllowanceSource::Pass(pass.id), &pass.allowance, pass.used)
@@ -247,6 +281,8 @@ pub(crate) fn budget(
     MonthAllowances(all)
 }
 
+/// Charges the days of a month to a budget.
+///
 /// Days that lose time give it back first, so that a moved booking finds what it had. Then the days that gain time are charged, and
 /// then the others move to what has become free.
 pub(super) fn charge_all(
@@ -256,78 +292,124 @@ pub(super) fn charge_all(
     cause: SettlementCause,
     stamp: Stamp,
 ) {
-    let standing = |it: &DayToCharge| MonthStanding { team: terms.team, is_over: it.is_over };
-    let charge = |budget: &mut MonthAllowances, it: &mut DayToCharge| {
-        let standing = standing(it);
-        budget.charge(&mut it.day, it.minutes, standing);
+    let charge = |budget: &mut MonthAllowances, wanted: &mut DayToCharge| {
+        let standing = DayStanding { team: terms.team, is_over: wanted.is_over };
+        budget.charge(&mut wanted.day, wanted.minutes, standing);
     };
-    let is_undone_in_part = days.iter().any(|it| it.is_restored);
+    let is_undone_in_part = days.iter().any(|wanted| wanted.is_restored);
+
     let mut shrunk = Vec::new();
     let mut grown = Vec::new();
-    for (at, wanted) in days.iter_mut().enumerate().filter(|(_, it)| !it.is_restored) {
-        let standing = standing(wanted);
-        let DayToCharge { day, minutes, .. } = wanted;
-        let mut shrinks = false;
-        let mut grows = false;
-        let has_new_pass = budget.has_pass_after(day.booked_index);
-        let on_passes = DeskKind::ALL.map(|kind| day.minutes_on_passes(kind));
-        for kind in DeskKind::ALL {
-            let old = day.minutes(kind);
-            let new = minutes[kind as usize];
-            let added = if terms.limits(kind) { new.saturating_sub(old) } else { 0 };
-            if let (SettlementCause::Booked(index), 1..) = (cause, added) {
-                // A new pass pays for the added time, and not for the day's earlier overage.
-                if has_new_pass && !grows {
-                    day.pass_minutes = on_passes;
-                }
-                day.pass_minutes[kind as usize] =
-                    day.pass_minutes[kind as usize].saturating_add(added);
-                day.booked_index = day.booked_index.max(index);
-            }
-            day.pass_minutes[kind as usize] = new.min(day.pass_minutes[kind as usize]);
-            (shrinks, grows) = (shrinks || new < old, grows || added > 0);
-        }
-        if grows {
-            grown.push(at);
-        } else if shrinks {
-            shrunk.push(at);
+    for (at, wanted) in days.iter_mut().enumerate().filter(|(_, wanted)| !wanted.is_restored) {
+        match update_pass_minutes(budget, wanted, terms, cause) {
+            TimeChange::Grown => grown.push(at),
+            TimeChange::Shrunk => shrunk.push(at),
+            TimeChange::Same => {}
         }
         if cause == SettlementCause::NewTerms {
-            if gate::CHARGES_BY_DATE.is_enabled(stamp.format) && !standing.is_over {
-                // The member did not agree to overage for this day, so any pass in hand pays first.
-                (day.pass_minutes, day.booked_index) = (*minutes, stamp.index);
-            } else if !day.had_pass {
-                day.pass_minutes = MinutesByKind::default();
-            }
-            budget.release(day, |budget, charge| {
-                let is_of_pass = matches!(charge.allowance.source, AllowanceSource::Pass(_));
-                is_of_pass || budget.is_final(charge, standing)
-            });
+            release_for_new_terms(budget, wanted, terms, stamp);
         }
     }
-    let mut order = [&shrunk[..], &grown].concat();
-    if cause == SettlementCause::NewTerms {
-        order.clear();
+
+    // Under new terms, every day is charged in the last step.
+    let left_before = Vec::from_iter(budget.0.iter().map(|available| available.left));
+    if cause != SettlementCause::NewTerms {
+        for &at in shrunk.iter().chain(&grown) {
+            charge(budget, &mut days[at]);
+        }
     }
-    let left = |budget: &MonthAllowances| Vec::from_iter(budget.0.iter().map(|it| it.left));
-    let before = left(budget);
-    for at in order {
-        charge(budget, &mut days[at]);
-    }
-    let has_freed = left(budget).iter().zip(before).any(|(now, before)| *now > before);
+
+    let has_freed =
+        budget.0.iter().zip(left_before).any(|(available, before)| available.left > before);
     if has_freed
         || !shrunk.is_empty()
         || is_undone_in_part
         || matches!(cause, SettlementCause::NewTerms | SettlementCause::Refund)
     {
         // Days with a pass come last, so that the plan covers overage before it frees a pass. The second round uses what the first freed.
-        days.sort_by_key(|it| {
-            (it.day.spends_a_pass(), cause == SettlementCause::NewTerms && !it.is_over)
+        days.sort_by_key(|wanted| {
+            (wanted.day.spends_a_pass(), cause == SettlementCause::NewTerms && !wanted.is_over)
         });
-        for at in (0..days.len()).chain(0..days.len()) {
-            charge(budget, &mut days[at]);
+        for _round in 0..2 {
+            for wanted in days.iter_mut() {
+                charge(budget, wanted);
+            }
         }
     }
+}
+
+/// How a day's booked minutes differ from its charged ones.
+enum TimeChange {
+    /// A kind that an allowance limits has gained minutes, whatever the others have lost.
+    Grown,
+    Shrunk,
+    Same,
+}
+
+/// Compares a day's bookings with its charges, and updates the minutes that may spend passes.
+fn update_pass_minutes(
+    budget: &MonthAllowances,
+    wanted: &mut DayToCharge,
+    terms: &Terms,
+    cause: SettlementCause,
+) -> TimeChange {
+    let DayToCharge { day, minutes, .. } = wanted;
+    let has_new_pass = budget.has_pass_after(day.booked_index);
+    let on_passes = DeskKind::ALL.map(|kind| day.minutes_on_passes(kind));
+
+    let mut shrinks = false;
+    let mut grows = false;
+    for kind in DeskKind::ALL {
+        let old = day.minutes(kind);
+        let new = minutes[kind as usize];
+        let added = if terms.limits(kind) { new.saturating_sub(old) } else { 0 };
+
+        if added > 0
+            && let SettlementCause::Booked(index) = cause
+        {
+            // A new pass pays for the added time, and not for the day's earlier overage.
+            if has_new_pass && !grows {
+                day.pass_minutes = on_passes;
+            }
+            day.pass_minutes[kind as usize] = day.pass_minutes[kind as usize].saturating_add(added);
+            day.booked_index = day.booked_index.max(index);
+        }
+        day.pass_minutes[kind as usize] = new.min(day.pass_minutes[kind as usize]);
+
+        shrinks |= new < old;
+        grows |= added > 0;
+    }
+
+    if grows {
+        TimeChange::Grown
+    } else if shrinks {
+        TimeChange::Shrunk
+    } else {
+        TimeChange::Same
+    }
+}
+
+/// Gives back a day's charges to the plan and the present team, and decides whether it may spend passes under the new terms.
+fn release_for_new_terms(
+    budget: &mut MonthAllowances,
+    wanted: &mut DayToCharge,
+    terms: &Terms,
+    stamp: Stamp,
+) {
+    let standing = DayStanding { team: terms.team, is_over: wanted.is_over };
+    let DayToCharge { day, minutes, .. } = wanted;
+    if gate::CHARGES_BY_DATE.is_enabled(stamp.format) && !standing.is_over {
+        // The member did not agree to overage for this day, so any pass in hand pays first.
+        day.pass_minutes = *minutes;
+        day.booked_index = stamp.index;
+    } else if !day.had_pass {
+        day.pass_minutes = MinutesByKind::default();
+    }
+
+    budget.release(day, |budget, charge| {
+        let is_of_pass = matches!(charge.allowance.source, AllowanceSource::Pass(_));
+        is_of_pass || budget.is_final(charge, standing)
+    });
 }
 
 /// Carries the changes of a member's charges into the sums of teams and passes.
@@ -340,6 +422,7 @@ fn update_sums(
     let plus = |sum: u32, difference: i64| {
         u32::try_from(i64::from(sum) + difference).expect("no more is given back than was charged")
     };
+
     for (allowance, cover, difference) in settlement.changes() {
         match allowance.source {
             AllowanceSource::Team(team) => {
@@ -350,7 +433,7 @@ fn update_sums(
                 keys::TEAM_MONTH.put_unless_default(store, (month, team), &sum);
             }
             AllowanceSource::Pass(id) if cover == Cover::Included => {
-                if let Some(pass) = passes.iter_mut().find(|it| it.id == id) {
+                if let Some(pass) = passes.iter_mut().find(|pass| pass.id == id) {
                     pass.used = plus(pass.used, difference);
                     keys::PASS.save(store, pass);
                 }
@@ -370,9 +453,11 @@ pub struct Left {
 impl MonthAllowances {
     pub(crate) fn left(&self, kind: DeskKind, date: LocalDate) -> Left {
         let mut left = Left::default();
-        let is_usable = |it: &&Available| {
-            it.key.kinds.includes(kind) && it.expires_on.is_none_or(|last| date <= last)
+        let is_usable = |available: &&Available| {
+            available.key.kinds.includes(kind)
+                && available.expires_on.is_none_or(|last| date <= last)
         };
+
         for available in self.0.iter().filter(is_usable) {
             let sum = match available.key.unit {
                 Unit::Days => &mut left.days,

@@ -56,10 +56,12 @@ impl TeamChange {
             zones: self.zones.unwrap_or(team.zones),
             ..team
         };
+
         if team.zones.len() > MAX_TEAM_ZONES {
             return Err(Invalid::TeamZones);
         }
-        allowance::validate(&team.allowances).map(|()| team)
+        allowance::validate(&team.allowances)?;
+        Ok(team)
     }
 }
 
@@ -93,34 +95,39 @@ pub struct TeamInvitation {
 }
 
 impl TeamInvitation {
-    /// Whether it can be accepted. It ends with its maker's right.
+    /// Whether it can be accepted. It ends when its maker stops managing the team.
     #[must_use]
     pub fn is_open(&self, store: &dyn Store, now: Instant) -> bool {
         let maker = keys::USER.get(store, self.invited_by);
-        self.expires_at > now && maker.is_some_and(|it| it.managed_team() == Some(self.team))
+        self.expires_at > now && maker.is_some_and(|maker| maker.managed_team() == Some(self.team))
     }
 }
 
 impl User {
     #[must_use]
     pub fn team(&self) -> Option<TeamId> {
-        self.team.map(|it| it.team)
+        self.team.map(|membership| membership.team)
     }
 
     /// The team that the user manages, unless the account is suspended.
     #[must_use]
     pub fn managed_team(&self) -> Option<TeamId> {
-        let managed = self.team.filter(|it| it.is_manager && self.is_active());
-        managed.map(|it| it.team)
+        let managed = self.team.filter(|membership| membership.is_manager && self.is_active());
+        managed.map(|membership| membership.team)
     }
 }
 
 /// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs in any zone.
 #[must_use]
 pub fn is_kept_from(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
-    let kept = desk.zone.filter(|zone| keys::TEAMS_OF_ZONE.get(store, *zone).is_some());
-    kept.is_some_and(|zone| {
-        let team = || keys::TEAM.get(store, keys::USER.get(store, user)?.team()?);
-        desk.owner() != Some(user) && !team().is_some_and(|team| team.zones.contains(&zone))
-    })
+    let Some(zone) = desk.zone else {
+        return false;
+    };
+    if keys::TEAMS_OF_ZONE.get(store, zone).is_none() || desk.owner() == Some(user) {
+        return false;
+    }
+
+    let team =
+        keys::USER.get(store, user).and_then(|account| keys::TEAM.get(store, account.team()?));
+    !team.is_some_and(|team| team.zones.contains(&zone))
 }

@@ -98,6 +98,7 @@ impl Grant {
     }
 
     #[must_use]
+    /// Whether both would charge the same bookings in the same way.
     pub fn charges_like(&self, other: &Grant) -> bool {
         (&self.allowances, self.charges_guests) == (&other.allowances, other.charges_guests)
     }
@@ -105,17 +106,22 @@ impl Grant {
     /// Takes over a change from `old` to `new` that leaves allowances and kinds alone, so that it does not bring the next month's
     /// forward. Returns whether it is such a change.
     pub(crate) fn take_other_changes(&mut self, old: &Grant, new: &Grant) -> bool {
-        let [before, after] = [old, new].map(|it| it.access.cloned().unwrap_or_default());
-        let is_other = old.charges_like(new) && before.kinds == after.kinds;
-        if let Some(own) = self.access.as_mut().filter(|_| is_other) {
+        let before = old.access.cloned().unwrap_or_default();
+        let after = new.access.cloned().unwrap_or_default();
+        if !old.charges_like(new) || before.kinds != after.kinds {
+            return false;
+        }
+
+        if let Some(own) = self.access.as_mut() {
             if (&before.spaces, &before.zones) != (&after.spaces, &after.zones) {
-                (own.spaces, own.zones) = (after.spaces, after.zones);
+                own.spaces = after.spaces;
+                own.zones = after.zones;
             }
             if before.hours_per_month != after.hours_per_month {
                 own.hours_per_month = after.hours_per_month;
             }
         }
-        is_other
+        true
     }
 }
 
@@ -172,14 +178,15 @@ impl Terms {
             .first_from(store, user.id, month)
             .unwrap_or_else(|| (user.plan_in(month), user.team_in(month)));
         let plan = plan.or_else(|| default_plan_in(store, month));
+
         let of_plan = plan.and_then(|id| plan_grant(store, id, month));
         let of_team = team.and_then(|id| team_grant(store, id, month));
         Terms {
             plan,
-            charges_guests: of_plan.as_ref().is_some_and(|it| it.charges_guests),
-            plan_allowances: of_plan.map(|it| it.allowances).unwrap_or_default(),
+            charges_guests: of_plan.as_ref().is_some_and(|grant| grant.charges_guests),
+            plan_allowances: of_plan.map(|grant| grant.allowances).unwrap_or_default(),
             team,
-            team_allowances: of_team.map(|it| it.allowances).unwrap_or_default(),
+            team_allowances: of_team.map(|grant| grant.allowances).unwrap_or_default(),
         }
     }
 
@@ -187,7 +194,7 @@ impl Terms {
     #[must_use]
     pub fn limits(&self, kind: DeskKind) -> bool {
         let mut all = self.plan_allowances.iter().chain(&self.team_allowances);
-        all.any(|it| it.kinds.includes(kind))
+        all.any(|allowance| allowance.kinds.includes(kind))
     }
 
     #[must_use]
@@ -226,9 +233,10 @@ impl User {
 /// The plan of the users who have none, in the current month or a later one.
 #[must_use]
 pub fn default_plan(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
-    keys::settings::read(store, |it| it.default_plan_in(month))
+    keys::settings::read(store, |settings| settings.default_plan_in(month))
 }
 
+/// As [`default_plan`], for any month, past ones included.
 pub(crate) fn default_plan_in(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
     let former = keys::FORMER_MEMBERSHIP.first_from(store, UserId::NOBODY, month);
     former.map_or_else(|| default_plan(store, month), |(plan, _)| plan)
@@ -262,8 +270,10 @@ pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Opti
     let Some(former) = keys::FORMER_PLAN.first_from(store, id, month) else {
         return present;
     };
-    let access = former.access.into_inner().or(present.as_ref().map(Access::of));
-    let access = access.unwrap_or_default();
+
+    // A grant from before format 9 has no access of its own.
+    let access =
+        former.access.into_inner().or(present.as_ref().map(Access::of)).unwrap_or_default();
     Some(MembershipPlan {
         id,
         name: former.name,
@@ -271,7 +281,7 @@ pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Opti
         zones: access.zones,
         kinds: access.kinds,
         hours_per_month: access.hours_per_month,
-        allowances: Added(Some(former.allowances).filter(|it| !it.is_empty())),
+        allowances: Added(Some(former.allowances).filter(|allowances| !allowances.is_empty())),
         charges_guests: Added(former.charges_guests.then_some(())),
         future_members: Added(None),
         members: 0,
