@@ -27,11 +27,14 @@ impl Applier<'_> {
         active: Option<bool>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let read = |entry: &Self| {
-            keys::DESK.get(entry.store, id).ok_or(Refusal::NotFound(RecordKind::Desk))
+
+        let read = |applier: &Self| {
+            keys::DESK.get(applier.store, id).ok_or(Refusal::NotFound(RecordKind::Desk))
         };
         let old_owner = read(self)?.owner();
-        if let Some(new) = owner.filter(|_| owner != old_owner) {
+        if owner != old_owner
+            && let Some(new) = owner
+        {
             self.account(new)?;
             if read(self)?.is_archived() {
                 return Err(Refusal::Archived(RecordKind::Desk));
@@ -40,9 +43,11 @@ impl Applier<'_> {
                 return Err(full(MAX_ASSIGNED_DESKS));
             }
         }
+
         if let Some(active) = active {
             self.set_desk_active(id, active)?;
         }
+        // The desk is read again, because switching it on or off may have saved it.
         self.set_owner(read(self)?, owner);
         Ok(Outcome::Desks(vec![id]))
     }
@@ -52,6 +57,7 @@ impl Applier<'_> {
         if desk.owner() == owner {
             return;
         }
+
         let id = desk.id;
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, id));
@@ -63,9 +69,12 @@ impl Applier<'_> {
             self.begin_assignment(user, &desk);
             self.note(AccountEvent::DeskAssigned { user, desk: id });
         }
-        let from_now_on = Interval::new(self.now(), Instant::MAX).into_iter();
-        let freed = from_now_on.map(|interval| (desk.space, id, interval));
-        self.promotion.freed.extend(freed);
+
+        // The waitlist may have people who can book the desk now.
+        if let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX) {
+            self.promotion.freed.push((desk.space, id, from_now_on));
+        }
+
         let releases = self.swap_releases(&desk, owner);
         if let Some(user) = owner {
             for &interval in &releases {
@@ -80,19 +89,22 @@ impl Applier<'_> {
         if !self.is_enabled(gate::RESTORES_RELEASES) {
             return Vec::new();
         }
+
         let now = self.now();
-        let ahead = |mut it: Assignment| {
-            it.drop_ended(now);
-            Some(it).filter(|it| !it.releases.is_empty())
+        let ahead = |mut assignment: Assignment| {
+            assignment.drop_ended(now);
+            if assignment.releases.is_empty() { None } else { Some(assignment) }
         };
-        let former =
-            keys::FORMER_ASSIGNMENT.get(self.store, desk.id).filter(|it| Some(it.owner) == next);
+
+        let former = keys::FORMER_ASSIGNMENT
+            .get(self.store, desk.id)
+            .filter(|former| Some(former.owner) == next);
         match desk.assignment.cloned().and_then(ahead) {
             Some(present) => keys::FORMER_ASSIGNMENT.put(self.store, desk.id, &present),
             None if former.is_some() => keys::FORMER_ASSIGNMENT.delete(self.store, desk.id),
             None => {}
         }
-        former.and_then(ahead).map_or_else(Vec::new, |it| it.releases)
+        former.and_then(ahead).map_or_else(Vec::new, |assignment| assignment.releases)
     }
 
     pub(super) fn release_desk(
@@ -123,6 +135,7 @@ impl Applier<'_> {
                 self.check_unbooked(&desk, part)?;
             }
         }
+
         let mut new = old.clone();
         new.take_back(interval);
         new.drop_ended(self.now());
@@ -146,6 +159,7 @@ impl Applier<'_> {
         if !is_owner && !authority.manages(desk.space) {
             return Err(Refusal::Forbidden);
         }
+
         let mut assignment = desk.assignment.cloned().ok_or(Refusal::DeskNotAssigned)?;
         if interval.ends() <= self.now() {
             return Err(Refusal::InThePast);
@@ -159,6 +173,7 @@ impl Applier<'_> {
         let Ok(rest) = Interval::new(interval.starts().max(self.now()), interval.ends()) else {
             return Ok(());
         };
+
         let today = self.now().day().number();
         let days = rest.days();
         for day in days.take_while(|day| (day.number() - today) as usize <= BOOKED_DAYS_MAX) {
@@ -166,15 +181,14 @@ impl Applier<'_> {
             for taken in timetable.overlapping(rest) {
                 let booking = keys::BOOKING.get(self.store, taken.booking);
                 if booking.map(|booking| booking.user) != desk.owner() {
-                    let taken = taken.interval;
-                    return Err(Refusal::SlotTaken { taken });
+                    return Err(Refusal::SlotTaken { taken: taken.interval });
                 }
             }
         }
         Ok(())
     }
 
-    /// The hall's version stays: the floor plan editor neither shows nor changes assignments.
+    /// Saves a desk with another assignment. The hall's version stays: the floor plan editor neither shows nor changes assignments.
     fn save_assignment(&mut self, mut desk: Desk, assignment: Option<Assignment>) {
         desk.assignment = Added(assignment);
         desk.version += 1;

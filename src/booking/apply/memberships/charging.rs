@@ -35,6 +35,7 @@ impl Applier<'_> {
         if booking.is_anonymous() || !self.is_enabled(gate::HAS_ALLOWANCES) {
             return;
         }
+
         for month in CountedBooking::from(booking).months() {
             let key = (booking.user, month);
             match self.unsettled.iter_mut().find(|(own, _)| *own == key) {
@@ -51,11 +52,15 @@ impl Applier<'_> {
             self.mark_unsettled(&approved, SettlementCause::Other);
             self.mark_unsettled(old, SettlementCause::Other);
         }
+
         // A waiver is settled where it is made.
-        let place = |it: &Booking| (it.kind(), it.interval, it.local, it.is_active());
+        let place = |booking: &Booking| {
+            (booking.kind(), booking.interval, booking.local, booking.is_active())
+        };
         if place(old) == place(new) {
             return;
         }
+
         if old.is_active() && !self.has_nothing_to_refund(old, new) {
             self.mark_unsettled(old, SettlementCause::Other);
         }
@@ -75,16 +80,15 @@ impl Applier<'_> {
     /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent a pass, it does so on its new date.
     pub(in crate::apply) fn mark_new_dates(&mut self, old: &Booking, new: &Booking) {
         let days = keys::CHARGED_DAY.all_of(self.store, (Month::of(old.local.date), old.user));
-        let has_pass = days.iter().any(|it| it.date == old.local.date && it.spends_a_pass());
+        let has_pass = days.iter().any(|day| day.date == old.local.date && day.spends_a_pass());
+        let cause = if has_pass {
+            SettlementCause::Booked(self.stamp.index)
+        } else {
+            SettlementCause::Other
+        };
+
         self.mark_unsettled(old, SettlementCause::Other);
-        self.mark_unsettled(
-            new,
-            if has_pass {
-                SettlementCause::Booked(self.stamp.index)
-            } else {
-                SettlementCause::Other
-            },
-        );
+        self.mark_unsettled(new, cause);
     }
 
     /// Brings the charges of the marked months up to date.
@@ -102,16 +106,17 @@ impl Applier<'_> {
     /// Settles a member's month, and notes whose statements that changes.
     pub(super) fn settle_month(
         &mut self,
-        key: (UserId, Month),
+        (user, month): (UserId, Month),
         cause: SettlementCause,
         saved: &[SavedDay],
     ) -> Settlement {
         let occasion = Occasion { stamp: self.stamp, cause, saved };
-        let settlement = settle(self.store, key, occasion, &|_| {});
+        let settlement = settle(self.store, (user, month), occasion, &|_| {});
+
         for (allowance, ..) in settlement.changes() {
-            self.mark_changed(Payer::Member(key.0), key.1);
+            self.mark_changed(Payer::Member(user), month);
             if let AllowanceSource::Team(team) = allowance.source {
-                self.mark_changed(Payer::Team(team), key.1);
+                self.mark_changed(Payer::Team(team), month);
             }
         }
         settlement
@@ -122,6 +127,7 @@ impl Applier<'_> {
         if !self.is_enabled(gate::HAS_ALLOWANCES) {
             return 0;
         }
+
         let months = month::booked_from(self.store, user, from);
         for month in &months {
             let marked = ((user, *month), SettlementCause::NewTerms);
@@ -140,20 +146,23 @@ impl Applier<'_> {
         mut after: Option<UserId>,
     ) {
         let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
-        let defaults = keys::settings::read(self.store, |it| {
-            [from, Month::LAST].map(|month| it.default_plan_in(month))
+        let defaults = keys::settings::read(self.store, |settings| {
+            [from, Month::LAST].map(|month| settings.default_plan_in(month))
         });
         let is_affected = |store: &dyn Store, user: &User| match whose {
             AffectedUsers::Team(team) => {
                 [user.team(), user.team_in(Month::LAST)].contains(&Some(team))
-                    || is_by_date && keys::FORMER_MEMBER.get(store, (team, user.id)).is_some()
+                    || (is_by_date && keys::FORMER_MEMBER.get(store, (team, user.id)).is_some())
             }
             AffectedUsers::Plan(plan) => {
-                let has = |own: Option<_>| own == plan || own.is_none() && defaults.contains(&plan);
+                // A user without a plan has the default one.
+                let has =
+                    |own: Option<_>| own == plan || (own.is_none() && defaults.contains(&plan));
                 user.status != UserStatus::Erased
                     && (has(user.plan.get()) || has(user.plan_in(Month::LAST)))
             }
         };
+
         loop {
             let users = keys::USER.list(self.store, after, USERS_PER_STEP);
             self.promotion.spend_checks(1, users.len());
@@ -161,15 +170,16 @@ impl Applier<'_> {
                 if self.promotion.is_exhausted() {
                     return self.defer(&PendingWork::Resettle { whose, from, after });
                 }
+
                 if is_affected(self.store, user) {
                     let months = self.mark_new_terms(user.id, from);
                     self.promotion.spend_checks(months * CHECKS_PER_MONTH, 0);
                     // The waitlist is tried when all are settled.
-                    for (month, cause) in std::mem::take(&mut self.unsettled) {
+                    for (key, cause) in std::mem::take(&mut self.unsettled) {
                         if is_by_date && matches!(whose, AffectedUsers::Plan(_)) {
-                            self.settle_and_refund(month, cause, &[]);
+                            self.settle_and_refund(key, cause, &[]);
                         } else {
-                            self.settle_month(month, cause, &[]);
+                            self.settle_month(key, cause, &[]);
                         }
                     }
                 }
@@ -194,23 +204,29 @@ impl Applier<'_> {
         if !self.is_enabled(gate::HAS_ALLOWANCES) {
             return;
         }
+
         let user = booking.user;
-        let booked = CountedBooking::from(booking);
-        let mut is_charged = booking.is_active();
-        if booking.released_at.is_some() {
+        let is_charged = if booking.released_at.is_some() {
             let key = (user, (booking.interval.ends(), booking.id));
-            is_charged = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
+            let is_charged_no_show = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
             keys::CHARGED_NO_SHOW.delete(self.store, key);
-        }
+            is_charged_no_show
+        } else {
+            booking.is_active()
+        };
+
         if !self.is_enabled(gate::KEEPS_ANONYMOUS_CHARGES) {
             return self.freeze_charges(booking);
         }
-        for month in booked.months().filter(|_| is_charged) {
-            anonymous::keep(self.store, user, month, &booked, self.stamp);
+        if is_charged {
+            let booked = CountedBooking::from(booking);
+            for month in booked.months() {
+                anonymous::keep(self.store, user, month, &booked, self.stamp);
+            }
         }
     }
 
-    /// Format 8 deletes a month's charges with its last booking.
+    /// In format 8, a month with an anonymous booking is not settled again, and its charges are deleted with its last booking.
     fn freeze_charges(&mut self, booking: &Booking) {
         let user = booking.user;
         for month in CountedBooking::from(booking).months() {

@@ -64,6 +64,7 @@ impl Applier<'_> {
             let last = (user.plan.get(), user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);
         }
+
         self.end_plan(user.id, self.today());
         self.set_plan(user, None);
         let nothing = MembershipChange {
@@ -73,10 +74,13 @@ impl Applier<'_> {
             next_team: Added(Some(None)),
         };
         self.change_membership(user, &nothing);
+
+        // A pass from before format 9 may have no record of its sale yet, which must outlive it.
         for pass in keys::PASS.all_of(self.store, user.id) {
             self.record_pass(&pass, None);
             keys::PASS.delete(self.store, (user.id, pass.id));
         }
+
         // The index is empty in format 6.
         for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
             let desk =

@@ -29,6 +29,7 @@ impl Applier<'_> {
         Some((self.month().next(), starts_at))
     }
 
+    /// The first month to which the command's new terms apply.
     pub(super) fn first_month_of_terms(&self) -> Month {
         self.postponed().map_or_else(|| self.month(), |(month, _)| month)
     }
@@ -46,15 +47,18 @@ impl Applier<'_> {
         let Some(user) = keys::USER.get(self.store, user) else {
             return;
         };
+
         if let Some(plan) = plan.take() {
             change.next_plan =
                 Some((plan != user.plan.get()).then_some(NextPlan { plan, from, starts_at }));
         }
         if let Some(team) = change.team.take() {
-            let next = (team != user.team()).then(|| {
+            let next = if team == user.team() {
+                None
+            } else {
                 let is_manager = change.manages_team.take() == Some(true);
-                NextTeam { team, is_manager, from, starts_at }
-            });
+                Some(NextTeam { team, is_manager, from, starts_at })
+            };
             change.next_team = Added(Some(next));
         }
     }
@@ -71,18 +75,26 @@ impl Applier<'_> {
         user: &User,
         change: &MembershipChange,
     ) -> Result<(), Refusal> {
-        let check_start = |from: Month, at: Instant, why| {
-            let is_near =
-                in_utc(from).is_some_and(|utc| utc.starts().as_ms().abs_diff(at.as_ms()) <= DAY_MS);
-            (from > self.month() && is_near).then_some(()).ok_or(Refusal::Invalid(why))
-        };
-        if let Some(Some(next)) = change.next_plan.filter(|it| *it != user.next_plan.get()) {
-            next.plan.map(|plan| self.membership_plan(plan)).transpose()?;
-            check_start(next.from, next.starts_at, Invalid::NextPlanFrom)?;
+        if let Some(Some(next)) = change.next_plan
+            && Some(next) != user.next_plan.get()
+        {
+            if let Some(plan) = next.plan {
+                self.membership_plan(plan)?;
+            }
+            if !self.is_start_of_later_month(next.from, next.starts_at) {
+                return Err(Refusal::Invalid(Invalid::NextPlanFrom));
+            }
         }
-        if let Some(Some(next)) = change.next_team.filter(|it| *it != user.next_team.get()) {
-            next.team.map(|team| self.team(team)).transpose()?;
-            check_start(next.from, next.starts_at, Invalid::NextTeamFrom)?;
+
+        if let Some(Some(next)) = change.next_team.get()
+            && Some(next) != user.next_team.get()
+        {
+            if let Some(team) = next.team {
+                self.team(team)?;
+            }
+            if !self.is_start_of_later_month(next.from, next.starts_at) {
+                return Err(Refusal::Invalid(Invalid::NextTeamFrom));
+            }
             if next.is_manager && next.team.is_none() {
                 return Err(Refusal::Invalid(Invalid::ManagerWithoutTeam));
             }
@@ -90,61 +102,81 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// Whether a month is after the current one, and may begin at this time in some time zone.
+    fn is_start_of_later_month(&self, month: Month, at: Instant) -> bool {
+        let is_near =
+            in_utc(month).is_some_and(|utc| utc.starts().as_ms().abs_diff(at.as_ms()) <= DAY_MS);
+        month > self.month() && is_near
+    }
+
     pub(super) fn change_next_terms(&mut self, user: &mut User, change: &MembershipChange) {
-        if let Some(next) = change.next_plan.filter(|it| *it != user.next_plan.get()) {
-            self.mark_next_terms(
-                user,
-                user.next_plan.into_iter().chain(next).map(|it| it.from).min(),
-            );
+        if let Some(next) = change.next_plan
+            && next != user.next_plan.get()
+        {
+            let first_changed =
+                user.next_plan.into_iter().chain(next).map(|terms| terms.from).min();
+            self.mark_next_terms(user, first_changed);
             self.store_next_plan(user, next);
-            let plan = next.and_then(|it| it.plan);
-            let from = next.map(|it| it.from);
+
+            let plan = next.and_then(|next| next.plan);
+            let from = next.map(|next| next.from);
             self.note(AccountEvent::NextPlanSet { user: user.id, plan, from });
         }
-        if let Some(next) = change.next_team.filter(|it| *it != user.next_team.get()) {
-            self.mark_next_terms(
-                user,
-                user.next_team.into_iter().chain(next).map(|it| it.from).min(),
-            );
+
+        if let Some(next) = change.next_team.get()
+            && next != user.next_team.get()
+        {
+            let first_changed =
+                user.next_team.into_iter().chain(next).map(|terms| terms.from).min();
+            self.mark_next_terms(user, first_changed);
             self.store_next_team(user, next);
-            let team = next.and_then(|it| it.team);
-            let from = next.map(|it| it.from);
+
+            let team = next.and_then(|next| next.team);
+            let from = next.map(|next| next.from);
             self.note(AccountEvent::NextTeamSet { user: user.id, team, from });
         }
     }
 
     fn mark_next_terms(&mut self, user: &User, from: Option<Month>) {
-        if let Some(from) = from.filter(|_| user.status != UserStatus::Erased) {
+        if user.status != UserStatus::Erased
+            && let Some(from) = from
+        {
             self.mark_own_new_terms(user.id, from);
             self.retry_waits_of(user.id);
         }
     }
 
+    /// Replaces a user's next plan, with its timer and the plan's count of future members.
     fn store_next_plan(&mut self, user: &mut User, next: Option<NextPlan>) {
         let id = user.id.number();
         let timer = |next: NextPlan| Timer { due: next.starts_at, kind: TimerKind::NextPlan, id };
+
         if let Some(old) = std::mem::replace(&mut *user.next_plan, next) {
             self.disarm(timer(old));
-            self.change_plan(old.plan, |it| {
-                it.future_members =
-                    Added(it.future_members.map(|count| count - 1).filter(|count| *count > 0));
+            self.count_plan_members(old.plan, |plan| {
+                plan.future_members =
+                    Added(plan.future_members.map(|count| count - 1).filter(|count| *count > 0));
             });
         }
+
         if let Some(next) = next {
             self.arm(timer(next));
-            self.change_plan(next.plan, |it| *it.future_members.get_or_insert(0) += 1);
+            self.count_plan_members(next.plan, |plan| *plan.future_members.get_or_insert(0) += 1);
         }
     }
 
+    /// Replaces a user's next team, with its timer and the team's index of future members.
     fn store_next_team(&mut self, user: &mut User, next: Option<NextTeam>) {
         let id = user.id.number();
         let timer = |next: NextTeam| Timer { due: next.starts_at, kind: TimerKind::NextTeam, id };
+
         if let Some(old) = std::mem::replace(&mut *user.next_team, next) {
             self.disarm(timer(old));
             if let Some(team) = old.team {
                 keys::FUTURE_MEMBER.remove(self.store, (team, user.id));
             }
         }
+
         if let Some(next) = next {
             self.arm(timer(next));
             if let Some(team) = next.team {

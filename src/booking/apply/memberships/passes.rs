@@ -34,10 +34,13 @@ impl Applier<'_> {
         details: Option<PassDetails>,
     ) -> Result<Outcome, Refusal> {
         self.require_pass_giver()?;
-        let account = keys::USER.get(self.store, user);
-        account
-            .filter(|it| it.status != UserStatus::Erased)
-            .ok_or(Refusal::NotFound(RecordKind::User))?;
+        if keys::USER
+            .get(self.store, user)
+            .is_none_or(|account| account.status == UserStatus::Erased)
+        {
+            return Err(Refusal::NotFound(RecordKind::User));
+        }
+
         if allowance.amount == Some(0) || allowance::validate(&[allowance]).is_err() {
             return Err(Refusal::Invalid(Invalid::PassAmount));
         }
@@ -49,6 +52,7 @@ impl Applier<'_> {
         if keys::PASS.all_of(self.store, user).len() >= MAX_PASSES {
             return Err(full(MAX_PASSES));
         }
+
         let pass = Pass {
             id: PassId::assigned(self.stamp.index, self.ordinal()),
             user,
@@ -56,10 +60,11 @@ impl Applier<'_> {
             expires_on,
             used: 0,
             created_at: self.now(),
-            name: Added(details.as_ref().and_then(|it| it.name.clone())),
+            name: Added(details.as_ref().and_then(|details| details.name.clone())),
         };
         keys::PASS.save(self.store, &pass);
-        self.record_pass(&pass, details.map(|it| it.given_on));
+        self.record_pass(&pass, details.map(|details| details.given_on));
+
         self.note(AccountEvent::PassGiven { user, pass: pass.id });
         self.retry_waits_of(user);
         Ok(Outcome::Pass(pass))
@@ -69,12 +74,16 @@ impl Applier<'_> {
         self.require_pass_giver()?;
         let old =
             keys::PASS.get(self.store, (user, pass)).ok_or(Refusal::NotFound(RecordKind::Pass))?;
+
+        // A pass from before format 9 may have no record of its sale yet.
         self.record_pass(&old, None);
+
         // The date may not have ended everywhere, and an Undo must work on a pass for today.
         let is_new = self.now().ms_since(old.created_at) <= UNDO_TERMS_WITHIN_MS;
         if old.used == 0 && (is_new || old.expires_on.is_none_or(|last| self.today() <= last)) {
             self.take_sale_back(&old);
         }
+
         keys::PASS.delete(self.store, (user, pass));
         self.note(AccountEvent::PassRemoved { user, pass });
         Ok(Outcome::Done)

@@ -36,6 +36,7 @@ impl Applier<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
+
         let all = keys::MEMBERSHIP_PLAN.all(self.store);
         let old = match id {
             Some(id) => self.membership_plan(id)?,
@@ -54,33 +55,34 @@ impl Applier<'_> {
                 version: 0,
             },
         };
+
         check_version(expected_version, old.version)?;
         let mut plan = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
-        if all.iter().any(|it| it.id != plan.id && it.name == plan.name) {
+        if all.iter().any(|other| other.id != plan.id && other.name == plan.name) {
             return Err(Refusal::PlanNameTaken);
         }
-        if id.is_none() || plan != old {
-            plan.version += 1;
-            keys::MEMBERSHIP_PLAN.save(self.store, &plan);
-            self.note(AccountEvent::PlanSaved { plan: plan.id });
-            let is_in_use =
-                plan.members > 0 || plan.future_members.is_some() || self.is_default_plan(plan.id);
-            let [before, after] = [&old, &plan].map(|it| Grant::of_plan(it, self.stamp.format));
-            let has_new_charges = id.is_some()
-                && self.is_enabled(gate::HAS_ALLOWANCES)
-                && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
-            if is_in_use && has_new_charges {
-                self.resettle(
-                    AffectedUsers::Plan(Some(plan.id)),
-                    self.first_month_of_terms(),
-                    None,
-                );
-            }
-            if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
-                let plan = plan.id;
-                let after = None;
-                self.defer(&PendingWork::PlanChanged { plan, after });
-            }
+        if id.is_some() && plan == old {
+            return Ok(Outcome::MembershipPlan(plan));
+        }
+
+        plan.version += 1;
+        keys::MEMBERSHIP_PLAN.save(self.store, &plan);
+        self.note(AccountEvent::PlanSaved { plan: plan.id });
+
+        // Earlier months keep the old terms, and the members are charged anew by the new ones.
+        let is_in_use =
+            plan.members > 0 || plan.future_members.is_some() || self.is_default_plan(plan.id);
+        let before = Grant::of_plan(&old, self.stamp.format);
+        let after = Grant::of_plan(&plan, self.stamp.format);
+        let has_new_charges = id.is_some()
+            && self.is_enabled(gate::HAS_ALLOWANCES)
+            && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
+        if is_in_use && has_new_charges {
+            self.resettle(AffectedUsers::Plan(Some(plan.id)), self.first_month_of_terms(), None);
+        }
+
+        if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
+            self.defer(&PendingWork::PlanChanged { plan: plan.id, after: None });
         }
         Ok(Outcome::MembershipPlan(plan))
     }
@@ -88,10 +90,10 @@ impl Applier<'_> {
     /// Whether it is the default plan now or from the next month.
     fn is_default_plan(&self, id: MembershipPlanId) -> bool {
         let month = self.month();
-        keys::settings::read(self.store, |it| {
-            [month, Month::LAST].map(|month| it.default_plan_in(month))
-        })
-        .contains(&Some(id))
+        let defaults = keys::settings::read(self.store, |settings| {
+            [month, Month::LAST].map(|month| settings.default_plan_in(month))
+        });
+        defaults.contains(&Some(id))
     }
 
     pub(super) fn delete_plan(&mut self, id: MembershipPlanId) -> Result<Outcome, Refusal> {
@@ -104,12 +106,11 @@ impl Applier<'_> {
         if self.is_default_plan(id) {
             return Err(Refusal::PlanIsDefault);
         }
+
+        // The months in which it had members still need its terms.
         if self.is_enabled(gate::HAS_ALLOWANCES) {
-            keys::FORMER_PLAN.put(
-                self.store,
-                (id, Month::LAST),
-                &Grant::of_plan(&plan, self.stamp.format),
-            );
+            let grant = Grant::of_plan(&plan, self.stamp.format);
+            keys::FORMER_PLAN.put(self.store, (id, Month::LAST), &grant);
         }
         keys::MEMBERSHIP_PLAN.delete(self.store, id);
         self.note(AccountEvent::PlanDeleted { plan: id });

@@ -29,17 +29,19 @@ impl Applier<'_> {
         saved: &[SavedDay],
     ) {
         let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
-        for (allowance, cover, difference) in
-            self.settle_month((user, month), cause, saved).changes()
-        {
-            if let (AllowanceSource::Team(team), Cover::Included, ..0) =
-                (allowance.source, cover, difference)
+        let settlement = self.settle_month((user, month), cause, saved);
+
+        for (allowance, cover, difference) in settlement.changes() {
+            if let AllowanceSource::Team(team) = allowance.source
+                && cover == Cover::Included
+                && difference < 0
             {
                 let is_saved = is_by_date && self.saved_by_this_entry(user, month).is_some();
                 self.refunded.push(Refund {
                     team,
                     month,
-                    was_spent: is_by_date && self.has_at_most(team, month, allowance, -difference),
+                    was_spent: is_by_date
+                        && self.has_at_most_left(team, month, allowance, -difference),
                     change: is_saved.then_some((user, self.stamp.index)),
                 });
             }
@@ -47,19 +49,29 @@ impl Applier<'_> {
     }
 
     /// Whether no more than this is left of a team's allowance.
-    fn has_at_most(&self, team: TeamId, month: Month, key: AllowanceKey, quantity: i64) -> bool {
+    fn has_at_most_left(
+        &self,
+        team: TeamId,
+        month: Month,
+        key: AllowanceKey,
+        quantity: i64,
+    ) -> bool {
         let allowances =
-            team_grant(self.store, team, month).map_or_else(Vec::new, |it| it.allowances);
+            team_grant(self.store, team, month).map_or_else(Vec::new, |grant| grant.allowances);
         let mut all = balance::of_team(self.store, team, &allowances, month).into_iter();
-        all.any(|it| it.key() == key && it.left().is_some_and(|left| i64::from(left) <= quantity))
+        all.any(|balance| {
+            balance.key() == key && balance.left().is_some_and(|left| i64::from(left) <= quantity)
+        })
     }
 
     /// As [`Self::charge_marked`], and lets the members of a team use what it has got back.
     pub(in crate::apply) fn settle_marked(&mut self) {
         self.charge_marked();
+
         let mut refunds = std::mem::take(&mut self.refunded);
         refunds.sort_unstable();
         refunds.dedup();
+
         // What the team got back covers overage first. A colleague may be waiting for the rest.
         for refund @ Refund { team, month, .. } in refunds {
             let sum = keys::TEAM_MONTH.get(self.store, (month, team)).unwrap_or_default();
@@ -78,28 +90,34 @@ impl Applier<'_> {
         let Refund { team, month, .. } = refund;
         let mut users = BTreeSet::from_iter(keys::MEMBER_OF_TEAM.all_of(self.store, team));
         users.extend(keys::FUTURE_MEMBER.all_of(self.store, team));
-        users.extend(keys::FORMER_MEMBER.all_of(self.store, team).iter().map(|it| it.user));
-        users.retain(|it| Some(*it) > after);
+        users.extend(keys::FORMER_MEMBER.all_of(self.store, team).iter().map(|former| former.user));
+        users.retain(|user| Some(*user) > after);
+
         for user in users {
             if self.promotion.is_exhausted() {
                 return self.defer(&PendingWork::Refund { refund, after });
             }
             after = Some(user);
             self.promotion.spend_checks(1, 0);
+
             let days = balance::charged_days(self.store, user, month);
-            if days.iter().flat_map(|it| &it.charges).all(|it| it.cover == Cover::Included) {
+            if days
+                .iter()
+                .flat_map(|day| &day.charges)
+                .all(|charge| charge.cover == Cover::Included)
+            {
                 continue;
             }
+
             self.promotion.spend_checks(CHECKS_PER_MONTH, 0);
-            let change = refund.change.filter(|(changed, _)| *changed != user);
-            let before = change
-                .map(|it| (it, settlement::days_to_save(self.store, user, month, self.stamp)));
-            let has_changed = self
-                .settle_month((user, month), SettlementCause::Refund, &[])
-                .changes()
-                .next()
-                .is_some();
-            if let Some(((changed, index), days)) = before.filter(|_| has_changed) {
+            // The Undo of the change that freed the time also restores the days of the colleagues who take it over.
+            let to_save = refund.change.filter(|(changed, _)| *changed != user).map(|change| {
+                (change, settlement::days_to_save(self.store, user, month, self.stamp))
+            });
+            let settlement = self.settle_month((user, month), SettlementCause::Refund, &[]);
+            if let Some(((changed, index), days)) = to_save
+                && settlement.changes().next().is_some()
+            {
                 self.save_days(changed, month, index, &days);
             }
         }

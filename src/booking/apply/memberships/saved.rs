@@ -35,6 +35,7 @@ impl Applier<'_> {
         if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
+
         for month in CountedBooking::from(booking).months() {
             let is_settled = keys::SETTLED_MONTH.get(self.store, (month, booking.user)).is_some();
             let is_plain = || {
@@ -54,21 +55,22 @@ impl Applier<'_> {
         if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
+
         for month in CountedBooking::from(booking).months() {
             self.settle_undoing(
                 (booking.user, month),
                 SettlementCause::Booked(self.stamp.index),
-                |it| it.action == SavedAction::Cancellation(booking.id),
+                |change| change.action == SavedAction::Cancellation(booking.id),
             );
         }
     }
 
-    fn changes(&self, user: UserId, month: Month) -> Vec<SavedChange> {
+    fn saved_changes(&self, user: UserId, month: Month) -> Vec<SavedChange> {
         keys::RECENT_CHANGES.get(self.store, (user, month)).unwrap_or_default()
     }
 
     pub(super) fn saved_by_this_entry(&self, user: UserId, month: Month) -> Option<SavedChange> {
-        self.changes(user, month).pop().filter(|it| it.index == self.stamp.index)
+        self.saved_changes(user, month).pop().filter(|change| change.index == self.stamp.index)
     }
 
     /// Saves a member's month before this entry changes it.
@@ -82,17 +84,20 @@ impl Applier<'_> {
             return;
         }
         let days = settlement::days_to_save(self.store, user, month, self.stamp);
-        let Some(terms) = days.first().map(|it| it.terms.clone()) else {
+        let Some(terms) = days.first().map(|saved| saved.terms.clone()) else {
             return;
         };
-        let mut changes = self.changes(user, month);
+
+        let mut changes = self.saved_changes(user, month);
         let index = self.stamp.index;
         let at = self.now();
         if changes.len() == MAX_CHANGES {
-            keys::SAVED_DAY.delete_all_of(self.store, ((user, month), changes.remove(0).index));
+            let oldest = changes.remove(0);
+            keys::SAVED_DAY.delete_all_of(self.store, ((user, month), oldest.index));
         }
         changes.push(SavedChange { month, index, at, terms, action });
         keys::RECENT_CHANGES.put(self.store, (user, month), &changes);
+
         self.save_days(user, month, index, &days);
         self.arm(Timer {
             due: at.plus_ms(UNDO_TERMS_WITHIN_MS),
@@ -101,6 +106,8 @@ impl Applier<'_> {
         });
     }
 
+    /// Saves days under the change of a member's month at a log index. A day that is already saved
+    /// there stays as it is.
     pub(super) fn save_days(
         &mut self,
         changed: UserId,
@@ -108,10 +115,10 @@ impl Applier<'_> {
         index: u64,
         days: &[SavedDay],
     ) {
-        for it in days {
-            let key = (((changed, month), index), (it.user, (it.day.date, it.day.person)));
+        for saved in days {
+            let key = (((changed, month), index), (saved.user, (saved.day.date, saved.day.person)));
             if keys::SAVED_DAY.get(self.store, key).is_none() {
-                keys::SAVED_DAY.put(self.store, key, it);
+                keys::SAVED_DAY.put(self.store, key, saved);
             }
         }
     }
@@ -119,9 +126,9 @@ impl Applier<'_> {
     /// Settles a month after a change of its member's plan or team.
     pub(super) fn settle_new_terms(&mut self, (user, month): (UserId, Month)) {
         let terms = settlement::terms_by_history(self.store, user, month);
-        if self.saved_by_this_entry(user, month).is_none_or(|it| it.terms != terms) {
-            self.settle_undoing((user, month), SettlementCause::NewTerms, |it| {
-                it.action == SavedAction::NewTerms && it.terms == terms
+        if self.saved_by_this_entry(user, month).is_none_or(|change| change.terms != terms) {
+            self.settle_undoing((user, month), SettlementCause::NewTerms, |change| {
+                change.action == SavedAction::NewTerms && change.terms == terms
             });
         }
     }
@@ -133,20 +140,24 @@ impl Applier<'_> {
         cause: SettlementCause,
         is_undone: impl Fn(&SavedChange) -> bool,
     ) {
-        let undone = self.changes(user, month).into_iter().rfind(is_undone);
-        let saved = undone.map_or_else(Vec::new, |it| {
-            keys::SAVED_DAY.all_of(self.store, ((user, month), it.index))
+        let undone = self.saved_changes(user, month).into_iter().rfind(is_undone);
+        let saved = undone.map_or_else(Vec::new, |change| {
+            keys::SAVED_DAY.all_of(self.store, ((user, month), change.index))
         });
-        let (own, others): (Vec<_>, _) =
-            saved.chunk_by(|a, b| a.user == b.user).partition(|it| it[0].user == user);
+        let (own, others): (Vec<_>, _) = saved
+            .chunk_by(|day, next| day.user == next.user)
+            .partition(|days| days[0].user == user);
+
         // Colleagues give the team's time back first.
         for days in others {
-            let before = settlement::days_to_save(self.store, days[0].user, month, self.stamp);
+            let colleague = days[0].user;
+            let before = settlement::days_to_save(self.store, colleague, month, self.stamp);
             if self.saved_by_this_entry(user, month).is_some() {
                 self.save_days(user, month, self.stamp.index, &before);
             }
-            self.settle_and_refund((days[0].user, month), SettlementCause::Other, days);
+            self.settle_and_refund((colleague, month), SettlementCause::Other, days);
         }
+
         self.settle_and_refund((user, month), cause, own.first().copied().unwrap_or_default());
     }
 
@@ -154,7 +165,9 @@ impl Applier<'_> {
         let now = self.now();
         for mut changes in keys::RECENT_CHANGES.all_of(self.store, user) {
             let month = changes[0].month;
-            for old in changes.extract_if(.., |it| now.ms_since(it.at) >= UNDO_TERMS_WITHIN_MS) {
+            for old in
+                changes.extract_if(.., |change| now.ms_since(change.at) >= UNDO_TERMS_WITHIN_MS)
+            {
                 keys::SAVED_DAY.delete_all_of(self.store, ((user, month), old.index));
             }
             keys::RECENT_CHANGES.put_unless_default(self.store, (user, month), &changes);

@@ -17,25 +17,31 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// The outcome does not depend on whether the address has an account, unless that account is in the team.
+    /// Invites an address to the caller's team. The outcome does not depend on whether the address has an account, unless that account is in the team.
     pub(super) fn invite_to_team(&mut self, email: Email) -> Result<Outcome, Refusal> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
         let known = keys::USER_BY_EMAIL.get(self.store, &email);
         if known.is_some_and(|user| keys::MEMBER_OF_TEAM.contains(self.store, (team, user))) {
             return Err(Refusal::AlreadyInTeam);
         }
+
+        // The invitation replaces the team's earlier one to this address. If the address has too
+        // many, it replaces the oldest.
         let others = crate::query::team_invitations_to(self.store, &email);
-        let replaced = others.iter().find(|it| it.team == team);
+        let replaced = others.iter().find(|invitation| invitation.team == team);
         if replaced.is_none()
             && keys::INVITATION_OF_TEAM.all_of(self.store, team).len() >= MAX_TEAM_INVITATIONS
         {
             return Err(full(MAX_TEAM_INVITATIONS));
         }
-        if let Some(old) =
-            replaced.or(others.first().filter(|_| others.len() >= MAX_TEAM_INVITATIONS))
-        {
+        if let Some(old) = replaced {
             self.remove_team_invitation(old.id);
+        } else if others.len() >= MAX_TEAM_INVITATIONS
+            && let Some(oldest) = others.first()
+        {
+            self.remove_team_invitation(oldest.id);
         }
+
         let invitation = TeamInvitation {
             id: TeamInvitationId::assigned(self.stamp.index, self.ordinal()),
             team,
@@ -43,12 +49,14 @@ impl Applier<'_> {
             invited_by: self.caller()?.id,
             expires_at: self.now().plus_ms(TEAM_INVITATION_TTL_MS),
         };
+
         let mut ids =
             keys::TEAM_INVITATIONS_TO.get(self.store, &invitation.email).unwrap_or_default();
         ids.push(invitation.id);
         keys::TEAM_INVITATIONS_TO.put(self.store, &invitation.email, &ids);
         keys::TEAM_INVITATION.save(self.store, &invitation);
         keys::INVITATION_OF_TEAM.insert(self.store, (team, invitation.id));
+
         self.arm(expiry(&invitation));
         self.note(AccountEvent::TeamInvitationMade { team, invitation: invitation.id });
         Ok(Outcome::TeamInvitation(invitation))
@@ -62,16 +70,22 @@ impl Applier<'_> {
         if is_stranger(self.store, &user) {
             return Err(Refusal::EmailUnverified);
         }
-        let is_own = |it: &TeamInvitation| {
-            user.email.as_ref() == Some(&it.email) && it.is_open(self.store, self.now())
+
+        let is_own = |invitation: &TeamInvitation| {
+            user.email.as_ref() == Some(&invitation.email)
+                && invitation.is_open(self.store, self.now())
         };
-        let invitation = keys::TEAM_INVITATION.get(self.store, id).filter(is_own);
-        let invitation = invitation.ok_or(Refusal::NotFound(RecordKind::Invite))?;
+        let invitation = keys::TEAM_INVITATION
+            .get(self.store, id)
+            .filter(is_own)
+            .ok_or(Refusal::NotFound(RecordKind::Invite))?;
+
         // A member who could change teams at will could leave their allowances behind.
         let has_next_team = self.postponed().is_some() && user.next_team.is_some();
         if has_next_team || user.team().is_some_and(|own| own != invitation.team) {
             return Err(Refusal::AlreadyInTeam);
         }
+
         self.forget_team_invitation(&invitation);
         self.change_team(&mut user, Some(invitation.team));
         self.save_user(&mut user);
@@ -83,29 +97,34 @@ impl Applier<'_> {
         id: TeamInvitationId,
     ) -> Result<Outcome, Refusal> {
         let user = self.caller()?;
-        let may = |it: &TeamInvitation| {
-            managed_team(self.store, self.actor) == Some(it.team)
-                || user.email.as_ref() == Some(&it.email) && !is_stranger(self.store, &user)
+        let may_delete = |invitation: &TeamInvitation| {
+            managed_team(self.store, self.actor) == Some(invitation.team)
+                || (user.email.as_ref() == Some(&invitation.email)
+                    && !is_stranger(self.store, &user))
         };
-        keys::TEAM_INVITATION
-            .get(self.store, id)
-            .filter(may)
-            .ok_or(Refusal::NotFound(RecordKind::Invite))?;
+        if !keys::TEAM_INVITATION.get(self.store, id).as_ref().is_some_and(may_delete) {
+            return Err(Refusal::NotFound(RecordKind::Invite));
+        }
+
         self.remove_team_invitation(id);
         Ok(Outcome::Done)
     }
 
     pub(super) fn remove_from_team(&mut self, id: UserId) -> Result<Outcome, Refusal> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
-        let user = keys::USER.get(self.store, id).filter(|it| it.team() == Some(team));
-        let mut user = user.ok_or(Refusal::NotFound(RecordKind::User))?;
-        if user.team.is_some_and(|it| it.is_manager) {
+        let mut user = keys::USER
+            .get(self.store, id)
+            .filter(|user| user.team() == Some(team))
+            .ok_or(Refusal::NotFound(RecordKind::User))?;
+        if user.team.is_some_and(|membership| membership.is_manager) {
             return Err(Refusal::Forbidden);
         }
+
         // Staff may have chosen the member's next team.
         if self.postponed().is_some_and(|(next, _)| user.team_in(next) != Some(team)) {
             return Ok(Outcome::Done);
         }
+
         self.change_team(&mut user, None);
         self.save_user(&mut user);
         Ok(Outcome::Done)
@@ -129,7 +148,7 @@ impl Applier<'_> {
     /// An invitation ends when its user joins or leaves the team in another way, so that it cannot undo a removal.
     pub(super) fn withdraw_team_invitations_to(&mut self, user: &User, teams: [Option<TeamId>; 2]) {
         let invitations =
-            user.email.as_ref().map(|it| crate::query::team_invitations_to(self.store, it));
+            user.email.as_ref().map(|email| crate::query::team_invitations_to(self.store, email));
         for invitation in invitations.unwrap_or_default() {
             if teams.contains(&Some(invitation.team)) {
                 self.remove_team_invitation(invitation.id);
@@ -156,6 +175,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Deletes an invitation with its indexes and its timer, and records no event.
     fn forget_team_invitation(&mut self, invitation: &TeamInvitation) {
         let mut ids =
             keys::TEAM_INVITATIONS_TO.get(self.store, &invitation.email).unwrap_or_default();

@@ -38,6 +38,7 @@ impl Applier<'_> {
         expected_version: Option<u32>,
     ) -> Result<Team, Refusal> {
         self.require_admin()?;
+
         let count = keys::TEAM_COUNT.get_or_default(self.store);
         let old = match id {
             Some(id) => self.team(id)?,
@@ -51,6 +52,7 @@ impl Applier<'_> {
                 version: 0,
             },
         };
+
         check_version(expected_version, old.version)?;
         let mut team = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
         if keys::TEAM_BY_NAME.get(self.store, &team.name).is_some_and(|other| other != team.id) {
@@ -59,22 +61,26 @@ impl Applier<'_> {
         if id.is_some() && team == old {
             return Ok(team);
         }
+
         team.version += 1;
         keys::TEAM.save(self.store, &team);
         keys::TEAM_BY_NAME.delete(self.store, &old.name);
         keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
-        self.keep_zones(&old.zones, &team.zones);
+        self.count_teams_of_zones(&old.zones, &team.zones);
         self.note(AccountEvent::TeamSaved { team: team.id });
         if id.is_none() {
             keys::TEAM_COUNT.put(self.store, &(count + 1));
             self.begin_team_period(team.id);
             return Ok(team);
         }
+
         let has_new_charges =
             self.keep_grant(&keys::FORMER_TEAM, team.id, &old.clone().into(), &team.clone().into());
         if has_new_charges {
             self.resettle(AffectedUsers::Team(team.id), self.first_month_of_terms(), None);
         }
+
+        // A change of zones can free desks for anybody, and not only for the team's members.
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
         Ok(team)
     }
@@ -87,24 +93,30 @@ impl Applier<'_> {
         if members > 0 {
             return Err(Refusal::TeamInUse { members });
         }
+
         self.end_team_period(id);
         for invitation in keys::INVITATION_OF_TEAM.all_of(self.store, id) {
             self.remove_team_invitation(invitation);
         }
+
         keys::TEAM.delete(self.store, id);
         keys::TEAM_BY_NAME.delete(self.store, &team.name);
         let count = keys::TEAM_COUNT.get_or_default(self.store);
         keys::TEAM_COUNT.put(self.store, &(count - 1));
-        self.keep_zones(&team.zones, &BTreeSet::new());
+        self.count_teams_of_zones(&team.zones, &BTreeSet::new());
         if !team.zones.is_empty() {
             self.retry_waits_later(None);
         }
+
+        // The months in which it had members still need its allowances.
         keys::FORMER_TEAM.put(self.store, (id, Month::LAST), &team.into());
         self.note(AccountEvent::TeamDeleted { team: id });
         Ok(Outcome::Done)
     }
 
-    fn keep_zones(&mut self, old: &BTreeSet<ZoneId>, new: &BTreeSet<ZoneId>) {
+    /// Updates how many teams each zone is kept for, once a team has the `new` zones instead of
+    /// the `old`.
+    fn count_teams_of_zones(&mut self, old: &BTreeSet<ZoneId>, new: &BTreeSet<ZoneId>) {
         for zone in old.symmetric_difference(new) {
             let teams = keys::TEAMS_OF_ZONE.get(self.store, zone).unwrap_or(0);
             let teams = if new.contains(zone) { teams + 1 } else { teams - 1 };
@@ -123,6 +135,7 @@ impl Applier<'_> {
         self.set_team_from(user, team, is_manager, self.month());
     }
 
+    /// As [`Self::set_team`], with the new terms from a given month on.
     pub(super) fn set_team_from(
         &mut self,
         user: &mut User,
@@ -131,40 +144,53 @@ impl Applier<'_> {
         from: Month,
     ) {
         let old = user.team.get();
-        let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
-        let kept = old.filter(|it| Some(it.team) == team);
+        let kept = old.filter(|membership| Some(membership.team) == team);
         let new = team.map(|team| TeamMembership {
-            is_manager: is_manager.unwrap_or(kept.is_some_and(|it| it.is_manager)),
+            is_manager: is_manager.unwrap_or(kept.is_some_and(|membership| membership.is_manager)),
             ..kept.unwrap_or_else(|| self.joining(user.id, team))
         });
         if new == old {
             return;
         }
-        if let Some(old) = old.filter(|it| it.is_manager) {
+
+        if let Some(old) = old
+            && old.is_manager
+        {
             self.withdraw_team_invitations_by(user.id, old.team);
         }
         if kept.is_none() {
-            self.begin_new_terms(user, from);
-            self.withdraw_team_invitations_to(user, [user.team(), team]);
+            self.move_between_teams(user, team, from);
+        }
+
+        user.team = Added(new);
+        let is_manager = new.is_some_and(|membership| membership.is_manager);
+        self.note(AccountEvent::TeamSet { user: user.id, team, is_manager });
+    }
+
+    /// Records that a user leaves their team, joins `new`, or both. Call this before the account has the new team.
+    fn move_between_teams(&mut self, user: &User, new: Option<TeamId>, from: Month) {
+        let old = user.team.get();
+        let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
+
+        self.begin_new_terms(user, from);
+        self.withdraw_team_invitations_to(user, [user.team(), new]);
+        if is_by_date {
+            self.record_leaving(user.id, old, new, from);
+        }
+
+        if let Some(old) = old {
+            keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
+            self.count_team_members(old.team, |members| members - 1);
             if is_by_date {
-                self.record_leaving(user.id, old, team, from);
-            }
-            if let Some(old) = old {
-                keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
-                self.count_team_members(old.team, |members| members - 1);
-                if is_by_date {
-                    let former = FormerMember { user: user.id, ended: Some((old, self.now())) };
-                    keys::FORMER_MEMBER.put(self.store, (old.team, user.id), &former);
-                }
-            }
-            if let Some(team) = team {
-                keys::MEMBER_OF_TEAM.insert(self.store, (team, user.id));
-                self.count_team_members(team, |members| members + 1);
+                let former = FormerMember { user: user.id, ended: Some((old, self.now())) };
+                keys::FORMER_MEMBER.put(self.store, (old.team, user.id), &former);
             }
         }
-        user.team = Added(new);
-        let is_manager = new.is_some_and(|it| it.is_manager);
-        self.note(AccountEvent::TeamSet { user: user.id, team, is_manager });
+
+        if let Some(team) = new {
+            keys::MEMBER_OF_TEAM.insert(self.store, (team, user.id));
+            self.count_team_members(team, |members| members + 1);
+        }
     }
 
     /// Keeps the list of the teams that a user has left in a month. Going back at once takes the entry off it.
@@ -179,26 +205,30 @@ impl Applier<'_> {
         let is_recent = |at| now.ms_since(at) <= UNDO_TERMS_WITHIN_MS;
         let mut left = keys::LEFT_TEAMS.get(self.store, (month, user)).unwrap_or_default();
         left.retain(|(team, at)| Some(*team) != new || !is_recent(*at));
-        left.extend(old.filter(|it| !is_recent(it.joined_at)).map(|it| (it.team, now)));
+        left.extend(
+            old.filter(|membership| !is_recent(membership.joined_at))
+                .map(|membership| (membership.team, now)),
+        );
         keys::LEFT_TEAMS.put_unless_default(self.store, (month, user), &left);
     }
 
     /// A new membership, or the one that has just ended by mistake.
     fn joining(&self, user: UserId, team: TeamId) -> TeamMembership {
         let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
-        let former =
-            is_by_date.then(|| keys::FORMER_MEMBER.get(self.store, (team, user))?.ended).flatten();
-        let resumed =
-            former.filter(|(_, left_at)| self.now().ms_since(*left_at) <= UNDO_TERMS_WITHIN_MS);
-        resumed.map_or(
-            TeamMembership {
-                team,
-                is_manager: false,
-                joined_at: self.now(),
-                joined_index: Added(is_by_date.then_some(self.stamp.index)),
-            },
-            |(it, _)| it,
-        )
+        if is_by_date
+            && let Some(former) = keys::FORMER_MEMBER.get(self.store, (team, user))
+            && let Some((membership, left_at)) = former.ended
+            && self.now().ms_since(left_at) <= UNDO_TERMS_WITHIN_MS
+        {
+            return membership;
+        }
+
+        TeamMembership {
+            team,
+            is_manager: false,
+            joined_at: self.now(),
+            joined_index: Added(is_by_date.then_some(self.stamp.index)),
+        }
     }
 
     fn count_team_members(&mut self, id: TeamId, change: fn(u32) -> u32) {

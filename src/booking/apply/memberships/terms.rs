@@ -24,23 +24,28 @@ use crate::{
 impl Applier<'_> {
     /// The earliest month whose terms can still change.
     pub(in crate::apply) fn month(&self) -> Month {
+        // Only the proposer knows the time zones. Its month counts if that is the month within a day of now.
         let now = self.now();
         let possible =
             Month::in_utc_at(now.minus_ms(DAY_MS))..=Month::in_utc_at(now.plus_ms(DAY_MS));
-        let proposed = self.proposed_month.filter(|it| possible.contains(it));
+        let proposed = self.proposed_month.filter(|month| possible.contains(month));
         let month = proposed.unwrap_or_else(|| Month::in_utc_at(now));
         if !self.is_enabled(gate::KEEPS_TERMS_BY_MONTH) {
             return month;
         }
+
+        // The terms of a month that is closed, or being closed, do not change.
         let months = ClosedMonths::get(self.store);
-        month.max(months.closing.map_or(months.first_open(), |it| it.until.next()))
+        month.max(months.closing.map_or(months.first_open(), |closing| closing.until.next()))
     }
 
     /// The latest date that has begun in any space, or else the date in UTC.
     pub(in crate::apply) fn today(&self) -> LocalDate {
         let day = self.now().day().number();
-        let proposed =
-            self.timing.map(|it| it.today).filter(|it| it.days_since_epoch().abs_diff(day) <= 1);
+        let proposed = self
+            .timing
+            .map(|calendar| calendar.today)
+            .filter(|date| date.days_since_epoch().abs_diff(day) <= 1);
         proposed.or(LocalDate::from_days(day)).expect("the cluster's time is within the calendar")
     }
 
@@ -58,7 +63,11 @@ impl Applier<'_> {
             history.keep_before(self.store, id, month, old);
             return !old.charges_like(new);
         }
+
         history.keep_last_month(self.store, id, month, old.clone());
+
+        // The current month keeps its terms if the new ones are postponed, or if the change leaves
+        // allowances and kinds alone.
         let mut in_force = history.get(self.store, (id, month)).unwrap_or_else(|| old.clone());
         in_force.name = new.name.clone();
         let is_kept = self.postponed().is_some() || in_force.take_other_changes(old, new);
@@ -104,16 +113,18 @@ impl Applier<'_> {
         if old == plan {
             return false;
         }
+
         self.begin_new_terms(user, from);
         self.record_plan_change(user, plan, from);
         user.plan = Added(plan);
-        self.change_plan(old, |it| it.members -= 1);
-        self.change_plan(plan, |it| it.members += 1);
+        self.count_plan_members(old, |plan| plan.members -= 1);
+        self.count_plan_members(plan, |plan| plan.members += 1);
         self.note(AccountEvent::PlanSet { user: user.id, plan });
         true
     }
 
-    pub(super) fn change_plan(
+    /// Changes a plan's numbers of members, if there is a plan. Its version stays.
+    pub(super) fn count_plan_members(
         &mut self,
         plan: Option<MembershipPlanId>,
         change: fn(&mut MembershipPlan),
@@ -131,7 +142,9 @@ impl Applier<'_> {
         change: &MembershipChange,
     ) -> Result<(), Refusal> {
         let team = change.team.unwrap_or(user.team());
-        team.map(|team| self.team(team)).transpose()?;
+        if let Some(team) = team {
+            self.team(team)?;
+        }
         if change.manages_team == Some(true) && team.is_none() {
             return Err(Refusal::Invalid(Invalid::ManagerWithoutTeam));
         }
@@ -165,6 +178,7 @@ impl Applier<'_> {
         } else {
             history.keep_before(self.store, UserId::NOBODY, month, &(old, None));
         }
+
         self.resettle(AffectedUsers::Plan(None), self.first_month_of_terms(), None);
         self.retry_waits_later(None);
     }
