@@ -46,6 +46,7 @@ impl ClosedMonths {
     }
 
     #[must_use]
+    /// Whether a month is closed.
     pub fn has(self, month: Month) -> bool {
         Some(month) <= self.last
     }
@@ -60,17 +61,19 @@ pub fn closed_at(store: &dyn Store, month: Month) -> Option<Instant> {
 #[must_use]
 pub fn first_to_close(store: &dyn Store) -> Option<Month> {
     let from = ClosedMonths::get(store).first_open();
-    let of_accounts = keys::USER.list(store, None, 1).pop().map(|it| {
+    let of_accounts = keys::USER.list(store, None, 1).pop().map(|user| {
         // A pass may have been given where the month had not begun.
-        it.first_month().min(Month::in_utc_at(it.created_at.minus_ms(crate::instant::DAY_MS)))
+        user.first_month().min(Month::in_utc_at(user.created_at.minus_ms(crate::instant::DAY_MS)))
     });
-    let of_teams = keys::TEAM_PERIOD.all(store).into_iter().flatten().map(|it| it.first);
+    let of_teams = keys::TEAM_PERIOD.all(store).into_iter().flatten().map(|period| period.first);
+
     // A booking can reach into the month after its own.
     let before = from.previous().unwrap_or(from);
     let spaces = keys::SPACE.all(store).into_iter();
     let of_bookings =
-        spaces.filter_map(|it| keys::desk_scan::first_month_from(store, it.id, before));
+        spaces.filter_map(|space| keys::desk_scan::first_month_from(store, space.id, before));
     let of_corrections = keys::CHANGED_MONTH.list(store, None, 1).pop().map(|(_, month)| month);
+
     let first = of_teams.chain(of_accounts).chain(of_bookings).chain(of_corrections).min()?;
     Some(first.max(from))
 }
@@ -84,17 +87,29 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
     let member = |after: Option<UserId>| {
         keys::USER.entries(store, after, 1).pop().map(|(id, _)| Payer::Member(id))
     };
+
+    // A customer has lines by a booking in the month, by a correction that is due, or by stored
+    // lines.
     let customer = |after: Option<CustomerId>| {
-        let past = after.map(|it| (it, BookingId::from_number(u64::MAX)));
-        let booked = keys::BOOKING_OF_CUSTOMER.list_of(store, month, past, 1).pop();
-        let past = after.map_or(Payer::Member(UserId::from_number(u64::MAX)), Payer::Customer);
-        let changed = keys::CHANGED_MONTH.list(store, Some((past, Month::LAST)), 1).pop();
-        let closed = keys::CLOSED_PAYER.list_of(store, month, Some(past), 1).pop();
-        [booked.map(Payer::Customer), changed.map(|it| it.0), closed.map(|it| it.payer)]
-            .into_iter()
-            .flatten()
-            .min()
+        let last_booking = after.map(|id| (id, BookingId::from_number(u64::MAX)));
+        let booked = keys::BOOKING_OF_CUSTOMER.list_of(store, month, last_booking, 1).pop();
+
+        // Customers sort after all members.
+        let last_payer =
+            after.map_or(Payer::Member(UserId::from_number(u64::MAX)), Payer::Customer);
+        let changed = keys::CHANGED_MONTH.list(store, Some((last_payer, Month::LAST)), 1).pop();
+        let closed = keys::CLOSED_PAYER.list_of(store, month, Some(last_payer), 1).pop();
+
+        [
+            booked.map(Payer::Customer),
+            changed.map(|(payer, _)| payer),
+            closed.map(|stored| stored.payer),
+        ]
+        .into_iter()
+        .flatten()
+        .min()
     };
+
     match after {
         None => team(None).or_else(|| member(None)).or_else(|| customer(None)),
         Some(Payer::Team(id)) => team(Some(id)).or_else(|| member(None)).or_else(|| customer(None)),
@@ -113,6 +128,7 @@ pub fn payer_month(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMo
         stored.lines = keys::CLOSED_LINE.all_of(view.store, (month, payer));
         return Some(stored);
     }
+
     if months.has(month) {
         None
     } else if month == months.first_open() {
@@ -122,17 +138,23 @@ pub fn payer_month(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMo
     }
 }
 
+/// A payer's lines now, followed by the corrections of the earlier months that are marked as
+/// changed.
 pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
-    let changed = keys::CHANGED_MONTH.all_of(view.store, payer).into_iter();
-    let closed = changed.map(|(_, it)| it).filter(|it| *it < month);
-    let corrections = Vec::from_iter(closed.flat_map(|it| corrections(view, payer, it)));
+    let changed = keys::CHANGED_MONTH
+        .all_of(view.store, payer)
+        .into_iter()
+        .map(|(_, changed)| changed)
+        .filter(|changed| *changed < month);
+    let corrections = Vec::from_iter(changed.flat_map(|changed| corrections(view, payer, changed)));
     let own = lines_now(view, payer, month);
     if corrections.is_empty() {
         return own;
     }
+
     let mut own = own.unwrap_or_else(|| PayerMonth {
         team: match payer {
-            Payer::Team(id) => team::allowances(view.store, id, month).and_then(|it| it.team),
+            Payer::Team(id) => team::allowances(view.store, id, month).and_then(|found| found.team),
             _ => None,
         },
         ..PayerMonth::empty(payer)
@@ -149,14 +171,18 @@ fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     }
 }
 
-/// The difference between a closed month's lines now and all that was invoiced for it. What is sold by the month cannot change.
+/// The difference between a closed month's lines now and all that was invoiced for it. Lines that are counted in months, such as a plan, are never corrected.
 fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
-    let now = lines_now(view, payer, month).into_iter().flat_map(|it| it.lines);
-    let stored = keys::CLOSED_LINE.all_of(view.store, (month, payer)).into_iter();
-    let stored = stored.filter(|it| it.corrects.is_none());
+    let now = lines_now(view, payer, month).into_iter().flat_map(|found| found.lines);
+    // The corrections among its stored lines belong to earlier months.
+    let stored = keys::CLOSED_LINE
+        .all_of(view.store, (month, payer))
+        .into_iter()
+        .filter(|line| line.corrects.is_none());
     let invoiced = stored.chain(keys::CORRECTION.all_of(view.store, (month, payer)));
+
     let mut sums = BTreeMap::new();
-    for (sign, line) in now.map(|it| (1, it)).chain(invoiced.map(|it| (-1, it))) {
+    for (sign, line) in now.map(|line| (1, line)).chain(invoiced.map(|line| (-1, line))) {
         if line.unit.is_none() {
             continue;
         }
@@ -165,12 +191,18 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         let key = (line.item, line.kinds, line.unit);
         let sum =
             sums.entry(key).or_insert(Line { used: 0, overage: 0, corrects: Some(month), ..line });
-        (sum.used, sum.overage) = (sum.used + used, sum.overage + overage);
+        sum.used += used;
+        sum.overage += overage;
     }
-    let changed = sums.into_values().filter(|it| (it.used, it.overage) != (0, 0));
+
+    // Only a pass that was given shows an amount, which takes the sign of the correction.
+    let changed = sums.into_values().filter(|line| (line.used, line.overage) != (0, 0));
     let with_amount = |line: Line| {
-        let of_pass = line.included.filter(|_| matches!(line.item, Item::PassGiven(_)));
-        Line { included: of_pass.map(|it| it.abs() * line.used), ..line }
+        let included = match line.item {
+            Item::PassGiven(_) => line.included.map(|amount| amount.abs() * line.used),
+            _ => None,
+        };
+        Line { included, ..line }
     };
     changed.map(with_amount).collect()
 }
@@ -178,14 +210,18 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
 /// Deletes the stored lines of this month and later ones, for a cluster whose time is set back. Their corrections are due again.
 pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
     let old = ClosedMonths::get(store);
-    let Some(last) = old.closing.map(|it| it.until).max(old.last).filter(|it| *it >= first) else {
+    let last = old.closing.map(|closing| closing.until).max(old.last);
+    let Some(last) = last.filter(|month| *month >= first) else {
         return;
     };
     let first = first.min(old.first_open());
-    if let Some(previous) = first.previous().filter(|it| old.has(*it)) {
+
+    // A month without a time was closed with the next one that has one, whose time may be deleted below.
+    if let Some(previous) = first.previous().filter(|month| old.has(*month)) {
         let at = closed_at(store, previous).expect("a closed month has its time");
         keys::CLOSED_AT.put(store, ((), previous), &at);
     }
+
     for month in (first.number()..=last.number()).map(Month::from_number) {
         for PayerMonth { payer, .. } in keys::CLOSED_PAYER.all_of(store, month) {
             for (number, line) in keys::CLOSED_LINE.all_entries_of(store, (month, payer)) {
@@ -195,21 +231,24 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
                     keys::CHANGED_MONTH.put(store, (payer, corrected), &(payer, corrected));
                 }
             }
+
             keys::CLOSED_LINE.delete_all_of(store, (month, payer));
             if let Payer::Member(user) = payer {
                 keys::INVOICE_NAME.delete(store, (user, month));
             }
         }
+
         keys::CLOSED_PAYER.delete_all_of(store, month);
         keys::CLOSED_AT.delete(store, ((), month));
     }
-    let last = first.previous().filter(|it| old.has(*it));
+
+    let last = first.previous().filter(|month| old.has(*month));
     keys::CLOSED_MONTHS.put(store, &ClosedMonths { last, closing: None });
 }
 
 /// The number of a correction among those of the month that it corrects, from its month and its number there.
 pub(crate) fn correction_number(month: Month, line: u64) -> u64 {
-    u64::from(month.number()) << u32::BITS | line
+    (u64::from(month.number()) << u32::BITS) | line
 }
 
 /// The time of the bookings that became anonymous before format 9, which is no member's.

@@ -27,18 +27,20 @@ pub(crate) struct Customer {
     pub(crate) last_month: Month,
 }
 
+/// The key by which a customer is found from their name and address.
 pub(crate) fn key_of(person: &Guest) -> [u8; 32] {
     blake3::derive_key("mesto 2026 outside customer", &codec::encode(person))
 }
 
 pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<PayerMonth> {
     let ids = keys::BOOKING_OF_CUSTOMER.last_parts_of(view.store, month, id);
-    let bookings =
-        Vec::from_iter(ids.into_iter().filter_map(|it| keys::BOOKING.get(view.store, it)));
+    let bookings = Vec::from_iter(
+        ids.into_iter().filter_map(|booking| keys::BOOKING.get(view.store, booking)),
+    );
     lines_of(view, id, month, &bookings)
 }
 
-/// `None` if none of these bookings has time in the month. A request that waits for approval is booked time, but has no line yet.
+/// A customer's lines for these bookings; `None` if none of them has time in the month. A request that waits for approval is booked time, but has no line yet.
 #[must_use]
 pub fn lines_of(
     view: View<'_>,
@@ -47,12 +49,14 @@ pub fn lines_of(
     bookings: &[Booking],
 ) -> Option<PayerMonth> {
     let time = |has_requests: bool| {
-        let counts = |it: &&Booking| it.is_active() && (has_requests || !it.is_pending());
+        let counts =
+            |booking: &&Booking| booking.is_active() && (has_requests || !booking.is_pending());
         let booked = bookings.iter().filter(counts).map(CountedBooking::from).collect();
         Used::of(&parts(booked, month, view.format), view.now)
     };
     let used = time(true);
     let sold = time(false);
+
     let line = |kind| Line::of_minutes(Item::OutsideGuest, kind, sold.booked_minutes(kind, true));
     let lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
     (!used.is_empty()).then(|| PayerMonth { used, lines, ..PayerMonth::empty(Payer::Customer(id)) })

@@ -16,7 +16,7 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// In the order of a statement.
+/// The recipient of an invoice. Payers sort in the order of a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Payer {
     Team(TeamId),
@@ -34,7 +34,7 @@ impl fmt::Display for Payer {
     }
 }
 
-/// Whom to send an invoice to. It is empty for a team, and once it is erased.
+/// The name and address for an invoice. It is empty for a team, and once it is erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
     pub name: Option<DisplayName>,
@@ -66,7 +66,7 @@ impl PayerMonth {
 
     /// The lines to invoice.
     pub fn invoiced(&self) -> impl Iterator<Item = &Line> {
-        self.lines.iter().filter(|it| !matches!(it.item, Item::TeamShare(_)))
+        self.lines.iter().filter(|line| !matches!(line.item, Item::TeamShare(_)))
     }
 }
 
@@ -139,13 +139,13 @@ impl Line {
     /// A quantity in hundredths of its unit, rounded alike on both sides of zero.
     #[must_use]
     pub fn hundredths(&self, quantity: i64) -> i64 {
-        let scale = self.unit.map_or(1, |it| i64::from(it.scale()));
+        let scale = self.unit.map_or(1, |unit| i64::from(unit.scale()));
         quantity.signum() * ((quantity.abs() * 100 + scale / 2) / scale)
     }
 
-    /// `None` without any.
+    /// A line for some minutes of one kind; `None` if there are none.
     pub(crate) fn of_minutes(item: Item, kind: DeskKind, minutes: u64) -> Option<Line> {
-        let used = i64::try_from(minutes).ok().filter(|it| *it > 0)?;
+        let used = i64::try_from(minutes).ok().filter(|used| *used > 0)?;
         Some(Line::new(item, DeskKinds::from_iter([kind]), Some(Unit::Hours), used))
     }
 
@@ -164,17 +164,18 @@ impl Line {
         allowances: &[Allowance],
         item: impl Fn(AllowanceSource) -> Item,
     ) -> Vec<Line> {
-        let own = allowances.iter().map(|it| AllowanceKey::of(owner, it));
+        let own = allowances.iter().map(|allowance| AllowanceKey::of(owner, allowance));
         let mut keys = Vec::from_iter(charges.keys().map(|(key, _)| *key).chain(own));
         keys.sort_unstable();
         keys.dedup();
+
         let line = |key: AllowanceKey| {
-            let of = |cover| i64::from(charges.get(&(key, cover)).copied().unwrap_or(0));
-            let own = allowances.iter().find(|it| AllowanceKey::of(owner, it) == key);
+            let charged = |cover| i64::from(charges.get(&(key, cover)).copied().unwrap_or(0));
+            let own = allowances.iter().find(|allowance| AllowanceKey::of(owner, allowance) == key);
             Line {
                 included: own.and_then(Allowance::quantity).map(i64::from),
-                overage: of(Cover::Overage) + of(Cover::Excess),
-                ..Line::new(item(key.source), key.kinds, Some(key.unit), of(Cover::Included))
+                overage: charged(Cover::Overage) + charged(Cover::Excess),
+                ..Line::new(item(key.source), key.kinds, Some(key.unit), charged(Cover::Included))
             }
         };
         keys.into_iter().map(line).collect()
@@ -192,7 +193,7 @@ impl Overage {
     /// The overage of the lines' own month, without corrections.
     pub fn of<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Overage {
         let mut sum = Overage::default();
-        for line in lines.into_iter().filter(|it| it.corrects.is_none()) {
+        for line in lines.into_iter().filter(|line| line.corrects.is_none()) {
             match line.unit {
                 Some(Unit::Days) => sum.days += line.overage.unsigned_abs(),
                 _ => sum.minutes += line.overage.unsigned_abs(),

@@ -8,9 +8,11 @@ use crate::{
 
 /// Whether the lines of a month still keep the names of erased payers.
 pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {
-    let days = keys::settings::read(view.store, |it| it.invoice_names_days.get());
-    let both = days.filter(|it| *it > 0).zip(in_utc(month));
-    both.is_some_and(|(days, utc)| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
+    let days = keys::settings::read(view.store, |settings| settings.invoice_names_days.get());
+    let Some(days) = days.filter(|days| *days > 0) else {
+        return false;
+    };
+    in_utc(month).is_some_and(|utc| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
 }
 
 /// Whether one of a customer's bookings still names them.
@@ -20,21 +22,29 @@ pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
 
 /// The payer's name and address for these lines of a month. A correction may have them from the month that it corrects.
 #[must_use]
-pub fn contact(view: View<'_>, month: Month, of: &PayerMonth) -> Contact {
-    let corrected = of.lines.iter().filter_map(|it| it.corrects);
-    let mut kept = std::iter::once(month).chain(corrected).filter(|it| are_kept(view, *it));
-    let found = match of.payer {
-        Payer::Team(_) => None,
+pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contact {
+    let corrected = payer_month.lines.iter().filter_map(|line| line.corrects);
+    let mut kept_months =
+        std::iter::once(month).chain(corrected).filter(|month| are_kept(view, *month));
+
+    match payer_month.payer {
+        Payer::Team(_) => Contact::default(),
         Payer::Member(id) => {
-            let stored = |month| keys::INVOICE_NAME.get(view.store, (id, month)).map(|(_, it)| it);
-            match keys::USER.get(view.store, id).filter(|it| it.status != UserStatus::Erased) {
-                Some(user) => stored(month).or_else(|| Some(Contact::from(&user))),
-                None => kept.find_map(stored),
+            let stored =
+                |month| keys::INVOICE_NAME.get(view.store, (id, month)).map(|(_, contact)| contact);
+            match keys::USER.get(view.store, id).filter(|user| user.status != UserStatus::Erased) {
+                Some(user) => stored(month).unwrap_or_else(|| Contact::from(&user)),
+                None => kept_months.find_map(stored).unwrap_or_default(),
             }
         }
-        Payer::Customer(id) => (keys::CUSTOMER.get(view.store, id))
-            .filter(|_| is_named(view.store, id) || kept.next().is_some())
-            .map(|it| Contact { name: Some(it.person.name), email: it.person.email }),
-    };
-    found.unwrap_or_default()
+        Payer::Customer(id) => {
+            if let Some(customer) = keys::CUSTOMER.get(view.store, id)
+                && (is_named(view.store, id) || kept_months.next().is_some())
+            {
+                Contact { name: Some(customer.person.name), email: customer.person.email }
+            } else {
+                Contact::default()
+            }
+        }
+    }
 }

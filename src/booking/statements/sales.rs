@@ -28,11 +28,13 @@ impl SoldPass {
         let allowance = self.pass.allowance;
         let mut line =
             Line::new(Item::PassGiven(self.pass.id), allowance.kinds, Some(allowance.unit), 1);
-        (line.included, line.from) = (allowance.quantity().map(i64::from), Some(self.date));
+        line.included = allowance.quantity().map(i64::from);
+        line.from = Some(self.date);
         self.describe(&mut line);
         line
     }
 
+    /// Adds the pass's name and last date to a line about it.
     pub(crate) fn describe(&self, line: &mut Line) {
         line.until = self.pass.expires_on;
         line.note = self.pass.name.cloned().map(String::from);
@@ -55,8 +57,9 @@ impl SalesPeriod {
 
     /// Its line for a month that it touches.
     pub(crate) fn line(self, item: Item, month: Month) -> Option<Line> {
-        let within = |date: Option<LocalDate>| date.filter(|it| Month::of(*it) == month);
-        let touches = self.first <= month && self.until.is_none_or(|it| month <= Month::of(it));
+        let within = |date: Option<LocalDate>| date.filter(|date| Month::of(*date) == month);
+        let touches =
+            self.first <= month && self.until.is_none_or(|until| month <= Month::of(until));
         touches.then(|| Line {
             from: within(self.from),
             until: within(self.until),
@@ -77,9 +80,9 @@ pub(crate) struct AssignmentPeriod {
     pub(crate) changed_at: Instant,
 }
 
-/// An archived desk stays assigned, but is not invoiced.
+/// Whether a desk or its space is archived. Such a desk stays assigned, but is not invoiced.
 pub(crate) fn is_archived(store: &dyn Store, desk: &Desk) -> bool {
-    desk.is_archived() || keys::SPACE.get(store, desk.space).is_none_or(|it| it.is_archived())
+    desk.is_archived() || keys::SPACE.get(store, desk.space).is_none_or(|space| space.is_archived())
 }
 
 /// The changes of a member's own plan within a month.
@@ -114,6 +117,6 @@ pub fn next_step(store: &dyn Store) -> Option<UserId> {
 #[must_use]
 pub fn unrecorded_passes(store: &dyn Store, user: UserId) -> Vec<Pass> {
     let mut passes = keys::PASS.all_of(store, user);
-    passes.retain(|it| keys::SOLD_PASS.get(store, (user, it.id)).is_none());
+    passes.retain(|pass| keys::SOLD_PASS.get(store, (user, pass.id)).is_none());
     passes
 }

@@ -9,14 +9,15 @@ use crate::{
     store::Store,
 };
 
-/// `None` if the team is not known to have existed then, and has no charges.
+/// A team's lines; `None` if the team is not known to have existed then, and has no charges.
 #[must_use]
 pub fn lines_now(store: &dyn Store, team: TeamId, month: Month) -> Option<PayerMonth> {
     let period = keys::TEAM_PERIOD.get(store, team).flatten();
-    let own = period.and_then(|it| it.line(Item::Team, month));
+    let own = period.and_then(|period| period.line(Item::Team, month));
     if own.is_none() && keys::TEAM_MONTH.get(store, (month, team)).is_none() {
         return None;
     }
+
     let mut found = allowances(store, team, month)?;
     found.lines.splice(0..0, own);
     Some(found)

@@ -22,7 +22,7 @@ impl Used {
     /// The figures of one payer's parts in one month, without no-shows.
     #[must_use]
     pub fn of(parts: &[ChargedPart], now: Instant) -> Used {
-        let held = parts.iter().filter(|it| it.booking.released_index.is_none());
+        let held = parts.iter().filter(|part| part.booking.released_index.is_none());
         Used::with_no_shows(held, now)
     }
 
@@ -33,16 +33,19 @@ impl Used {
         now: Instant,
     ) -> Used {
         let now = now.minus_ms(now.as_ms() % MINUTE_MS);
+
         let mut used = Used::default();
-        let mut dates = [0_u32; DeskKind::ALL.len()];
+        let mut date_bits = [0_u32; DeskKind::ALL.len()];
         for ChargedPart { booking, date, interval } in parts {
             let kind = booking.kind as usize;
             let whose = usize::from(booking.is_guest);
             let past_ms = now.ms_since(interval.starts()).min(interval.length_ms());
             used.0[kind].past_ms[whose] += past_ms;
             used.0[kind].upcoming_ms[whose] += interval.length_ms() - past_ms;
-            dates[kind] |= u32::from(!booking.is_guest) << date.day();
-            used.0[kind].days = dates[kind].count_ones();
+
+            // One bit for each day of the month, so that a date counts once.
+            date_bits[kind] |= u32::from(!booking.is_guest) << date.day();
+            used.0[kind].days = date_bits[kind].count_ones();
         }
         used
     }
@@ -62,15 +65,15 @@ impl Used {
     /// The minutes booked in the rest of the month, for the member and for guests.
     #[must_use]
     pub fn upcoming_minutes(&self) -> u64 {
-        self.0.iter().flat_map(|it| it.upcoming_ms).sum::<u64>() / MINUTE_MS
+        self.0.iter().flat_map(|of_kind| of_kind.upcoming_ms).sum::<u64>() / MINUTE_MS
     }
 
     /// The member's own bookings of one kind, or the guests', in the whole month.
     #[must_use]
     pub fn booked_minutes(&self, kind: DeskKind, of_guests: bool) -> u64 {
-        let of = self.0[kind as usize];
+        let of_kind = self.0[kind as usize];
         let whose = usize::from(of_guests);
-        (of.past_ms[whose] + of.upcoming_ms[whose]) / MINUTE_MS
+        (of_kind.past_ms[whose] + of_kind.upcoming_ms[whose]) / MINUTE_MS
     }
 
     /// The local dates with one of the member's own bookings of a kind, upcoming ones included.

@@ -29,28 +29,38 @@ impl Applier<'_> {
         if in_utc(month).is_none_or(|utc| self.now().plus_ms(DAY_MS) < utc.ends()) {
             return Err(Refusal::MonthNotEnded);
         }
+
         let mut months = ClosedMonths::get(self.store);
-        if !months.has(month) && months.closing.is_none_or(|it| it.until < month) {
-            let after = months.closing.and_then(|it| it.after);
+        if !months.has(month) && months.closing.is_none_or(|closing| closing.until < month) {
+            let after = months.closing.and_then(|closing| closing.after);
             months.closing = Some(Closing { until: month, actor: self.actor, after });
             keys::CLOSED_MONTHS.put(self.store, &months);
         }
+
         self.continue_closing();
         Ok(())
     }
 
+    /// Takes one step of closing: stores the lines of some more payers of the first open month.
     pub(super) fn continue_closing(&mut self) {
         let mut months = ClosedMonths::get(self.store);
-        let Some(mut closing) = months.closing.filter(|_| sales::is_complete(self.store)) else {
+        let Some(mut closing) = months.closing else {
             return;
         };
+        if !sales::is_complete(self.store) {
+            return;
+        }
+
+        // The months before the first one that can have lines are closed at once.
         let mut month = months.first_open();
         if closing.after.is_none() {
-            month = first_to_close(self.store).map_or(closing.until, |it| it.min(closing.until));
+            month =
+                first_to_close(self.store).map_or(closing.until, |first| first.min(closing.until));
             if month > months.first_open() {
                 self.set_closed(&mut months, month.previous().expect("it is after another"));
             }
         }
+
         for _ in 0..PAYERS_PER_STEP {
             closing.after = next_payer(self.store, month, closing.after);
             let Some(payer) = closing.after else {
@@ -59,8 +69,12 @@ impl Applier<'_> {
             };
             self.store_lines(payer, month);
         }
-        months.closing = Some(closing).filter(|it| !months.has(it.until));
+
+        months.closing = if months.has(closing.until) { None } else { Some(closing) };
         keys::CLOSED_MONTHS.put(self.store, &months);
+
+        // The audit log names the person who asked to close, although the system may take the last
+        // step.
         if months.closing.is_none() {
             let own = std::mem::replace(&mut self.actor, closing.actor);
             self.note(AccountEvent::MonthClosed { month });
@@ -73,6 +87,8 @@ impl Applier<'_> {
         keys::CLOSED_AT.put(self.store, ((), month), &self.stamp.now);
     }
 
+    /// Stores a payer's lines of the month that is being closed, with the corrections that are
+    /// due.
     fn store_lines(&mut self, payer: Payer, month: Month) {
         let found = with_corrections(self.view(), payer, month);
         for (_, changed) in keys::CHANGED_MONTH.all_of(self.store, payer) {
@@ -81,6 +97,7 @@ impl Applier<'_> {
         let Some(mut found) = found else {
             return;
         };
+
         for (number, line) in (0..).zip(std::mem::take(&mut found.lines)) {
             keys::CLOSED_LINE.put(self.store, ((month, payer), number), &line);
             if let Some(corrected) = line.corrects {
@@ -88,10 +105,13 @@ impl Applier<'_> {
                 keys::CORRECTION.put(self.store, ((corrected, payer), number), &line);
             }
         }
+
         keys::CLOSED_PAYER.put(self.store, (month, payer), &found);
+
+        // A closed month keeps the name and address that the member had then.
         if let Payer::Member(id) = payer
             && let Some(user) =
-                keys::USER.get(self.store, id).filter(|it| it.status != UserStatus::Erased)
+                keys::USER.get(self.store, id).filter(|user| user.status != UserStatus::Erased)
         {
             keys::INVOICE_NAME.put(self.store, (id, month), &(month, Contact::from(&user)));
         }
@@ -102,10 +122,11 @@ impl Applier<'_> {
         if !self.may_be_closed(month) {
             return;
         }
+
         let months = ClosedMonths::get(self.store);
-        if months.has(month)
-            || months.closing.is_some_and(|it| it.after.is_some()) && month == months.first_open()
-        {
+        let is_being_closed = month == months.first_open()
+            && months.closing.is_some_and(|closing| closing.after.is_some());
+        if months.has(month) || is_being_closed {
             keys::CHANGED_MONTH.put(self.store, (payer, month), &(payer, month));
             if let Payer::Member(user) = payer {
                 self.keep_name_for_correction(user, months.first_open());
@@ -113,7 +134,7 @@ impl Applier<'_> {
         }
     }
 
-    /// Saves the read for a month that has not ended anywhere.
+    /// Whether a month may have ended somewhere. For any other, this spares reading the closed months.
     fn may_be_closed(&self, month: Month) -> bool {
         self.is_enabled(gate::HAS_STATEMENTS)
             && month < Month::in_utc_at(self.now().plus_ms(DAY_MS))

@@ -2,7 +2,7 @@
 
 use crate::{
     apply::Applier,
-    bookings::booking::Booking,
+    bookings::{booking::Booking, info::Guest},
     gate,
     ids::CustomerId,
     keys,
@@ -21,62 +21,67 @@ impl Applier<'_> {
         if !booking.has_no_host() || !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return;
         }
-        let mut id = UNNAMED;
-        if let Some(person) = keys::booking_info::get(self.store, booking).guest.map(|it| it.person)
-        {
-            let key = key_of(&person);
-            id = keys::CUSTOMER_BY_NAME
-                .get(self.store, key)
-                .filter(|id| !self.has_lost_name(*id))
-                .unwrap_or_else(|| {
-                    let id = CustomerId::from_number(booking.id.number());
-                    let month = Month::of(booking.local.date);
-                    keys::CUSTOMER.put(
-                        self.store,
-                        id,
-                        &Customer { person, first_month: month, last_month: month },
-                    );
-                    keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
-                    id
-                });
-            keys::NAMED_BOOKING.insert(self.store, (id, booking.id));
-        }
+
+        let id = match keys::booking_info::get(self.store, booking).guest {
+            Some(guest) => {
+                let id = self.find_or_add_customer(guest.person, booking);
+                keys::NAMED_BOOKING.insert(self.store, (id, booking.id));
+                id
+            }
+            None => UNNAMED,
+        };
         keys::CUSTOMER_OF_BOOKING.put(self.store, booking.id, &id);
         self.update_customer_of(booking);
     }
 
+    /// The customer with this name and address. A new one takes the number of the booking's id.
+    fn find_or_add_customer(&mut self, person: Guest, booking: &Booking) -> CustomerId {
+        let key = key_of(&person);
+        if let Some(id) = keys::CUSTOMER_BY_NAME.get(self.store, key)
+            && !self.has_lost_name(id)
+        {
+            return id;
+        }
+
+        let id = CustomerId::from_number(booking.id.number());
+        let month = Month::of(booking.local.date);
+        let customer = Customer { person, first_month: month, last_month: month };
+        keys::CUSTOMER.put(self.store, id, &customer);
+        keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
+        id
+    }
+
     /// Whether a month's statement has stopped naming a customer. A new booking under that id would name them there again.
     fn has_lost_name(&self, id: CustomerId) -> bool {
-        let first_month = keys::CUSTOMER.get(self.store, id).map(|it| it.first_month);
-        !is_named(self.store, id) && first_month.is_some_and(|it| !are_kept(self.view(), it))
+        let first_month = keys::CUSTOMER.get(self.store, id).map(|customer| customer.first_month);
+        !is_named(self.store, id) && first_month.is_some_and(|month| !are_kept(self.view(), month))
     }
 
-    /// `None` also for the guest of a member whose booking has become anonymous.
+    /// The outside customer of a booking. It is `None` also for the guest of a member whose booking has become anonymous.
     pub(super) fn customer_of(&self, booking: &Booking) -> Option<CustomerId> {
-        let may_have = booking.has_no_host() && self.is_enabled(gate::KEEPS_INVOICE_NAMES);
-        may_have.then(|| keys::CUSTOMER_OF_BOOKING.get(self.store, booking.id))?
+        if !booking.has_no_host() || !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
+            return None;
+        }
+        keys::CUSTOMER_OF_BOOKING.get(self.store, booking.id)
     }
 
+    /// Lists a booking under its customer in each of its months, and extends the customer's months
+    /// to those.
     pub(super) fn update_customer_of(&mut self, booking: &Booking) {
         let Some(id) = self.customer_of(booking) else {
             return;
         };
+
         for month in CountedBooking::from(booking).months() {
             keys::BOOKING_OF_CUSTOMER.put(self.store, (month, (id, booking.id)), &id);
             self.mark_changed(Payer::Customer(id), month);
-            if let Some(old) = keys::CUSTOMER
-                .get(self.store, id)
-                .filter(|it| !(it.first_month..=it.last_month).contains(&month))
+
+            if let Some(mut customer) = keys::CUSTOMER.get(self.store, id)
+                && !(customer.first_month..=customer.last_month).contains(&month)
             {
-                keys::CUSTOMER.put(
-                    self.store,
-                    id,
-                    &Customer {
-                        first_month: old.first_month.min(month),
-                        last_month: old.last_month.max(month),
-                        ..old
-                    },
-                );
+                customer.first_month = customer.first_month.min(month);
+                customer.last_month = customer.last_month.max(month);
+                keys::CUSTOMER.put(self.store, id, &customer);
             }
         }
     }

@@ -35,11 +35,12 @@ impl Applier<'_> {
     fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
+
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
-        if booking.is_anonymous() && !booking.is_guest()
-            || booking.has_no_host() && self.is_former_guest(&booking)
+        if (booking.is_anonymous() && !booking.is_guest())
+            || (booking.has_no_host() && self.is_former_guest(&booking))
         {
             return Err(Refusal::Invalid(Invalid::WaiverOfAnonymous));
         }
@@ -57,11 +58,14 @@ impl Applier<'_> {
         if booking.waived_minutes.get() >= Some(minutes) {
             return Ok(booking);
         }
+
+        // Removing the waiver restores these charges.
         if !booking.is_anonymous() {
             for month in CountedBooking::from(&booking).months() {
                 self.save_charges(booking.user, month, SavedAction::Waiver(id));
             }
         }
+
         self.set_waiver(&mut booking, Some((minutes, reason)));
         self.mark_unsettled(&booking, SettlementCause::Other);
         self.retry_waits_of(booking.user);
@@ -73,6 +77,7 @@ impl Applier<'_> {
         if !booking.is_waived() {
             return Ok(booking);
         }
+
         self.set_waiver(&mut booking, None);
         if !booking.is_anonymous() {
             for month in CountedBooking::from(&booking).months() {
@@ -80,15 +85,17 @@ impl Applier<'_> {
                 self.settle_undoing(
                     (booking.user, month),
                     SettlementCause::Booked(index_of(id.number())),
-                    |it| it.action == SavedAction::Waiver(id),
+                    |change| change.action == SavedAction::Waiver(id),
                 );
             }
         }
         Ok(booking)
     }
 
+    /// Stores a booking with a waiver's minutes and reason, or without one. The caller settles its
+    /// months.
     fn set_waiver(&mut self, booking: &mut Booking, waiver: Option<(u16, Notice)>) {
-        let what = waiver.as_ref().map_or(Exception::WaiverRemoved, |_| Exception::Waived);
+        let what = if waiver.is_some() { Exception::Waived } else { Exception::WaiverRemoved };
         let (minutes, reason) = waiver.unzip();
         if reason.is_some() && !self.keeps_info(booking) {
             // The payer is erased already, so nothing else would erase a reason that names them.
@@ -96,13 +103,19 @@ impl Applier<'_> {
             let due = self.now().plus_ms(u64::from(days) * DAY_MS);
             self.arm(Timer { due, kind: TimerKind::WaiverReasonExpires, id: booking.id.number() });
         }
+
         let mut info = keys::booking_info::get(self.store, booking);
-        (info.waiver_reason, booking.info) = (reason, Added(Some(())));
+        info.waiver_reason = reason;
+        booking.info = Added(Some(()));
         keys::booking_info::put(self.store, booking, &info);
+
+        // A waiting change may be taken back, so the approved place is waived too.
         booking.waived_minutes = Added(minutes);
         if let Some(approved) = booking.approved_as.as_mut() {
-            approved.waived_minutes = minutes.map(|_| minutes_of(approved.interval));
+            approved.waived_minutes =
+                if minutes.is_some() { Some(minutes_of(approved.interval)) } else { None };
         }
+
         self.commit_waiver(booking);
         if let Some(approved) = booking.as_approved() {
             self.mark_unsettled(&approved, SettlementCause::Other);
@@ -111,12 +124,14 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn expire_waiver_reason(&mut self, id: BookingId) {
-        if let Some(booking) = keys::BOOKING.get(self.store, id).filter(|it| !self.keeps_info(it)) {
+        if let Some(booking) =
+            keys::BOOKING.get(self.store, id).filter(|booking| !self.keeps_info(booking))
+        {
             self.erase_booking_info(&booking);
         }
     }
 
-    /// A visit must have begun, and be in a month that can still be charged rightly.
+    /// Checks that a visit has begun, and is in a month that can still be charged correctly.
     fn check_visit(&self, user: Option<UserId>, placement: &Placement) -> Result<(), Invalid> {
         let starts = placement.interval.starts();
         let month = placement.month();
@@ -126,13 +141,15 @@ impl Applier<'_> {
         if self.now().ms_since(starts) > MAX_VISIT_AGE_DAYS * DAY_MS {
             return Err(Invalid::VisitTooOld);
         }
+
         let caller = match self.actor {
             Actor::Member(id) => Some(id),
             _ => None,
         };
-        let Some(user) = user.or(caller).and_then(|it| keys::USER.get(self.store, it)) else {
+        let Some(user) = user.or(caller).and_then(|id| keys::USER.get(self.store, id)) else {
             return Ok(());
         };
+
         let terms = Terms::of(self.store, &user, month);
         // An import may have shown that the membership is older than the account.
         let was_member =
@@ -140,6 +157,7 @@ impl Applier<'_> {
         if !was_member && (terms.plan.is_some() || terms.team.is_some()) {
             return Err(Invalid::VisitBeforeAccount);
         }
+
         // The sums do not say which dates and no-shows are paid for.
         if keys::ANONYMOUS_SUMS.get(self.store, (month, user.id)).is_some() {
             return Err(Invalid::AnonymousMonth);
@@ -162,9 +180,10 @@ impl Applier<'_> {
             self.check_visit(for_user, placement).map_err(Refusal::Invalid)?;
         }
         // Nobody is invited to a meeting that has happened.
-        if is_visit && info.as_ref().is_some_and(|it| it.attendees.is_some()) {
+        if is_visit && info.as_ref().is_some_and(|info| info.attendees.is_some()) {
             return Err(Refusal::AlreadyStarted);
         }
+
         let (origin, what) = if is_visit {
             (Origin::Visit, Exception::VisitRecorded)
         } else {
@@ -174,6 +193,7 @@ impl Applier<'_> {
         if is_visit && booking.is_running(self.now()) && booking.checked_in_at.is_none() {
             booking = self.mark_checked_in(booking);
         }
+
         if is_visit || balance::has_overage(self.store, &booking) {
             self.record(space, EventKind::Exception { booking: booking.id, what });
         }

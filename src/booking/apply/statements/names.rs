@@ -25,11 +25,12 @@ use crate::{
 impl Applier<'_> {
     /// The months up to `last` that still keep names, and in which a payer has a line to invoice.
     fn months_to_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
-        let months = std::iter::successors(Some(last), |it| it.previous());
+        let months = std::iter::successors(Some(last), |month| month.previous());
         let has_line = |month: &Month| {
-            payer_month(self.view(), payer, *month).is_some_and(|it| it.invoiced().next().is_some())
+            payer_month(self.view(), payer, *month)
+                .is_some_and(|found| found.invoiced().next().is_some())
         };
-        months.take_while(|it| are_kept(self.view(), *it)).filter(has_line).collect()
+        months.take_while(|month| are_kept(self.view(), *month)).filter(has_line).collect()
     }
 
     /// Call this once an account is erased and its upcoming bookings are cancelled.
@@ -37,6 +38,8 @@ impl Applier<'_> {
         if !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return;
         }
+
+        // The lines depend on the charges, which the cancellations have only marked so far.
         self.charge_marked();
         let closed = ClosedMonths::get(self.store);
         for month in self.months_to_invoice(Payer::Member(user), self.month().next()) {
@@ -44,13 +47,17 @@ impl Applier<'_> {
                 keys::INVOICE_NAME.put(self.store, (user, month), &(month, contact.clone()));
             }
         }
+
         self.expire_names(user);
     }
 
     /// Gives an erased account's name, if one is still kept, to the month of a correction: the first open one, or the next while that
     /// is being closed. The daily timer takes it from the one without a line.
     pub(super) fn keep_name_for_correction(&mut self, user: UserId, first_open: Month) {
-        if keys::USER.get(self.store, user).is_none_or(|it| it.status != UserStatus::Erased) {
+        if keys::USER
+            .get(self.store, user)
+            .is_none_or(|account| account.status != UserStatus::Erased)
+        {
             return;
         }
         if let Some((_, contact)) = keys::INVOICE_NAME.all_of(self.store, user).pop() {
@@ -60,36 +67,41 @@ impl Applier<'_> {
         }
     }
 
+    /// Deletes an erased account's names from the months that do not need them, and looks at the
+    /// rest again the next day.
     pub(in crate::apply) fn expire_names(&mut self, user: UserId) {
         let names = keys::INVOICE_NAME.all_of(self.store, user);
-        let due = names
+        let kept = names
             .last()
             .map_or_else(Vec::new, |(last, _)| self.months_to_invoice(Payer::Member(user), *last));
-        for (month, _) in names.iter().filter(|(it, _)| !due.contains(it)) {
+
+        for (month, _) in names.iter().filter(|(month, _)| !kept.contains(month)) {
             keys::INVOICE_NAME.delete(self.store, (user, *month));
         }
-        if names.iter().any(|(it, _)| due.contains(it)) {
-            self.look_again(TimerKind::InvoiceNamesExpire, user.number());
+        if names.iter().any(|(month, _)| kept.contains(month)) {
+            self.arm_at_midnight(TimerKind::InvoiceNamesExpire, user.number());
         }
     }
 
     /// Call this once a booking's guest is erased.
     pub(in crate::apply) fn forget_customer_of(&mut self, booking: &Booking) {
-        if let Some(id) = self
-            .customer_of(booking)
-            .filter(|id| keys::NAMED_BOOKING.contains(self.store, (*id, booking.id)))
+        if let Some(id) = self.customer_of(booking)
+            && keys::NAMED_BOOKING.contains(self.store, (id, booking.id))
         {
             keys::NAMED_BOOKING.remove(self.store, (id, booking.id));
             self.expire_customer(id);
         }
     }
 
+    /// Erases a customer whom no booking names, once no month keeps their name for an invoice.
     pub(in crate::apply) fn expire_customer(&mut self, id: CustomerId) {
-        let Some(customer) =
-            keys::CUSTOMER.get(self.store, id).filter(|_| !is_named(self.store, id))
-        else {
+        let Some(customer) = keys::CUSTOMER.get(self.store, id) else {
             return;
         };
+        if is_named(self.store, id) {
+            return;
+        }
+
         if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
             keys::CUSTOMER.delete(self.store, id);
             // The same person may be a newer customer by now.
@@ -98,12 +110,12 @@ impl Applier<'_> {
                 keys::CUSTOMER_BY_NAME.delete(self.store, key);
             }
         } else {
-            self.look_again(TimerKind::CustomerExpires, id.number());
+            self.arm_at_midnight(TimerKind::CustomerExpires, id.number());
         }
     }
 
-    /// At the next midnight in UTC, which is when a name's time ends.
-    fn look_again(&mut self, kind: TimerKind, id: u64) {
+    /// Sets a timer for the next midnight in UTC, which is when a name's time ends.
+    fn arm_at_midnight(&mut self, kind: TimerKind, id: u64) {
         let due = self.now().plus_ms(DAY_MS).day().starts();
         self.arm(Timer { due, kind, id });
     }

@@ -21,7 +21,7 @@ use crate::{
 impl Applier<'_> {
     /// Whether something from this date and time is so new that its reversal leaves no trace on a statement.
     fn can_take_back(&self, date: Option<LocalDate>, at: Instant) -> bool {
-        date.is_some_and(|it| it >= self.today() || self.now().ms_since(at) <= UNDO_WITHIN_MS)
+        date.is_some_and(|date| date >= self.today() || self.now().ms_since(at) <= UNDO_WITHIN_MS)
     }
 
     /// Records the sale of a pass, unless it is recorded. Without a plausible local date, the one in UTC counts.
@@ -31,16 +31,15 @@ impl Applier<'_> {
         {
             return;
         }
+
         let day = pass.created_at.day().number();
         let date = date
-            .filter(|it| it.days_since_epoch().abs_diff(day) <= 1)
-            .or(LocalDate::from_days(day));
-        let date = date.expect("the cluster's time is within the calendar");
-        keys::SOLD_PASS.put(
-            self.store,
-            (pass.user, pass.id),
-            &SoldPass { pass: pass.clone(), date },
-        );
+            .filter(|date| date.days_since_epoch().abs_diff(day) <= 1)
+            .or(LocalDate::from_days(day))
+            .expect("the cluster's time is within the calendar");
+
+        let sold = SoldPass { pass: pass.clone(), date };
+        keys::SOLD_PASS.put(self.store, (pass.user, pass.id), &sold);
         keys::PASS_OF_MONTH.insert(self.store, ((Month::of(date), pass.user), pass.id));
         self.mark_changed(Payer::Member(pass.user), Month::of(date));
     }
@@ -63,17 +62,23 @@ impl Applier<'_> {
         if !self.is_enabled(gate::STORES_SALES) || user.status == UserStatus::Erased {
             return;
         }
+
         // A timer has no local date, and makes a change on the first.
         let is_timer = self.timing.is_none() && self.actor == Actor::System;
-        let today = Some(self.today()).filter(|it| !is_timer && Month::of(*it) == from);
-        let Some(date) = today.or(from.dates().next()) else {
+        let today = self.today();
+        let date =
+            if !is_timer && Month::of(today) == from { Some(today) } else { from.dates().next() };
+        let Some(date) = date else {
             return;
         };
+
         let mut dates = keys::PLAN_DATES.get(self.store, (from, user.id)).unwrap_or_default();
         match dates.changes.last() {
+            // A prompt return to the former plan leaves no trace.
             Some(last) if last.before == new && self.can_take_back(Some(last.date), last.at) => {
                 dates.changes.pop();
             }
+            // A date has at most one change.
             Some(last) if last.date >= date => {}
             _ => dates.changes.push(PlanChanged { date, at: self.now(), before: user.plan.get() }),
         }
@@ -91,7 +96,10 @@ impl Applier<'_> {
     }
 
     pub(super) fn last_assignment(&self, user: UserId, desk: &Desk) -> Option<AssignmentPeriod> {
-        keys::ASSIGNED_DESK.all_of(self.store, user).into_iter().rfind(|it| it.desk == desk.id)
+        keys::ASSIGNED_DESK
+            .all_of(self.store, user)
+            .into_iter()
+            .rfind(|assigned| assigned.desk == desk.id)
     }
 
     pub(super) fn save_assigned_desk(
@@ -101,56 +109,67 @@ impl Applier<'_> {
         recorded_on: LocalDate,
         period: SalesPeriod,
     ) {
-        let label = desk.label.clone();
-        let kind = desk.kind();
-        let changed_at = self.now();
-        let record =
-            AssignmentPeriod { desk: desk.id, recorded_on, label, kind, period, changed_at };
+        let record = AssignmentPeriod {
+            desk: desk.id,
+            recorded_on,
+            label: desk.label.clone(),
+            kind: desk.kind(),
+            period,
+            changed_at: self.now(),
+        };
         keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
     }
 
+    /// Records that a desk is assigned from today. An assignment that has only just ended goes on
+    /// instead.
     pub(in crate::apply) fn begin_assignment(&mut self, user: UserId, desk: &Desk) {
         if !self.is_enabled(gate::STORES_SALES) || sales::is_archived(self.store, desk) {
             return;
         }
+
         let (recorded_on, period) = match self.last_assignment(user, desk) {
-            Some(it) if it.period.until.is_none() => return,
-            Some(it) if self.can_take_back(it.period.until, it.changed_at) => {
-                (it.recorded_on, SalesPeriod { until: None, ..it.period })
+            Some(last) if last.period.until.is_none() => return,
+            Some(last) if self.can_take_back(last.period.until, last.changed_at) => {
+                (last.recorded_on, SalesPeriod { until: None, ..last.period })
             }
             _ => (self.today(), SalesPeriod::starting(self.today())),
         };
         self.save_assigned_desk(user, desk, recorded_on, period);
     }
 
-    /// With `is_by_staff`, an assignment that has only just begun was a mistake.
+    /// Records that an assignment ends today. With `is_by_staff`, one that has only just begun was a mistake, and is deleted.
     pub(in crate::apply) fn end_assignment(
         &mut self,
         user: UserId,
         desk: &Desk,
         is_by_staff: bool,
     ) {
-        let Some(it) = self.last_assignment(user, desk).filter(|it| it.period.until.is_none())
+        let Some(open) =
+            self.last_assignment(user, desk).filter(|last| last.period.until.is_none())
         else {
             return;
         };
-        let is_new = it.period.from >= self.today().previous()
-            && self.can_take_back(it.period.from, it.changed_at);
+
+        let is_new = open.period.from >= self.today().previous()
+            && self.can_take_back(open.period.from, open.changed_at);
         if is_new && is_by_staff {
-            return keys::ASSIGNED_DESK.delete(self.store, (user, (desk.id, it.recorded_on)));
+            return keys::ASSIGNED_DESK.delete(self.store, (user, (desk.id, open.recorded_on)));
         }
-        let until = Some(self.today());
-        self.save_assigned_desk(user, desk, it.recorded_on, SalesPeriod { until, ..it.period });
+
+        let period = SalesPeriod { until: Some(self.today()), ..open.period };
+        self.save_assigned_desk(user, desk, open.recorded_on, period);
     }
 
     /// Call this once a desk or its space is archived or restored.
     pub(in crate::apply) fn follow_archiving(&mut self, desk: &Desk) {
-        match desk.owner().filter(|_| self.is_enabled(gate::STORES_SALES)) {
-            Some(user) if sales::is_archived(self.store, desk) => {
+        if self.is_enabled(gate::STORES_SALES)
+            && let Some(user) = desk.owner()
+        {
+            if sales::is_archived(self.store, desk) {
                 self.end_assignment(user, desk, false);
+            } else {
+                self.begin_assignment(user, desk);
             }
-            Some(user) => self.begin_assignment(user, desk),
-            None => {}
         }
     }
 
@@ -161,21 +180,21 @@ impl Applier<'_> {
         }
     }
 
-    /// A team that is deleted on its first day was never there, unless it has charges.
+    /// Records that a team ends today. One that is deleted on its first day is on no statement, unless it has charges.
     pub(in crate::apply) fn end_team_period(&mut self, team: TeamId) {
-        if self.is_enabled(gate::STORES_SALES) {
-            let today = self.today();
-            let first = self.month();
-            let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
-            let period = SalesPeriod {
-                until: Some(today),
-                ..old.unwrap_or(SalesPeriod { first, from: None, until: None })
-            };
-            keys::TEAM_PERIOD.put(
-                self.store,
-                team,
-                &Some(period).filter(|it| it.from < Some(today)),
-            );
+        if !self.is_enabled(gate::STORES_SALES) {
+            return;
         }
+        let today = self.today();
+        let first = self.month();
+        let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
+        let period = SalesPeriod {
+            until: Some(today),
+            ..old.unwrap_or(SalesPeriod { first, from: None, until: None })
+        };
+
+        // A team from before format 9 has no first date, and `None` sorts before every date.
+        let has_lasted = period.from < Some(today);
+        keys::TEAM_PERIOD.put(self.store, team, &has_lasted.then_some(period));
     }
 }
