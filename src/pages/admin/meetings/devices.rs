@@ -35,50 +35,41 @@ const PATH: &str = "/admin/devices";
 /// Each space in use, with its rooms.
 type RoomsBySpace = Vec<(Space, Vec<Desk>)>;
 
-async fn places(ctx: &PageContext) -> Result<RoomsBySpace, Failure> {
+async fn rooms_by_space(ctx: &PageContext) -> Result<RoomsBySpace, Failure> {
+    let spaces = all_spaces(ctx).await?.indexed.value;
+
     let mut places = RoomsBySpace::new();
-    for space in all_spaces(ctx).await?.indexed.value.into_iter().filter(|it| !it.is_archived()) {
-        let whole = read(|consistency| {
-            ctx.service().space(ctx.viewer(), consistency, space.details.slug.as_str())
-        })
-        .await?
-        .indexed
-        .value;
-        let mut rooms = Vec::from_iter(
-            whole
-                .halls
-                .iter()
-                .flat_map(|(_, desks)| desks)
-                .filter(|it| it.kind() == DeskKind::Room)
-                .cloned(),
-        );
-        sort_by_name(&mut rooms, |it| it.label.as_str());
+    for space in spaces.into_iter().filter(|space| !space.is_archived()) {
+        let slug = space.details.slug.as_str();
+        let layout = read(|consistency| ctx.service().space(ctx.viewer(), consistency, slug))
+            .await?
+            .indexed
+            .value;
+
+        let desks = layout.halls.iter().flat_map(|(_, desks)| desks);
+        let mut rooms = Vec::from_iter(desks.filter(|desk| desk.kind() == DeskKind::Room).cloned());
+        sort_by_name(&mut rooms, |room| room.label.as_str());
         places.push((space, rooms));
     }
     Ok(places)
 }
 
 pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
-    shown(&admin_ctx, None, None).await
+    devices_page(&admin_ctx, None, None).await
 }
 
-/// `secret` is a code or a token that has just been issued.
-async fn shown(
+/// Renders the page. `secret` is a code or a token that has just been issued, and `sent` is a form
+/// that was refused.
+async fn devices_page(
     admin_ctx: &AdminContext,
     secret: Option<Markup>,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let locale = &ctx.locale;
-    let places = places(ctx).await?;
-    let problem = sent.map(|(_, problem)| problem);
+    let places = rooms_by_space(ctx).await?;
     let devices = read(|consistency| ctx.service().devices(admin, consistency)).await?;
-    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let option = |value: String, word: String| {
-        html! {
-            option value=(value) selected[value == typed("place")] { (word) }
-        }
-    };
+
     let main = html! {
         h1 { (locale.t("devices")) }
         @if let Some(secret) = &secret {
@@ -87,10 +78,35 @@ async fn shown(
             p.lead { (locale.t("devices-why")) }
         }
         div.cards { @for device in &devices.indexed.value { (card(ctx, device, &places)) } }
+        (add_form(ctx, &places, sent))
+    };
+
+    let status = sent.map(|(_, problem)| problem.code().status()).unwrap_or_default();
+    Ok(page(ctx, Section::Devices, locale.t("devices"), &main)
+        .status(status)
+        .once(secret.is_some())
+        .at_index(devices.indexed.index, devices.stale)
+        .show(ctx))
+}
+
+/// The form that adds a device. The value of a place is the kind of device, the space and, for a
+/// room's display, the room, with spaces between them.
+fn add_form(ctx: &PageContext, places: &RoomsBySpace, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let problem = sent.map(|(_, problem)| problem);
+    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let option = |value: String, label: String| {
+        html! {
+            option value=(value) selected[value == typed("place")] { (label) }
+        }
+    };
+
+    html! {
         form.card.stack method="post" action=(PATH) data-send {
             (ctx.hidden_fields())
             h2 { (locale.t("device-add")) }
             (error_summary(ctx, problem))
+
             div.columns {
                 (FormField {
                     name: "name",
@@ -104,7 +120,7 @@ async fn shown(
                 label.field {
                     span { (locale.t("where")) }
                     select name="place" {
-                        @for (space, rooms) in &places {
+                        @for (space, rooms) in places {
                             optgroup label=(space.details.name) {
                                 @for room in rooms {
                                     (option(
@@ -125,6 +141,7 @@ async fn shown(
                     }
                 }
             }
+
             label.check {
                 input type="checkbox" name="show_titles" value="yes"
                     checked[!typed("show_titles").is_empty()];
@@ -132,13 +149,7 @@ async fn shown(
             }
             button.main { (locale.t("device-add")) }
         }
-    };
-    let status = problem.map(|it| it.code().status()).unwrap_or_default();
-    Ok(page(ctx, Section::Devices, locale.t("devices"), &main)
-        .status(status)
-        .once(secret.is_some())
-        .at_index(devices.indexed.index, devices.stale)
-        .show(ctx))
+    }
 }
 
 fn card(
@@ -153,16 +164,17 @@ fn card(
         place
             .iter()
             .flat_map(|(_, rooms)| rooms)
-            .filter(|it| settings.desks.contains(&it.id))
-            .map(|it| it.label.as_str()),
+            .filter(|room| settings.desks.contains(&room.id))
+            .map(|room| room.label.as_str()),
     );
-    let what = match settings.kind {
+    let location = match settings.kind {
         DeviceKind::Door => locale.t("device-door"),
         DeviceKind::Display if settings.desks.is_empty() => locale.t("device-in-lobby"),
         DeviceKind::Display => {
             locale.t_with("device-at-room", &[("room", rooms.join(", ").into())])
         }
     };
+
     let button = |action: &str, id: &str| {
         html! {
             form method="post" action={ (PATH) "/" (device.id) "/" (action) } data-send {
@@ -178,11 +190,13 @@ fn card(
             }
         }
     };
+
     html! {
         section.card {
             h2.user-text { (settings.name) }
-            p { (what) @if let Some((space, _)) = place { " · " (space.details.name) } }
+            p { (location) @if let Some((space, _)) = place { " · " (space.details.name) } }
             @if !is_active { p.alert { (locale.t("device-inactive")) } }
+
             div.actions {
                 @if settings.kind == DeviceKind::Display {
                     (button("pairing", "device-pair"))
@@ -203,7 +217,9 @@ fn card(
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (place, keyed) = (form.text("place"), form.write());
+    let place = form.text("place");
+    let keyed = form.write();
+
     let mut parts = place.split(' ').map(str::to_owned);
     let kind = parts.next().unwrap_or_default();
     let space = parts.next().unwrap_or_default();
@@ -214,23 +230,29 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         desks: parts.collect(),
         show_titles: form.optional("show_titles").is_some(),
     };
+
     let created = async {
         let wanted = request.parse()?;
         let (ShownDevice { device, .. }, token) =
             write(|| ctx.service().create_device(admin, &keyed, &wanted)).await.0?.value;
         match device.settings.kind {
-            DeviceKind::Display => code(&admin_ctx, device.id, &Write::unkeyed(&ctx.context)).await,
+            DeviceKind::Display => {
+                pairing_code(&admin_ctx, device.id, &Write::unkeyed(&ctx.context)).await
+            }
             DeviceKind::Door => Ok(door_token(ctx, &device, token.reveal())),
         }
     };
+
     match created.await {
-        Ok(secret) => shown(&admin_ctx, Some(secret), None).await,
+        Ok(secret) => devices_page(&admin_ctx, Some(secret), None).await,
         Err(failure) => {
-            shown(&admin_ctx, None, Some((&form, &form_problem(failure, ctx, &form)?))).await
+            let problem = form_problem(failure, ctx, &form)?;
+            devices_page(&admin_ctx, None, Some((&form, &problem))).await
         }
     }
 }
 
+/// Shows a door's new token, and the address at which the door reports entries.
 fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Markup {
     html! {
         p { (ctx.locale.t("device-token")) }
@@ -241,7 +263,8 @@ fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Markup {
     }
 }
 
-async fn code(
+/// Issues a pairing code for a display, and shows it with the address at which to enter it.
+async fn pairing_code(
     AdminContext { ctx, admin, .. }: &AdminContext,
     device: DeviceId,
     keyed: &Write,
@@ -265,13 +288,10 @@ pub(crate) async fn pair(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let code = code(&admin_ctx, device_id(&id)?, &form.write()).await;
-    shown(
-        &admin_ctx,
-        Some(code.map_err(|failure| PageError::of_form(failure, &admin_ctx.ctx, &form))?),
-        None,
-    )
-    .await
+    let code = pairing_code(&admin_ctx, device_id(&id)?, &form.write())
+        .await
+        .map_err(|failure| PageError::of_form(failure, &admin_ctx.ctx, &form))?;
+    devices_page(&admin_ctx, Some(code), None).await
 }
 
 pub(crate) async fn switch_titles(
@@ -279,11 +299,13 @@ pub(crate) async fn switch_titles(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (id, keyed) = (device_id(&id)?, form.write());
+    let id = device_id(&id)?;
+    let keyed = form.write();
     let change = DeviceChange {
         shows_titles: Some(form.optional("show_titles").is_some()),
         ..DeviceChange::default()
     };
+
     write_and_redirect(&ctx, &form, PATH.to_owned(), || {
         ctx.service().change_device(&admin, &keyed, id, &change)
     })
@@ -295,7 +317,8 @@ pub(crate) async fn delete(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (id, keyed) = (device_id(&id)?, form.write());
+    let id = device_id(&id)?;
+    let keyed = form.write();
     write_and_redirect(&ctx, &form, PATH.to_owned(), || {
         ctx.service().delete_device(&admin, &keyed, id)
     })

@@ -9,10 +9,11 @@ use mesto_booking::{
     gate,
     meetings::{Decision, approval::Approval},
     query::MAX_PAGE_ITEMS,
+    spaces::layout::Space,
     text::Notice as Reason,
 };
 use mesto_service::{
-    Failure, Indexed, Staff, Write,
+    Consistency, Failure, Indexed, Staff, Write,
     bookings::{
         booking_list::{BookingList, ListOrder, ListedBooking, Next},
         shown::ShownBooking,
@@ -48,7 +49,7 @@ pub(in crate::admin) async fn pending(
     ctx: &PageContext,
     staff: &Staff,
 ) -> Result<Vec<ListedBooking>, Failure> {
-    let space = match staff.caller().map(|it| it.role) {
+    let space = match staff.caller().map(|caller| caller.role) {
         Some(Role::FrontDesk(space)) => Some(space.to_string()),
         _ => None,
     };
@@ -64,6 +65,7 @@ pub(in crate::admin) async fn pending(
         order: ListOrder::Newest(None),
         limit: MAX_PAGE_ITEMS,
     };
+
     let mut all = Vec::new();
     loop {
         let (items, next) =
@@ -79,7 +81,10 @@ pub(in crate::admin) async fn pending(
             _ => break,
         }
     }
-    all.sort_by_key(|it| (it.shown.details.booking.interval, it.shown.details.booking.id));
+
+    all.sort_by_key(|listed| {
+        (listed.shown.details.booking.interval, listed.shown.details.booking.id)
+    });
     Ok(all)
 }
 
@@ -88,41 +93,54 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
     let locale = &staff_ctx.ctx.locale;
     let all = pending(ctx, &staff_ctx.staff).await?;
     let spaces = staff_ctx.spaces().await?;
-    let mut public = Vec::new();
-    for space in spaces.iter().filter(|it| !it.is_archived()) {
-        let slug = space.details.slug.as_str();
-        let has_rooms =
-            ctx.service().public_rooms(mesto_service::Consistency::LOCAL, slug, None).await.is_ok();
-        public.extend(has_rooms.then(|| format!("{}/spaces/{slug}/request", ctx.origin())));
-    }
-    let space_of = |it: &ListedBooking| {
+    let public_links = public_request_links(ctx, &spaces).await;
+
+    // A card names its space only if there are several.
+    let space_of = |listed: &ListedBooking| {
         spaces
             .iter()
-            .find(|space| spaces.len() > 1 && space.id == it.shown.details.booking.space)
-            .map(|it| it.details.name.as_str())
+            .find(|space| spaces.len() > 1 && space.id == listed.shown.details.booking.space)
+            .map(|space| space.details.name.as_str())
     };
+
     let main = html! {
         h1 { (locale.t("requests")) }
         p.lead { (locale.t(if all.is_empty() { "requests-none" } else { "requests-why" })) }
-        @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, (listed, &all), space_of(listed))) }
+        @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, listed, &all, space_of(listed))) }
         @if all.len() > SHOWN_MAX {
             p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) }
         }
-        @for link in &public {
+        @for link in &public_links {
             p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } }
         }
     };
     Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
 }
 
-/// A request of a series offers to decide the whole of it, as it is shown: each of its bookings with its version.
+/// The addresses of the public request forms, for the spaces in use that offer a room to the public.
+async fn public_request_links(ctx: &PageContext, spaces: &[Space]) -> Vec<String> {
+    let mut links = Vec::new();
+    for space in spaces.iter().filter(|space| !space.is_archived()) {
+        let slug = space.details.slug.as_str();
+        let has_rooms = ctx.service().public_rooms(Consistency::LOCAL, slug, None).await.is_ok();
+        if has_rooms {
+            links.push(format!("{}/spaces/{slug}/request", ctx.origin()));
+        }
+    }
+    links
+}
+
+/// The forms that decide all pending bookings of a series at once. They send each booking with the
+/// version that was shown.
 fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> Markup {
     let dates = all
         .iter()
-        .map(|it| &it.shown.details.booking)
-        .filter(|it| it.series.is_some() && it.series == booking.series);
-    let dates = Vec::from_iter(dates.map(|it| format!("{}:{}", it.id, it.version)));
-    let series = booking.series.filter(|_| ctx.service().is_enabled(gate::HAS_SERIES_DETAILS));
+        .map(|listed| &listed.shown.details.booking)
+        .filter(|other| other.series.is_some() && other.series == booking.series);
+    let dates = Vec::from_iter(dates.map(|date| format!("{}:{}", date.id, date.version)));
+    let series =
+        if ctx.service().is_enabled(gate::HAS_SERIES_DETAILS) { booking.series } else { None };
+
     html! {
         @if dates.len() > 1 {
             @let hidden = html! {
@@ -136,6 +154,7 @@ fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> M
                     (ctx.locale.t_with("approve-series", &[("count", dates.len().into())]))
                 }
             }
+
             @if series.is_some() {
                 details {
                     summary { (ctx.locale.t("decline-all")) }
@@ -159,45 +178,47 @@ pub(crate) async fn approve_several(
     form: Form,
 ) -> PageResult {
     let keyed = Write::unkeyed(&ctx.context);
+
     let mut seen = Vec::new();
     for item in form.text("bookings").split(' ').take(MAX_SERIES_BOOKINGS) {
         let (id, version) = item.split_once(':').unwrap_or_default();
         seen.push((booking_id(id)?, version.parse().unwrap_or_default()));
     }
+
     let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
     let is_decline = form.optional("decline").is_some();
     let decision = if is_decline { Decision::Decline(reason) } else { Decision::Approve };
+
     let mut results = Vec::new();
     if let Ok(series) = form.text("series").parse() {
-        results.push(
-            write(|| {
-                ctx.service().decide_dates(&staff, &keyed, series, seen.clone(), decision.clone())
-            })
-            .await
-            .0,
-        );
+        let decide =
+            || ctx.service().decide_dates(&staff, &keyed, series, seen.clone(), decision.clone());
+        results.push(write(decide).await.0);
     } else if !is_decline {
+        // The form names no series while the cluster lacks `HAS_SERIES_DETAILS`, so each booking
+        // is approved by a write of its own.
         for (id, version) in seen {
-            results.push(
-                write(|| ctx.service().approve(&staff, &keyed, id, Some(version)))
-                    .await
-                    .0
-                    .map(|_| 1),
-            );
+            let approved =
+                write(|| ctx.service().approve(&staff, &keyed, id, Some(version))).await.0;
+            results.push(approved.map(|_| 1));
         }
     }
-    results.retain(|it| !matches!(it, Err(Failure::Refused(_))));
+
+    // A refusal only lowers the count. Any other failure is an error.
+    results.retain(|result| !matches!(result, Err(Failure::Refused(_))));
     let count = results
         .into_iter()
         .sum::<Result<usize, _>>()
         .map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
+
     let id = if is_decline { "notice-declined-several" } else { "notice-approved-several" };
     Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(&ctx, PATH, ""))
 }
 
 fn card(
     ctx: &PageContext,
-    (listed, all): (&ListedBooking, &[ListedBooking]),
+    listed: &ListedBooking,
+    all: &[ListedBooking],
     space: Option<&str>,
 ) -> Markup {
     let locale = &ctx.locale;
@@ -211,6 +232,7 @@ fn card(
             input type="hidden" name="version" value=(booking.version);
         }
     };
+
     html! {
         section.card.request id=(booking.id) {
             div {
@@ -227,12 +249,14 @@ fn card(
                 div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
                 (series_form(ctx, booking, all))
             }
+
             form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
                 (hidden())
                 button.main.small aria-label={ (locale.t("approve")) ": " (what) } {
                     (locale.t("approve"))
                 }
             }
+
             form.decline method="post" action={ "/admin/bookings/" (booking.id) "/decline" }
                 data-send
             {
@@ -253,10 +277,13 @@ pub(crate) async fn approve(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (id, version, keyed) = (booking_id(&id)?, form.text("version").parse().ok(), form.write());
+    let id = booking_id(&id)?;
+    let version = form.text("version").parse().ok();
+    let keyed = form.write();
+
     let approved =
         write(|| staff_ctx.ctx.service().approve(&staff_ctx.staff, &keyed, id, version)).await.0;
-    after(&staff_ctx, &form, "notice-approved", approved)
+    back_to_queue(&staff_ctx, &form, "notice-approved", approved)
 }
 
 pub(crate) async fn decline(
@@ -264,27 +291,29 @@ pub(crate) async fn decline(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let ((booking, version), keyed) =
-        ((booking_id(&id)?, form.text("version").parse().ok()), form.write());
+    let booking = booking_id(&id)?;
+    let version = form.text("version").parse().ok();
+    let keyed = form.write();
     let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
+
     let declined = write(|| {
         staff_ctx.ctx.service().decline(&staff_ctx.staff, &keyed, booking, version, reason.clone())
     })
     .await
     .0;
-    after(&staff_ctx, &form, "notice-declined", declined)
+    back_to_queue(&staff_ctx, &form, "notice-declined", declined)
 }
 
-/// Back to the queue, also if the request was withdrawn, changed or decided meanwhile.
-fn after(
+/// Redirects to the queue with a notice, even if the request was withdrawn, changed or decided meanwhile.
+fn back_to_queue(
     staff_ctx: &StaffContext,
     form: &Form,
-    id: &str,
+    message_id: &str,
     result: Result<Indexed<ShownBooking>, Failure>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let notice = match result {
-        Ok(decided) => undo::message(staff_ctx, id, decided.value)?,
+        Ok(decided) => undo::message(staff_ctx, message_id, decided.value)?,
         Err(failure @ Failure::Refused(_)) => {
             Notice::new(errors::title(&ctx.locale, &failure.into()))
         }

@@ -44,6 +44,7 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
                     (new_terms::choice(ctx, None))
                 }
             }
+
             button.small name="invite" value="yes" { (locale.t("people-invite-selected")) }
             button.small name="status" value="active" { (locale.t("user-admit")) }
             details {
@@ -62,16 +63,16 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
 
 /// The ids in some values, each of which may hold several.
 fn ids(values: &[String]) -> BTreeSet<&str> {
-    values.iter().flat_map(|it| it.split_whitespace()).collect()
+    values.iter().flat_map(|value| value.split_whitespace()).collect()
 }
 
-/// The change of each account. Undo sends `plans`, each with a plan, a colon and its members, or `next_plans`, where a month
-/// and a colon come first.
+/// The change that the form asks for, by the id of each account.
 fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
     let to_plan = |plan: &str| UserChange {
-        plan: Some(Some(plan.to_owned()).filter(|it| !it.is_empty())),
+        plan: Some(Some(plan.to_owned()).filter(|plan| !plan.is_empty())),
         ..UserChange::default()
     };
+
     let change = match (form.all("plan").first(), form.text("status").as_str()) {
         (Some(plan), _) => Some(to_plan(plan)),
         (None, status @ ("active" | "disabled")) => Some(UserChange {
@@ -84,23 +85,25 @@ fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
         }),
         _ => None,
     };
+
     let selected = ids(form.all("users")).into_iter();
     let mut all: BTreeMap<_, _> = selected.filter_map(|id| Some((id, change.clone()?))).collect();
-    for (plan, users) in form.all("plans").iter().filter_map(|it| it.split_once(':')) {
+
+    // Undo sends `plans`, each as `plan:members`, or `next_plans`, each as `month:plan:members`.
+    for (plan, users) in form.all("plans").iter().filter_map(|group| group.split_once(':')) {
         all.extend(users.split_whitespace().map(|id| (id, to_plan(plan))));
     }
     for value in form.all("next_plans") {
         if let [from, plan, users] = Vec::from_iter(value.split(':'))[..] {
-            let next = from
-                .parse()
-                .ok()
-                .map(|from| (Some(plan.to_owned()).filter(|it| !it.is_empty()), from));
+            let plan = Some(plan.to_owned()).filter(|plan| !plan.is_empty());
+            let next = from.parse().ok().map(|from| (plan, from));
             let membership =
                 MembershipRequest { next_plan: Some(next), ..MembershipRequest::default() };
             let change = UserChange { membership, ..UserChange::default() };
             all.extend(users.split_whitespace().map(|id| (id, change.clone())));
         }
     }
+
     all
 }
 
@@ -111,110 +114,157 @@ fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)
         let key = match user.next_plan.get() {
             _ if !is_postponed => plan_value(user),
             Some(next) => {
-                format!("{}:{}", next.from, next.plan.map(|it| it.to_string()).unwrap_or_default())
+                format!(
+                    "{}:{}",
+                    next.from,
+                    next.plan.map(|plan| plan.to_string()).unwrap_or_default()
+                )
             }
             None => ":".to_owned(),
         };
         groups.entry(key).or_default().push_str(&format!("{} ", user.id));
     }
+
     let name = if is_postponed { "next_plans" } else { "plans" };
     groups.iter().map(|(key, users)| (name, format!("{key}:{users}"))).collect()
 }
 
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let AdminContext { ctx, admin, caller } = &admin_ctx;
-    let service = ctx.service();
-    let locale = &ctx.locale;
     if form.has("invite") {
-        let users = Vec::from_iter(
-            ids(form.all("users")).into_iter().take(PAGE).filter_map(|it| it.parse().ok()),
-        );
-        let keyed = form.write();
-        let count = write(|| service.invite_members(admin, &keyed, &users)).await.0;
-        let count = count.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-        return Ok(Notice::new(locale.t_with("people-invited", &[("count", count.into())]))
-            .back(ctx, PATH, ""));
+        return invite(&admin_ctx, &form).await;
     }
+
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
     let wanted = changes(&form);
     if wanted.len() > PAGE {
         return Err(Failure::field("/users", "too_many", format!("select at most {PAGE}")).into());
     }
+
+    // If a new plan would change days that are over, ask once for all accounts, before any write.
     let start = form.write_terms().terms_start;
     let sets_plan = !form.all("plan").is_empty();
     if sets_plan && start == TermsStart::AskFirst {
-        let users = Vec::from_iter(wanted.keys().filter_map(|it| it.parse().ok()));
+        let users = Vec::from_iter(wanted.keys().filter_map(|id| id.parse().ok()));
         let checked = service.check_new_plan(admin, &users, form.optional("plan").as_deref()).await;
         if let Err(failure @ Failure::NewTerms(_)) = checked {
             return Err(PageError::of_form(failure, ctx, &form));
         }
     }
+
     let is_postponed = sets_plan && start == TermsStart::NextMonth;
     let is_undo = !form.all("plans").is_empty() || !form.all("next_plans").is_empty();
-    let mut wanted = Vec::from_iter(wanted);
+    let keeps_start = is_postponed || is_undo && start != TermsStart::AskFirst;
+    let start_to_send = keeps_start.then_some(start);
+
     // Colleagues share a team's time, so their charges come back exactly only in the reverse order.
+    let mut wanted = Vec::from_iter(wanted);
     if is_undo {
         wanted.reverse();
     }
-    let mut before = Vec::new();
-    let mut refused = 0;
+
+    let mut outcome = Outcome { before: Vec::new(), refused: 0, is_postponed, is_undo };
     for (id, change) in &wanted {
-        let changed = async {
-            let old = read(|consistency| service.user(admin, consistency, id)).await?.indexed.value;
-            if old.id == caller.user && change.disabled == Some(true) {
-                return Err(Failure::Forbidden);
-            }
-            let mut unkeyed = Write::unkeyed(&ctx.context);
-            if is_postponed || is_undo && start != TermsStart::AskFirst {
-                unkeyed.terms_start = start;
-            }
-            let new = write(|| service.change_user(admin, &unkeyed, id, change.clone())).await.0?;
-            Ok((new.value.version != old.version).then_some(old))
-        };
-        match changed.await {
-            Ok(old) => before.extend(old),
+        match change_account(&admin_ctx, id, change, start_to_send).await {
+            Ok(old) => outcome.before.extend(old),
             Err(
                 Failure::Refused(_)
                 | Failure::NotFound(_)
                 | Failure::Forbidden
                 | Failure::Fields(_),
-            ) => refused += 1,
+            ) => outcome.refused += 1,
             Err(failure) => return Err(PageError::of_form(failure, ctx, &form)),
         }
     }
 
     let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
+    Ok(notice(ctx, &form, &plans, &outcome).back(ctx, PATH, ""))
+}
+
+async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> PageResult {
+    let selected = ids(form.all("users")).into_iter().take(PAGE);
+    let users = Vec::from_iter(selected.filter_map(|id| id.parse().ok()));
+    let keyed = form.write();
+
+    let invited = write(|| ctx.service().invite_members(admin, &keyed, &users)).await.0;
+    let count = invited.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+
+    let text = ctx.locale.t_with("people-invited", &[("count", count.into())]);
+    Ok(Notice::new(text).back(ctx, PATH, ""))
+}
+
+/// Changes one account. Returns it as it was before, or `None` if the write changed nothing.
+/// Without a `start`, new terms begin this month.
+async fn change_account(
+    AdminContext { ctx, admin, caller }: &AdminContext,
+    id: &str,
+    change: &UserChange,
+    start: Option<TermsStart>,
+) -> Result<Option<User>, Failure> {
+    let service = ctx.service();
+    let old = read(|consistency| service.user(admin, consistency, id)).await?.indexed.value;
+    if old.id == caller.user && change.disabled == Some(true) {
+        return Err(Failure::Forbidden);
+    }
+
+    let mut unkeyed = Write::unkeyed(&ctx.context);
+    if let Some(start) = start {
+        unkeyed.terms_start = start;
+    }
+
+    let new = write(|| service.change_user(admin, &unkeyed, id, change.clone())).await.0?;
+    Ok((new.value.version != old.version).then_some(old))
+}
+
+/// What one form did to the selected accounts.
+struct Outcome {
+    /// The accounts that changed, as they were before.
+    before: Vec<User>,
+    refused: usize,
+    /// Whether the new plan begins next month.
+    is_postponed: bool,
+    /// Whether the form was the Undo of a change of plans.
+    is_undo: bool,
+}
+
+/// The message about an outcome, with an Undo if any account changed.
+fn notice(ctx: &PageContext, form: &Form, plans: &[MembershipPlan], outcome: &Outcome) -> Notice {
+    let locale = &ctx.locale;
+    let Outcome { before, refused, is_postponed, is_undo } = outcome;
     let (id, undo_status) = match form.text("status").as_str() {
-        _ if is_undo => ("people-plans-restored", None),
-        _ if is_postponed => ("people-next-plan-set", None),
+        _ if *is_undo => ("people-plans-restored", None),
+        _ if *is_postponed => ("people-next-plan-set", None),
         "disabled" => ("people-were-suspended", Some("active")),
         "active" => ("people-were-admitted", Some("disabled")),
         _ => ("people-plan-set", None),
     };
+
     let with = [
         ("count", before.len().into()),
-        ("plan", plan_name(ctx, &form.text("plan"), &plans).into()),
+        ("plan", plan_name(ctx, &form.text("plan"), plans).into()),
     ];
     let mut text = locale.t_with(id, &with);
     if undo_status == Some("active") && form.optional("cancel_bookings").is_some() {
         text = format!("{text} {}", locale.t("people-bookings-cancelled"));
     }
-    if refused > 0 {
-        text =
-            format!("{text} {}", locale.t_with("people-not-changed", &[("count", refused.into())]));
+    if *refused > 0 {
+        let not_changed = locale.t_with("people-not-changed", &[("count", (*refused).into())]);
+        text = format!("{text} {not_changed}");
     }
+
     let undo = match undo_status {
         Some(status) => vec![
             ("status", status.to_owned()),
-            ("users", Vec::from_iter(before.iter().map(|it| it.id.to_string())).join(" ")),
+            ("users", Vec::from_iter(before.iter().map(|user| user.id.to_string())).join(" ")),
         ],
         None => {
             let mut fields =
-                undo_plans(&before, is_postponed || !form.all("next_plans").is_empty());
-            fields.push(crate::memberships::new_terms::undo_field(ctx));
+                undo_plans(before, *is_postponed || !form.all("next_plans").is_empty());
+            fields.push(new_terms::undo_field(ctx));
             fields
         }
     };
+
     let notice = Notice::new(text);
-    let notice = if before.is_empty() { notice } else { notice.undo(PATH.to_owned(), undo) };
-    Ok(notice.back(ctx, PATH, ""))
+    if before.is_empty() { notice } else { notice.undo(PATH.to_owned(), undo) }
 }

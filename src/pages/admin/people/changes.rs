@@ -13,7 +13,7 @@ use mesto_booking::{
 use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
 
 use super::{
-    PATH, has_account, member, name, path, role_value,
+    PATH, has_account, member, name, path, role_value, team_value,
     terms::{self, TermsField},
 };
 use crate::{
@@ -30,23 +30,23 @@ use crate::{
     },
 };
 
-use super::team_value;
-
 async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> {
     let service = admin_ctx.ctx.service();
-    let found = read(|consistency| service.user(&admin_ctx.admin, consistency, user));
-    Ok(found.await?.indexed.value)
+    Ok(read(|consistency| service.user(&admin_ctx.admin, consistency, user)).await?.indexed.value)
 }
 
-/// A field that the form lacks stays as it is, and so does one that has its old value: a cluster that is not upgraded yet has no
-/// place for it.
+/// The change that a form asks for. A field that the form lacks is left out. So is a detail that has
+/// its old value, because a cluster that is not upgraded yet may have no place for it.
 fn request(form: &Form, old: &User) -> UserChangeRequest {
+    // `None` if the form lacks the field, and `Some(None)` if it was left empty.
     let sent = |name| form.all(name).first().map(|_| form.optional(name));
-    let changed = |name, now: Option<String>| sent(name).filter(|typed| *typed != now);
+    let changed = |name, stored: Option<String>| sent(name).filter(|typed| *typed != stored);
+
     let role = form.text("role");
     let (kind, space) = role.split_once(':').unwrap_or((&role, ""));
     // A box that was ticked for the old team says nothing about the new one.
     let keeps_tick = form.optional("was_manager").is_none() || form.text("team") == team_value(old);
+
     UserChangeRequest {
         role: match kind {
             "member" => Some(RoleBody::Member),
@@ -54,7 +54,7 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
             "front_desk" => Some(RoleBody::FrontDesk),
             _ => None,
         },
-        space: Some(space.to_owned()).filter(|it| !it.is_empty()),
+        space: Some(space.to_owned()).filter(|space| !space.is_empty()),
         status: form.optional("status"),
         plan: sent("plan"),
         next_plan: sent("next_plan/from").map(|from| {
@@ -72,7 +72,7 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
         manages_team: form
             .all("manages_team")
             .last()
-            .map(|it| it == "yes" && keeps_tick && sent("team") != Some(None)),
+            .map(|value| value == "yes" && keeps_tick && sent("team") != Some(None)),
         cancel_bookings: form.optional("cancel_bookings").map(|_| true),
         display_name: changed("display_name", old.display_name.clone().map(String::from)),
         email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),
@@ -90,21 +90,26 @@ pub(crate) async fn change(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let old = account(&admin_ctx, &user).await?;
+
     let changed = async {
         let request = request(&form, &old);
         if request.is_empty() {
             return Ok(old.clone());
         }
+
         let change = request.parse(form.text("version").parse().ok())?;
         let keyed = form.write_terms();
         let call = || ctx.service().change_user(admin, &keyed, &user, change.clone());
         Ok(write(call).await.0?.value)
     };
+
     match changed.await {
         Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new).await?.back(ctx, &path(&new), "")),
         Err(failure) => {
             let failure = match failure {
-                Failure::Refused(it) if it.refusal == Refusal::EmailTaken => has_account(),
+                Failure::Refused(refused) if refused.refusal == Refusal::EmailTaken => {
+                    has_account()
+                }
                 other => other,
             };
             let problem = form_problem(failure, ctx, &form)?;
@@ -113,6 +118,7 @@ pub(crate) async fn change(
     }
 }
 
+/// The message after a change, with an Undo if the form changed the role or the status.
 async fn notice(
     admin_ctx: &AdminContext,
     form: &Form,
@@ -121,6 +127,7 @@ async fn notice(
 ) -> Result<Notice, Failure> {
     let ctx = &admin_ctx.ctx;
     let has = |field| !form.all(field).is_empty();
+
     let (id, value, undo) = if has("role") {
         let is_risky = new.role != Role::Member && new.email_verified_at.is_none();
         let spaces = all_spaces(ctx).await?.indexed.value;
@@ -139,17 +146,22 @@ async fn notice(
             "person-suspended"
         };
         (id, String::new(), Some(("status", "active".to_owned())))
-    } else if let Some(email) = new.email.as_ref().filter(|_| new.email != old.email) {
+    } else if let Some(email) = new.email.as_ref()
+        && new.email != old.email
+    {
         ("person-email", email.to_string(), None)
     } else {
         ("person-saved", String::new(), None)
     };
+
     let notice = Notice::new(
         ctx.locale.t_with(id, &[("name", name(ctx, new).into()), ("value", value.into())]),
     );
-    Ok(match undo.filter(|_| new.version != old.version) {
-        Some(field) => notice.undo(path(new), [field, ("version", new.version.to_string())]),
-        None => notice,
+    Ok(match undo {
+        Some(field) if new.version != old.version => {
+            notice.undo(path(new), [field, ("version", new.version.to_string())])
+        }
+        _ => notice,
     })
 }
 
@@ -164,9 +176,12 @@ pub(crate) async fn erase(
         let problem = Failure::field("/sure", "missing_field", "confirm the erasure").into();
         return member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await;
     }
-    let (id, keyed) = (old.id.to_string(), form.write());
+
+    let id = old.id.to_string();
+    let keyed = form.write();
     let erased = write(|| ctx.service().erase_user(admin, &keyed, &id)).await.0;
     erased.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
     let text = ctx.locale.t_with("person-erased", &[("name", name(ctx, &old).into())]);
     Ok(Notice::new(text).at(ctx, PATH, ""))
 }
@@ -178,9 +193,13 @@ pub(crate) async fn remove_factor(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (found, keyed) = (account(&admin_ctx, &user).await?, form.write());
+    let found = account(&admin_ctx, &user).await?;
+
+    let keyed = form.write();
     let removed = write(|| ctx.service().remove_second_factor_of(admin, &keyed, &user)).await.0;
+
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
     let text = ctx.locale.t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
     Ok(Notice::new(text).back(ctx, &path(&found), ""))
 }
@@ -194,9 +213,13 @@ pub(crate) async fn show_invitation(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
+
     let user = account(&admin_ctx, &user).await?;
-    let path = write(|| service.invitation_link(admin, &ctx.context, user.id)).await.0;
-    let path = path.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let path = write(|| service.invitation_link(admin, &ctx.context, user.id))
+        .await
+        .0
+        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
     let title = locale.t("imported-link");
     let main = html! {
         h1 { (title) }

@@ -39,6 +39,7 @@ use crate::{
     },
 };
 
+/// The number of members on one page.
 pub(super) const PAGE: usize = 50;
 const COLUMNS: [(&str, SortKey); 4] = [
     ("name", SortKey::Name),
@@ -66,10 +67,10 @@ impl Params {
         let mut params = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             let mut known = |label, is_known: bool| {
-                let known =
-                    params.ignored.known(label, &value, is_known.then(|| value.to_string()));
-                known.unwrap_or_default()
+                let understood = is_known.then(|| value.to_string());
+                params.ignored.known(label, &value, understood).unwrap_or_default()
             };
+
             match &*name {
                 "q" => params.q = value.chars().take(PersonSearch::MAX_CHARS).collect(),
                 "email" => params.email = address_in_query(value.trim()).to_lowercase(),
@@ -78,7 +79,9 @@ impl Params {
                 "role" => params.role = known("user-role", parse_role(&value).is_some()),
                 "status" => params.status = known("state", parse_user_status(&value).is_some()),
                 "sort" => params.sort = known("order", column(&value).is_some()),
-                "offset" => params.offset = value.parse::<u32>().map_or(0, |it| it as usize),
+                "offset" => {
+                    params.offset = value.parse::<u32>().map_or(0, |offset| offset as usize);
+                }
                 _ => {}
             }
         }
@@ -86,7 +89,7 @@ impl Params {
     }
 
     fn search(&self) -> UserSearch {
-        let given = |text: &String| Some(text.clone()).filter(|it| !it.is_empty());
+        let given = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         UserSearch {
             filter: UserFilter {
                 role: parse_role(&self.role),
@@ -113,6 +116,7 @@ impl Params {
     }
 }
 
+/// The column that a `sort` parameter names. A leading `-` means descending, and is ignored here.
 fn column(sort: &str) -> Option<(&'static str, SortKey)> {
     let name = sort.strip_prefix('-').unwrap_or(sort);
     COLUMNS.into_iter().find(|(own, _)| *own == name)
@@ -122,27 +126,33 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let StaffContext { ctx, staff, caller } = &staff_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
+
     let mut params = Params::parse(&query.unwrap_or_default());
-    let (name, sort) = column(&params.sort).unwrap_or(COLUMNS[0]);
+    let (sorted_column, sort) = column(&params.sort).unwrap_or(COLUMNS[0]);
     let descending = params.sort.starts_with('-');
     let window = DirectoryRange { sort, descending, offset: params.offset, limit: PAGE };
+
+    // A filter by an unknown team or plan is dropped, and noted as ignored. Then the search runs
+    // again.
     let found = loop {
         let search = params.search();
         match read(|consistency| service.directory(staff, consistency, &search, window)).await {
             Err(Failure::NotFound("team")) if search.team.is_some() => {
-                params.ignored.note("team", &std::mem::take(&mut params.team))
+                params.ignored.note("team", &std::mem::take(&mut params.team));
             }
             Err(Failure::NotFound(_)) if search.plan.is_some() => {
-                params.ignored.note("membership-plan", &std::mem::take(&mut params.plan))
+                params.ignored.note("membership-plan", &std::mem::take(&mut params.plan));
             }
             found => break found.map_err(super::hidden)?,
         }
     };
+
     let directory = &found.indexed.value;
     let url = params.url();
     let spaces = staff_ctx.spaces().await?;
     let is_admin = caller.role == Role::Admin;
-    let sorting = Sorting { url: &url, column: name, descending };
+    let sorting = Sorting { url: &url, column: sorted_column, descending };
+
     let main = html! {
         div.page-head {
             h1 { (locale.t("admin-users")) }
@@ -151,6 +161,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
                 a.button.small.main href="/admin/invites" { (locale.t("invite-make-title")) }
             }
         }
+
         (filters(ctx, &params, directory))
         div #results {
             (params.ignored.show(locale))
@@ -166,6 +177,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
                 (pager(ctx, &url, params.offset, PAGE, directory.found))
             }
         }
+
         @if is_admin && directory.totals.all == 1 {
             (empty_state(
                 ctx,
@@ -178,6 +190,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         }
         @if is_admin { (imports::file_links(ctx, ExportKind::Members, &[])) }
     };
+
     Ok(page(ctx, Section::Users, locale.t("admin-users"), &main)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
@@ -207,11 +220,13 @@ fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> M
         let word = |name: &str| locale.t(&format!("{family}-{}", name.replace('_', "-")));
         any().chain(names.map(|name| (name.to_owned(), word(name))))
     };
+
     let plans = directory.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
     let plans = any().chain(plans).chain([("none".to_owned(), locale.t("membership-no-plan"))]);
     let teams = directory.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
     let teams = any().chain(teams).chain([("none".to_owned(), locale.t("team-no-team"))]);
     let typed = if params.q.is_empty() { &params.email } else { &params.q };
+
     html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
             label.field.search {
@@ -225,6 +240,7 @@ fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> M
             @if !directory.teams.is_empty() {
                 (choice("team", &locale.t("team"), teams, &params.team))
             }
+
             (choice(
                 "role",
                 &locale.t("user-role"),
@@ -254,8 +270,9 @@ fn table(
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let zone = spaces.first().map_or(&utc, |space| &space.details.time_zone);
     let is_selectable = |user: &User| user.status != UserStatus::Erased;
-    let all = directory.rows.iter().filter(|(user, _)| is_selectable(user));
-    let all: Vec<String> = all.map(|(user, _)| user.id.to_string()).collect();
+    let selectable = directory.rows.iter().filter(|(user, _)| is_selectable(user));
+    let selectable_ids: Vec<String> = selectable.map(|(user, _)| user.id.to_string()).collect();
+
     html! {
         div.scroll {
             table.dense.directory {
@@ -263,7 +280,7 @@ fn table(
                     tr {
                         @if can_select {
                             td.select {
-                                input type="checkbox" name="users" value=(all.join(" "))
+                                input type="checkbox" name="users" value=(selectable_ids.join(" "))
                                     data-select-all aria-label=(locale.t("people-select-all"));
                             }
                         }
@@ -275,6 +292,7 @@ fn table(
                         (sorting.heading("joined", &locale.t("user-since")))
                     }
                 }
+
                 tbody {
                     @for (user, needs_invitation) in &directory.rows {
                         @let name = super::name(ctx, user);

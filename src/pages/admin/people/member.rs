@@ -1,6 +1,6 @@
 //! A member's page: bookings, plan, team, passes, assigned desks, details, the staff note and history.
 //!
-//! The front desk sees it without its history and its forms but that for passes, and with the bookings and desks of its own space only.
+//! The front desk sees it without the history, with no form except the one for passes, and with only the bookings and desks of its own space.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -39,7 +39,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, Path(user): Path<String>) -> P
     page_of(&staff_ctx, &user, None).await
 }
 
-/// `sent` is a form that was refused.
+/// Renders the page. `sent` is a form that was refused.
 pub(super) async fn page_of(
     staff_ctx: &StaffContext,
     user: &str,
@@ -47,73 +47,39 @@ pub(super) async fn page_of(
 ) -> PageResult {
     let StaffContext { ctx, caller, staff } = staff_ctx;
     let service = ctx.service();
-    let locale = &ctx.locale;
-    let found = read(|consistency| service.member_details(staff, consistency, user)).await;
-    let found = found.map_err(super::hidden)?;
+
+    let found = read(|consistency| service.member_details(staff, consistency, user))
+        .await
+        .map_err(super::hidden)?;
     let member = &found.indexed.value;
     let spaces = staff_ctx.spaces().await?;
+
     let user = &member.user;
     let mut upcoming = bookings(staff_ctx, user, BookingStatus::Active, UPCOMING_MAX).await?;
     upcoming.sort_by_key(|listed| listed.shown.details.booking.interval);
     let past = bookings(staff_ctx, user, BookingStatus::Past, SHOWN).await?;
     let is_admin = caller.role == Role::Admin;
     let history = if is_admin { Some(history(staff_ctx, user, &spaces).await?) } else { None };
+
     let can_change = is_admin && user.status != UserStatus::Erased;
-    let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
-    let who = user.email.as_ref().map_or_else(|| user.id.to_string(), ToString::to_string);
+    let user_param = user.email.as_ref().map_or_else(|| user.id.to_string(), ToString::to_string);
     let main = html! {
         div.page-head {
             h1.user-text {
                 (name(ctx, user)) " " (super::status(ctx, user, member.needs_invitation))
             }
-            @if user.is_active() {
-                p.links {
-                    @for space in &in_use {
-                        a.button.main
-                            href=(links::with_query(
-                                &format!("/admin/spaces/{}/book", space.details.slug),
-                                [("user", who.clone())],
-                            ))
-                        {
-                            @if in_use.len() == 1 {
-                                (locale.t("person-book"))
-                            }
-                            @else {
-                                (locale.t_with(
-                                    "person-book-in",
-                                    &[("space", space.details.name.to_string().into())],
-                                ))
-                            }
-                        }
-                    }
-                }
-            }
+            @if user.is_active() { (book_links(ctx, &spaces, &user_param)) }
         }
         (error_summary(ctx, sent.map(|(_, problem)| problem)))
+
         div.member {
             div {
-                section.card #bookings {
-                    h2 { (locale.t("next")) }
-                    @if upcoming.is_empty() {
-                        p.fine { (locale.t("person-no-bookings")) }
-                    } @else {
-                        (booking_table(ctx, &upcoming))
-                    }
-                    @if !past.is_empty() {
-                        h2 { (locale.t("person-past")) }
-                        (booking_table(ctx, &past))
-                    }
-                    p {
-                        a href=(links::with_query("/admin/bookings", [("user", who.clone())])) {
-                            (locale.t("person-all-bookings"))
-                        }
-                    }
-                }
+                (bookings_card(ctx, &upcoming, &past, &user_param))
                 @if let Some(history) = history { (history) }
             }
             div {
                 (membership::card(ctx, member, can_change))
-                @if user.status != UserStatus::Erased  { (membership::passes(ctx, member, sent)) }
+                @if user.status != UserStatus::Erased { (membership::passes(ctx, member, sent)) }
                 @if can_change { (details_form(ctx, member, sent)) } @else { (details(ctx, user)) }
                 @if can_change && user.id != caller.user {
                     (access(ctx, member, &spaces, &upcoming))
@@ -121,6 +87,7 @@ pub(super) async fn page_of(
             }
         }
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Users, name(ctx, user), &main)
         .at_index(found.indexed.index, found.stale)
@@ -128,6 +95,61 @@ pub(super) async fn page_of(
         .show(ctx))
 }
 
+/// For each space in use, a button to book for the member, whom `user_param` names in the link.
+fn book_links(ctx: &PageContext, spaces: &[Space], user_param: &str) -> Markup {
+    let locale = &ctx.locale;
+    let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
+
+    html! {
+        p.links {
+            @for space in &in_use {
+                @let path = format!("/admin/spaces/{}/book", space.details.slug);
+                a.button.main href=(links::with_query(&path, [("user", user_param.to_owned())])) {
+                    @if in_use.len() == 1 {
+                        (locale.t("person-book"))
+                    } @else {
+                        (locale.t_with(
+                            "person-book-in",
+                            &[("space", space.details.name.to_string().into())],
+                        ))
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn bookings_card(
+    ctx: &PageContext,
+    upcoming: &[ListedBooking],
+    past: &[ListedBooking],
+    user_param: &str,
+) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        section.card #bookings {
+            h2 { (locale.t("next")) }
+            @if upcoming.is_empty() {
+                p.fine { (locale.t("person-no-bookings")) }
+            } @else {
+                (booking_table(ctx, upcoming))
+            }
+
+            @if !past.is_empty() {
+                h2 { (locale.t("person-past")) }
+                (booking_table(ctx, past))
+            }
+
+            p {
+                a href=(links::with_query("/admin/bookings", [("user", user_param.to_owned())])) {
+                    (locale.t("person-all-bookings"))
+                }
+            }
+        }
+    }
+}
+
+/// A member's bookings with this status, latest start first. The front desk gets only those of its space.
 async fn bookings(
     staff_ctx: &StaffContext,
     user: &User,
@@ -149,14 +171,17 @@ async fn bookings(
         limit,
         approval: None,
     };
+
     let service = staff_ctx.ctx.service();
-    let found = read(|consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted));
-    Ok(found.await?.indexed.value.0)
+    let found =
+        read(|consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted)).await?;
+    Ok(found.indexed.value.0)
 }
 
 fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
     let locale = &ctx.locale;
     let now_ms = ctx.service().now_ms();
+
     html! {
         table.dense {
             tbody {
@@ -197,8 +222,12 @@ async fn history(
     let admin = Admin::User(staff_ctx.caller);
     let wanted =
         AuditQuery { account: Some(user.id.to_string()), limit: SHOWN, ..AuditQuery::default() };
-    let records = read(|consistency| ctx.service().audit(&admin, consistency, &wanted)).await?;
-    let records = records.indexed.value.items;
+    let records = read(|consistency| ctx.service().audit(&admin, consistency, &wanted))
+        .await?
+        .indexed
+        .value
+        .items;
+
     Ok(html! {
         section.card #history {
             h2 { (ctx.locale.t("person-history")) }
@@ -223,6 +252,7 @@ pub(super) fn change_form(ctx: &PageContext, user: &User, fields: &Markup) -> Ma
     }
 }
 
+/// The member's details, for staff who cannot change them.
 fn details(ctx: &PageContext, user: &User) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -250,29 +280,36 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
     let locale = &ctx.locale;
     let user = &member.user;
     let needs_invitation = member.needs_invitation;
+
+    // The refused form may be another form of this page.
     let sent = sent.filter(|(form, _)| !form.all("display_name").is_empty());
     let draft = Draft::new(ctx, sent);
-    let field = |name, label, kind, now: Option<String>, hint: Option<&str>| {
-        let now = now.unwrap_or_default();
+
+    let field = |name, label, kind, stored: Option<String>, hint: Option<&str>| {
+        let stored = stored.unwrap_or_default();
         let field = FormField {
             name,
             label: locale.t(label),
             kind,
-            value: draft.value(name, &now),
-            hint: draft.clash(name, &now, &now).or(hint.map(|id| locale.t(id))),
+            value: draft.value(name, &stored),
+            hint: draft.clash(name, &stored, &stored).or(hint.map(|id| locale.t(id))),
             required: kind == "email",
         };
         html! {
-            (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(name, [now.as_str()]))
+            (field.show(ctx, sent.map(|(_, problem)| problem)))
+            (draft.shown(name, [stored.as_str()]))
         }
     };
+
     let email_hint =
         if user.email_verified_at.is_some() { "person-email-hint" } else { "user-unproven" };
+
     html! {
         form.card.stack #details method="post" action=(path(user)) data-send {
             (ctx.hidden_fields())
             (draft.version("version", user.version))
             h2 { (locale.t("profile-you")) }
+
             div.columns {
                 (field(
                     "display_name",
@@ -283,6 +320,7 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
                 ))
                 (field("phone", "phone", "tel", user.phone.cloned().map(String::from), None))
             }
+
             @if user.role == Role::Admin {
                 p.user-text {
                     @if let Some(email) = &user.email { (email) }
@@ -304,6 +342,7 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
                     }
                 }
             }
+
             (field(
                 "note",
                 "person-note",
@@ -325,15 +364,15 @@ fn access(
 ) -> Markup {
     let locale = &ctx.locale;
     let user = &member.user;
+
     let mut roles = vec![Role::Member, Role::Admin];
     roles.extend(spaces.iter().map(|space| Role::FrontDesk(space.id)));
     // A space may be newer than the list of spaces, and saving the form unchanged must not remove its front desk.
-    roles.extend(Some(user.role).filter(|own| !roles.contains(own)));
+    if !roles.contains(&user.role) {
+        roles.push(user.role);
+    }
     let roles = roles.into_iter().map(|role| (role_value(role), super::role(ctx, role, spaces)));
-    let has_started = |it: &&ListedBooking| {
-        it.shown.details.booking.interval.starts().as_ms() <= ctx.service().now_ms()
-    };
-    let cancellable = upcoming.len() - upcoming.iter().filter(has_started).count();
+
     let post = |action: &str, fields: Markup| {
         html! {
             form.stack method="post" action={ (path(user)) "/" (action) } data-send {
@@ -341,6 +380,7 @@ fn access(
             }
         }
     };
+
     html! {
         section.card #access {
             h2 { (locale.t("person-access")) }
@@ -351,6 +391,7 @@ fn access(
             @if member.needs_invitation && !user.is_admin() {
                 (post("invitation", html! { button.small { (locale.t("imported-link")) } }))
             }
+
             @if member.has_second_factor {
                 details.sure {
                     summary.grave { (locale.t("user-factor-off")) "…" }
@@ -360,32 +401,16 @@ fn access(
                     }))
                 }
             }
+
             @if user.is_active() {
-                details.sure #suspend {
-                    summary.grave { (locale.t("user-bar")) "…" }
-                    p.hint { (locale.t("person-suspend-why")) }
-                    (change_form(ctx, user, &html! {
-                        input type="hidden" name="status" value="disabled";
-                        @if cancellable > 0 {
-                            label.check {
-                                input type="checkbox" name="cancel_bookings" value="yes";
-                                span {
-                                    (locale.t_with(
-                                        "person-cancel-bookings",
-                                        &[("count", cancellable.into())],
-                                    ))
-                                }
-                            }
-                        }
-                        button.small.danger { (locale.t("user-bar")) }
-                    }))
-                }
+                (suspend_form(ctx, user, upcoming))
             } @else {
                 (change_form(ctx, user, &html! {
                     input type="hidden" name="status" value="active";
                     button { (locale.t("user-admit")) }
                 }))
             }
+
             details.sure #erase {
                 summary.grave { (locale.t("erase")) "…" }
                 p.hint {
@@ -399,6 +424,37 @@ fn access(
                     button.small.danger { (locale.t("erase")) }
                 }))
             }
+        }
+    }
+}
+
+/// The form that suspends a member, and offers to cancel their bookings that have not started.
+fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> Markup {
+    let locale = &ctx.locale;
+    let is_ahead = |listed: &&ListedBooking| {
+        listed.shown.details.booking.interval.starts().as_ms() > ctx.service().now_ms()
+    };
+    let cancellable = upcoming.iter().filter(is_ahead).count();
+
+    html! {
+        details.sure #suspend {
+            summary.grave { (locale.t("user-bar")) "…" }
+            p.hint { (locale.t("person-suspend-why")) }
+            (change_form(ctx, user, &html! {
+                input type="hidden" name="status" value="disabled";
+                @if cancellable > 0 {
+                    label.check {
+                        input type="checkbox" name="cancel_bookings" value="yes";
+                        span {
+                            (locale.t_with(
+                                "person-cancel-bookings",
+                                &[("count", cancellable.into())],
+                            ))
+                        }
+                    }
+                }
+                button.small.danger { (locale.t("user-bar")) }
+            }))
         }
     }
 }

@@ -39,89 +39,23 @@ use crate::{
 /// How many months ahead the form offers a change of plan.
 const MONTHS_AHEAD: usize = 12;
 
+/// The card with the member's plan, team, use of this month and assigned desks.
 pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
     let locale = &ctx.locale;
-    let user = &member.user;
     let month = &member.allowance;
-    let plans = member.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
-    let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
-    let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
-    let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
-    let months = std::iter::successors(Some(month.month.next()), |it| Some(it.next()));
-    let months =
-        months.take(MONTHS_AHEAD).map(|it: Month| (it.to_string(), month_name(locale, it)));
     let length = |ms| locale.length(ms).into();
-    let is_manager = user.team.is_some_and(|it| it.is_manager);
+
+    // Passes have a card of their own.
     let mut balances = month.balances.clone();
-    balances.retain(|it| !matches!(it.source, AllowanceSource::Pass(_)));
+    balances.retain(|balance| !matches!(balance.source, AllowanceSource::Pass(_)));
+
     html! {
         section.card #membership {
             h2 { (locale.t("membership")) }
-            @if can_change && !member.plans.is_empty() {
-                (change_form(ctx, user, &html! {
-                    (choice("plan", &locale.t("membership-plan"), plans.clone(), &plan_value(user)))
-                    (new_terms::choice(ctx, None))
-                    button { (locale.t("membership-set")) }
-                }))
-            } @else {
-                p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } }
-            }
-            @if let (None, Some(plan)) = (user.plan.get(), &month.plan) {
-                p.hint {
-                    (locale
-                        .t_with("default-plan-applies", &[("plan", plan.name.to_string().into())]))
-                }
-            }
-            @if let Some(next) = next_plan(locale, month) {
-                @if can_change {
-                    (change_form(ctx, user, &html! {
-                        p { (next) }
-                        button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) }
-                    }))
-                } @else {
-                    p { (next) }
-                }
-            } @else if can_change && !member.plans.is_empty() {
-                details #next-plan {
-                    summary { (locale.t("next-plan")) "…" }
-                    (change_form(ctx, user, &html! {
-                        (choice(
-                            "next_plan/plan",
-                            &locale.t("next-plan-which"),
-                            plans,
-                            &plan_value(user),
-                        ))
-                        (choice("next_plan/from", &locale.t("next-plan-from"), months, ""))
-                        button { (locale.t("next-plan-set")) }
-                    }))
-                }
-            }
-            @if can_change && !member.teams.is_empty() {
-                (change_form(ctx, user, &html! {
-                    (choice("team", &locale.t("team"), teams, &team_value(user)))
-                    (new_terms::choice(ctx, None))
-                    button { (locale.t("team-set")) }
-                    input type="hidden" name="manages_team" value="no";
-                    @if is_manager { input type="hidden" name="was_manager" value="yes"; }
-                    label.check {
-                        input type="checkbox" name="manages_team" value="yes" checked[is_manager];
-                        span { (locale.t("team-manages")) }
-                    }
-                }))
-            } @else if user.team().is_some() {
-                p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) }
-            }
-            @if let Some(next) = next_team(locale, month) {
-                @if can_change {
-                    (change_form(ctx, user, &html! {
-                        p.user-text { (next) }
-                        button.small name="next_team/from" value="" { (locale.t("team-withdraw")) }
-                    }))
-                } @else {
-                    p.user-text { (next) }
-                }
-            }
+            (plan_section(ctx, member, can_change))
+            (team_section(ctx, member, can_change))
             (allowances::balances(locale, &balances))
+
             dl.facts {
                 dt { (locale.t("person-this-month")) }
                 dd.who {
@@ -130,15 +64,15 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
                             "person-booked-and-left",
                             &[("booked", length(month.booked_ms)), ("left", length(left))],
                         ))
-                    }
-                    @else {
+                    } @else {
                         (locale.t_with("person-booked", &[("booked", length(month.booked_ms))]))
                     }
                     @if can_change {
                         " · "
-                        a href={ "/admin/statement/" (user.id) } { (locale.t("statement")) }
+                        a href={ "/admin/statement/" (member.user.id) } { (locale.t("statement")) }
                     }
                 }
+
                 @for assigned in &member.desks {
                     dt { (locale.t("person-desk")) }
                     dd.who { (assigned.desk.label) ", " (assigned.space.details.name) }
@@ -148,21 +82,119 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
     }
 }
 
-/// Whether no allowance of the member's plan or team limits a kind of this pass, so that nothing spends it.
+/// The member's plan and next plan, as forms or as text.
+fn plan_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+    let locale = &ctx.locale;
+    let user = &member.user;
+    let allowance = &member.allowance;
+
+    let plans = member.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
+    let months = std::iter::successors(Some(allowance.month.next()), |month| Some(month.next()))
+        .take(MONTHS_AHEAD)
+        .map(|month: Month| (month.to_string(), month_name(locale, month)));
+
+    html! {
+        @if can_change && !member.plans.is_empty() {
+            (change_form(ctx, user, &html! {
+                (choice("plan", &locale.t("membership-plan"), plans.clone(), &plan_value(user)))
+                (new_terms::choice(ctx, None))
+                button { (locale.t("membership-set")) }
+            }))
+        } @else {
+            p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } }
+        }
+        @if let (None, Some(plan)) = (user.plan.get(), &allowance.plan) {
+            p.hint {
+                (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())]))
+            }
+        }
+
+        @if let Some(next) = next_plan(locale, allowance) {
+            @if can_change {
+                (change_form(ctx, user, &html! {
+                    p { (next) }
+                    button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) }
+                }))
+            } @else {
+                p { (next) }
+            }
+        } @else if can_change && !member.plans.is_empty() {
+            details #next-plan {
+                summary { (locale.t("next-plan")) "…" }
+                (change_form(ctx, user, &html! {
+                    (choice(
+                        "next_plan/plan",
+                        &locale.t("next-plan-which"),
+                        plans,
+                        &plan_value(user),
+                    ))
+                    (choice("next_plan/from", &locale.t("next-plan-from"), months, ""))
+                    button { (locale.t("next-plan-set")) }
+                }))
+            }
+        }
+    }
+}
+
+/// The member's team and next team, as forms or as text.
+fn team_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+    let locale = &ctx.locale;
+    let user = &member.user;
+    let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
+    let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
+    let is_manager = user.team.is_some_and(|membership| membership.is_manager);
+
+    html! {
+        @if can_change && !member.teams.is_empty() {
+            (change_form(ctx, user, &html! {
+                (choice("team", &locale.t("team"), teams, &team_value(user)))
+                (new_terms::choice(ctx, None))
+                button { (locale.t("team-set")) }
+                input type="hidden" name="manages_team" value="no";
+                @if is_manager { input type="hidden" name="was_manager" value="yes"; }
+                label.check {
+                    input type="checkbox" name="manages_team" value="yes" checked[is_manager];
+                    span { (locale.t("team-manages")) }
+                }
+            }))
+        } @else if user.team().is_some() {
+            p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) }
+        }
+
+        @if let Some(next) = next_team(locale, &member.allowance) {
+            @if can_change {
+                (change_form(ctx, user, &html! {
+                    p.user-text { (next) }
+                    button.small name="next_team/from" value="" { (locale.t("team-withdraw")) }
+                }))
+            } @else {
+                p.user-text { (next) }
+            }
+        }
+    }
+}
+
+/// Whether nothing would spend this pass, because the member's plan and team limit none of its kinds of desk.
 fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
-    let limits = |kind| {
+    let is_limited = |kind| {
         let monthly = member
             .allowance
             .balances
             .iter()
-            .filter(|it| !matches!(it.source, AllowanceSource::Pass(_)));
-        let of_kind =
-            Vec::from_iter(monthly.map(|it| it.allowance).filter(|it| it.kinds.includes(kind)));
-        !of_kind.is_empty() && of_kind.iter().all(|it| it.amount.is_some())
+            .filter(|balance| !matches!(balance.source, AllowanceSource::Pass(_)));
+        let of_kind = Vec::from_iter(
+            monthly
+                .map(|balance| balance.allowance)
+                .filter(|allowance| allowance.kinds.includes(kind)),
+        );
+        !of_kind.is_empty() && of_kind.iter().all(|allowance| allowance.amount.is_some())
     };
-    !DeskKind::ALL.into_iter().any(|kind| pass.allowance.kinds.includes(kind) && limits(kind))
+
+    !DeskKind::ALL.into_iter().any(|kind| pass.allowance.kinds.includes(kind) && is_limited(kind))
 }
 
+/// The card with the member's passes and the form that gives one.
 pub(super) fn passes(
     ctx: &PageContext,
     member: &MemberDetails,
@@ -170,13 +202,16 @@ pub(super) fn passes(
 ) -> Markup {
     let locale = &ctx.locale;
     let action = format!("{}/passes", path(&member.user));
+
+    // The refused form may be another form of this page.
     let sent = sent.filter(|(form, _)| !form.all("unit").is_empty());
-    let usual = Allowance {
+    let one_desk_day = Allowance {
         unit: Unit::Days,
         amount: Some(1),
         kinds: [DeskKind::Desk].into_iter().collect(),
         overage: false,
     };
+
     let expiry = FormField {
         name: "expires_on",
         label: locale.t("pass-expires"),
@@ -193,65 +228,24 @@ pub(super) fn passes(
         hint: None,
         required: false,
     };
+
     html! {
         section.card #passes {
             h2 { (locale.t("passes")) }
             @if !member.passes.is_empty() {
                 ul.rows {
                     @for pass in member.passes.iter().rev() {
-                        li id=(pass.id) {
-                            @let what = allowances::describe(locale, &pass.allowance);
-                            span {
-                                strong.user-text {
-                                    @if let Some(name) = pass.name.as_ref() { (name) " · " }
-                                    (what)
-                                }
-                                br;
-                                span.fine {
-                                    (locale.t_with(
-                                        "pass-used",
-                                        &[(
-                                            "used",
-                                            allowances::quantity(
-                                                locale,
-                                                pass.allowance.unit,
-                                                pass.used,
-                                            )
-                                            .into(),
-                                        )],
-                                    ))
-                                    @if let Some(last) = pass.expires_on {
-                                        ", "
-                                        (locale.t_with(
-                                            "pass-until",
-                                            &[("date", last.to_string().into())],
-                                        ))
-                                    }
-                                    @if pass.used == 0 && is_idle(member, pass) {
-                                        ". " (locale.t("pass-idle"))
-                                    }
-                                }
-                            }
-                            details {
-                                summary.grave { (locale.t("team-remove")) "…" }
-                                form method="post" action={ (action) "/" (pass.id) "/delete" }
-                                    data-send
-                                {
-                                    (ctx.hidden_fields())
-                                    p.hint { (locale.t("pass-remove-why")) }
-                                    button.small.danger { (locale.t("pass-remove")) }
-                                }
-                            }
-                        }
+                        (pass_row(ctx, member, pass, &action))
                     }
                 }
             }
+
             details open[sent.is_some()] {
                 summary { (locale.t("pass-give")) "…" }
                 form.stack method="post" action=(action) data-send {
                     (ctx.hidden_fields())
                     div.allowance {
-                        (fields::terms(ctx, sent, "", (Some(&usual), false)))
+                        (fields::terms(ctx, sent, "", (Some(&one_desk_day), false)))
                         (expiry.show(ctx, sent.map(|(_, problem)| problem)))
                     }
                     @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
@@ -265,10 +259,69 @@ pub(super) fn passes(
     }
 }
 
+/// One pass, with the form that removes it. `action` is the path of the member's passes.
+fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str) -> Markup {
+    let locale = &ctx.locale;
+    let used = allowances::quantity(locale, pass.allowance.unit, pass.used);
+
+    html! {
+        li id=(pass.id) {
+            span {
+                strong.user-text {
+                    @if let Some(name) = pass.name.as_ref() { (name) " · " }
+                    (allowances::describe(locale, &pass.allowance))
+                }
+                br;
+                span.fine {
+                    (locale.t_with("pass-used", &[("used", used.into())]))
+                    @if let Some(last) = pass.expires_on {
+                        ", " (locale.t_with("pass-until", &[("date", last.to_string().into())]))
+                    }
+                    @if pass.used == 0 && is_idle(member, pass) { ". " (locale.t("pass-idle")) }
+                }
+            }
+
+            details {
+                summary.grave { (locale.t("team-remove")) "…" }
+                form method="post" action={ (action) "/" (pass.id) "/delete" } data-send {
+                    (ctx.hidden_fields())
+                    p.hint { (locale.t("pass-remove-why")) }
+                    button.small.danger { (locale.t("pass-remove")) }
+                }
+            }
+        }
+    }
+}
+
 async fn details(staff_ctx: &StaffContext, user: &str) -> Result<MemberDetails, PageError> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let found = read(|consistency| ctx.service().member_details(staff, consistency, user)).await;
     Ok(found.map_err(super::hidden)?.indexed.value)
+}
+
+/// Reads the pass that a form describes.
+fn pass_of_form(form: &Form) -> Result<NewPass, Failure> {
+    let mut wrong = Vec::new();
+    let terms = fields::parse(form, "", &mut wrong);
+    require_valid(wrong)?;
+    let Some(terms) = terms else {
+        return Err(Failure::field("/kinds", "missing_field", "choose what it is for"));
+    };
+
+    // A blank amount is unlimited, which is rarely meant for a pass that never ends.
+    let expires_on = form.optional("expires_on");
+    if terms.amount.is_none() && expires_on.is_none() {
+        return Err(Failure::field("/amount", "missing_field", "give an amount or an expiry"));
+    }
+
+    Ok(NewPass {
+        unit: terms.unit,
+        amount: terms.amount,
+        kinds: terms.kinds,
+        overage: None,
+        expires_on,
+        name: form.optional("name"),
+    })
 }
 
 pub(crate) async fn give_pass(
@@ -278,28 +331,14 @@ pub(crate) async fn give_pass(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let member = details(&staff_ctx, &user).await?;
+
     let given = async {
-        let mut wrong = Vec::new();
-        let terms = fields::parse(&form, "", &mut wrong);
-        require_valid(wrong)?;
-        let terms = terms
-            .ok_or_else(|| Failure::field("/kinds", "missing_field", "choose what it is for"))?;
-        let expires_on = form.optional("expires_on");
-        // A blank amount is unlimited, which is rarely meant for a pass that never ends.
-        if terms.amount.is_none() && expires_on.is_none() {
-            return Err(Failure::field("/amount", "missing_field", "give an amount or an expiry"));
-        }
-        let wanted = NewPass {
-            unit: terms.unit,
-            amount: terms.amount,
-            kinds: terms.kinds,
-            overage: None,
-            expires_on,
-            name: form.optional("name"),
-        };
-        let (wanted, keyed) = (wanted.parse()?, form.write());
+        let wanted = pass_of_form(&form)?.parse()?;
+        let keyed = form.write();
+
         write(|| ctx.service().give_pass(staff, &keyed, &user, &wanted)).await.0
     };
+
     match given.await {
         Ok(pass) => {
             let pass = pass.value;
@@ -312,6 +351,7 @@ pub(crate) async fn give_pass(
             if is_idle(&member, &pass) {
                 text = format!("{text} {}", ctx.locale.t("pass-idle"));
             }
+
             Ok(Notice::new(text)
                 .undo(format!("{page}/passes/{}/delete", pass.id), [])
                 .at(ctx, &page, "passes"))
@@ -329,10 +369,13 @@ pub(crate) async fn remove_pass(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let (member, keyed) = (details(&staff_ctx, &user).await?, form.write());
+    let member = details(&staff_ctx, &user).await?;
     let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
+
+    let keyed = form.write();
     let removed = write(|| ctx.service().remove_pass(staff, &keyed, &user, pass)).await.0;
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
     let text =
         ctx.locale.t_with("person-pass-removed", &[("name", name(ctx, &member.user).into())]);
     Ok(Notice::new(text).at(ctx, &path(&member.user), "passes"))

@@ -57,7 +57,7 @@ pub(super) fn role(ctx: &PageContext, role: Role, spaces: &[Space]) -> String {
     }
 }
 
-/// A role in a form. A front desk has its space behind a colon.
+/// A role as the value of a form field. For the front desk, the space follows a colon.
 fn role_value(role: Role) -> String {
     match role {
         Role::Member => "member".to_owned(),
@@ -66,17 +66,18 @@ fn role_value(role: Role) -> String {
     }
 }
 
-/// A user's plan in a form.
+/// A user's plan as the value of a form field: its id, or empty.
 fn plan_value(user: &User) -> String {
     user.plan.map(|id| id.to_string()).unwrap_or_default()
 }
 
+/// The name of the plan with the id `value`, or the words for no plan.
 fn plan_name(ctx: &PageContext, value: &str, plans: &[MembershipPlan]) -> String {
     let plan = plans.iter().find(|plan| plan.id.to_string() == value);
     plan.map_or_else(|| ctx.locale.t("membership-no-plan"), |plan| plan.name.to_string())
 }
 
-/// A user's team in a form.
+/// A user's team as the value of a form field: its id, or empty.
 fn team_value(user: &User) -> String {
     user.team().map(|id| id.to_string()).unwrap_or_default()
 }
@@ -86,6 +87,7 @@ fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
     team.map_or_else(|| ctx.locale.t("team-no-team"), |team| team.name.to_string())
 }
 
+/// The tag that shows the status of an account.
 fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
     let id = match user.status {
         UserStatus::Active if needs_invitation => "people-no-password",
@@ -100,7 +102,7 @@ fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
     }
 }
 
-/// To a front desk that may not see members, these pages do not exist.
+/// Turns "forbidden" into "not found", so that these pages do not exist for a front desk that may not see members.
 fn hidden(failure: Failure) -> PageError {
     match failure {
         Failure::Forbidden => Failure::NotFound("page").into(),

@@ -12,18 +12,20 @@ use crate::admin::{
     cancel,
 };
 
-/// The most rows of a list that waits for the front desk, and of any other, until it is shown whole.
+/// The most rows of a list of people to check in, and of any other list, unless it is shown whole.
 const DUE_ROWS: usize = 30;
 const OTHER_ROWS: usize = 10;
+/// How long somebody who books after the start has to arrive, before they are late.
 const ON_THE_WAY_MS: u64 = 15 * mesto_booking::instant::MINUTE_MS;
 
+/// The list in which a booking appears.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::admin) enum Group {
     Late,
     Of(Arrival),
 }
 
-/// The lists, in order, each with its id in the page, which is also its message.
+/// The lists, in order, each with its id in the page, which is also the id of its heading's message.
 const LISTS: [(Group, &str); 7] = [
     (Group::Late, "today-late"),
     (Group::Of(Arrival::Expected), "today-expected"),
@@ -37,28 +39,30 @@ const LISTS: [(Group, &str); 7] = [
 impl Group {
     /// The group of each booking. Nobody is late on a day on which nobody checks in.
     pub(in crate::admin) fn of_all(today: &Today) -> impl Iterator<Item = (Self, &ListedBooking)> {
-        let uses_check_in =
-            today.bookings.iter().any(|it| it.shown.details.booking.checked_in_at.is_some());
+        let uses_check_in = today
+            .bookings
+            .iter()
+            .any(|listed| listed.shown.details.booking.checked_in_at.is_some());
+
         today.bookings.iter().map(move |listed| {
             let booking = &listed.shown.details.booking;
             // Somebody who has booked a running slot is not late for it at once.
-            let expected = booking
-                .interval
-                .starts()
-                .max(booking.created_at.plus_ms(ON_THE_WAY_MS).min(booking.interval.ends()));
-            let expected = if booking.created_at < booking.interval.starts() {
-                booking.interval.starts()
+            let starts = booking.interval.starts();
+            let expected = if booking.created_at < starts {
+                starts
             } else {
-                expected
+                starts.max(booking.created_at.plus_ms(ON_THE_WAY_MS).min(booking.interval.ends()))
             };
+
             let is_overdue = expected < today.now && (uses_check_in || booking.check_in.is_some());
             match Arrival::of(booking, today.now) {
                 Arrival::Expected if is_overdue => (Self::Late, listed),
-                attendance => (Self::Of(attendance), listed),
+                arrival => (Self::Of(arrival), listed),
             }
         })
     }
 
+    /// Whether the people in this group are still to be checked in.
     fn is_due(self) -> bool {
         matches!(self, Self::Late | Self::Of(Arrival::Expected | Arrival::Held))
     }
@@ -66,15 +70,18 @@ impl Group {
 
 pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let locale = &screen.ctx.locale;
-    let found = Group::of_all(&screen.today).filter(|(_, it)| it.is_found_by(&screen.search));
-    let found: Vec<_> = found.collect();
+    let found: Vec<_> = Group::of_all(&screen.today)
+        .filter(|(_, listed)| listed.is_found_by(&screen.search))
+        .collect();
     let lists = LISTS.map(|(group, id)| {
-        let own = found.iter().filter(|(own, _)| *own == group);
-        (group, id, own.map(|(_, listed)| *listed).collect::<Vec<_>>())
+        let in_group = found.iter().filter(|(other, _)| *other == group);
+        (group, id, in_group.map(|(_, listed)| *listed).collect::<Vec<_>>())
     });
+
+    let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
     let assigned = assigned(screen);
     let visitors = super::visitors::show(screen);
-    let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
+
     html! {
         p.today-counts {
             @for (group, id, list) in &lists {
@@ -84,6 +91,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                 }
             }
         }
+
         div.scroll #today-rows data-keep-scroll tabindex="0" role="region"
             aria-label=(locale.t("admin-bookings"))
         {
@@ -98,6 +106,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                     }))
                 }
             }
+
             @for (group, id, list) in lists {
                 @let shown = if screen.params.list == *id {
                     list.len()
@@ -117,15 +126,15 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                     }
                     @if list.len() > shown {
                         p {
-                            a
-                                href={ (screen.link(|params| params.list = (*id).to_owned())) "#" (id) }
-                            {
+                            @let url = screen.link(|params| params.list = (*id).to_owned());
+                            a href={ (url) "#" (id) } {
                                 (locale.t_with("today-show-all", &[("count", list.len().into())]))
                             }
                         }
                     }
                 }
             }
+
             @if !assigned.is_empty() {
                 section #today-assigned {
                     h2 { (locale.t("assignments")) }
@@ -150,6 +159,7 @@ fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
     let details = &listed.shown.details;
     let booking = &details.booking;
     let zone = &details.time_zone;
+
     let note = match (booking.checked_in_at, booking.hold, booking.check_in) {
         (Some(at), ..) => Some(("today-arrived-at", at)),
         (_, Some(hold), _) => Some(("today-held-until", hold.until)),
@@ -157,6 +167,7 @@ fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
         _ => None,
     };
     let note = note.map(|(id, at)| locale.t_with(id, &[("time", locale.time(at, zone).into())]));
+
     html! {
         tr id=(booking.id) {
             th scope="row" { (who(ctx, listed)) }
@@ -175,8 +186,9 @@ fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
                             data-send
                         {
                             (ctx.hidden_fields())
+                            @let name = occupant_name(ctx, listed);
                             button.small.main
-                                aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) }
+                                aria-label={ (locale.t("today-check-in")) ": " (name) }
                             {
                                 (locale.t("today-check-in"))
                             }
@@ -186,8 +198,7 @@ fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
                         a.button.small href={ "/admin/requests#" (booking.id) } {
                             (locale.t("request-decide"))
                         }
-                    }
-                    @else if booking.interval.starts() > today.now {
+                    } @else if booking.interval.starts() > today.now {
                         (cancel::link(ctx, listed, ctx.back()))
                     }
                 }
@@ -199,18 +210,23 @@ fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
 /// The members and assigned desks that a search finds. Without a search, the plan shows them.
 fn assigned<'a>(screen: &'a TodayView<'_>) -> Vec<(&'a str, &'a str)> {
     let desks = screen.today.halls.iter().flat_map(|(_, desks)| desks);
-    let kept = desks.filter_map(|it| Some((it.kept_for.as_deref()?, it.desk.label.as_str())));
+    let kept =
+        desks.filter_map(|place| Some((place.kept_for.as_deref()?, place.desk.label.as_str())));
     let found = kept.filter(|&(name, desk)| {
         !screen.params.q.is_empty() && screen.search.matches(&[name, desk])
     });
     found.take(DUE_ROWS).collect()
 }
 
+/// The members whom the search finds, and who have neither a booking nor a row in `assigned`.
 fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Markup {
     let locale = &screen.ctx.locale;
-    let others = screen.others.iter();
-    let others: Vec<_> =
-        others.filter(|it| assigned.iter().all(|(name, _)| *name != it.name)).collect();
+    let others: Vec<_> = screen
+        .others
+        .iter()
+        .filter(|person| assigned.iter().all(|(name, _)| *name != person.name))
+        .collect();
+
     html! {
         @if !others.is_empty() {
             section #today-others {

@@ -71,6 +71,7 @@ impl Params {
             let why = format!("must be at most {} characters", PersonSearch::MAX_CHARS);
             return Err(Failure::field("/q", "too_long", why));
         }
+
         Ok(Self {
             space: value("space"),
             date: value("date").parse().ok(),
@@ -106,11 +107,15 @@ async fn read_screen(
 ) -> Result<Read<TodayView<'_>>, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
+
     let Read { indexed, stale } =
         read(|consistency| service.today(caller, consistency, &params.space, params.date)).await?;
     let today = indexed.value;
     params.space = today.space.details.slug.to_string();
+
+    // Today's date stays out of the links, so that they still mean today after midnight.
     params.date = params.date.filter(|date| *date != today.today);
+
     let words = PersonSearch::new(&params.q);
     let mut others = Vec::new();
     if !words.is_empty() && sees_members(ctx) {
@@ -120,9 +125,10 @@ async fn read_screen(
                 .indexed
                 .value;
         others.retain(|person| {
-            today.bookings.iter().all(|it| it.shown.details.booking.occupant() != person.id)
+            today.bookings.iter().all(|listed| listed.shown.details.booking.occupant() != person.id)
         });
     }
+
     let value = TodayView { ctx, search: Search::new(&params.q), today, params, others };
     // The rows' forms lead back to this search, also when a script has asked for them.
     ctx.set_return_page(&value.params.url());
@@ -141,12 +147,12 @@ pub(super) fn space_named<'a>(
     ignored: &mut IgnoredParams,
 ) -> Option<&'a Space> {
     let mut in_use = spaces.iter().filter(|space| !space.is_archived());
-    let is_it =
+    let has_name =
         |space: &&Space| space.details.slug.as_str() == name || space.id.to_string() == name;
-    ignored.known("space", name, in_use.clone().find(is_it)).or(in_use.next())
+    ignored.known("space", name, in_use.clone().find(has_name)).or(in_use.next())
 }
 
-/// `sent` is a walk-in who was refused.
+/// Renders the page. `sent` is a walk-in form that was refused.
 async fn whole_page(
     staff_ctx: &StaffContext,
     mut params: Params,
@@ -154,17 +160,20 @@ async fn whole_page(
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let locale = &ctx.locale;
+
     let spaces = staff_ctx.spaces().await?;
     let mut ignored = IgnoredParams::default();
     let Some(space) = space_named(&spaces, &params.space, &mut ignored) else {
         let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) };
         return Ok(page(ctx, Section::Today, locale.t("admin-today"), &main).show(ctx));
     };
+
     let slug = space.details.slug.as_str();
     params.space = slug.to_owned();
     let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
     let screen = &indexed.value;
     let today = &indexed.value.today;
+
     let requests = super::meetings::requests::pending(ctx, &staff_ctx.staff).await?.len();
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
@@ -185,17 +194,18 @@ async fn whole_page(
                     (crate::meetings::visitors::link(ctx, space))
                 }
             }
+
             (ignored.show(locale))
             div.today-bar { (screen.search_form()) (screen.days()) (screen.date_form()) }
             @if today.halls.is_empty() {
                 (empty::no_desks(ctx, slug))
-            }
-            @else if today.date == today.today {
+            } @else if today.date == today.today {
                 (walk_in::form(screen, sent))
             }
             div #today-live { (screen.live()) }
         }
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Today, title, &main)
         .scripts(&["today.js"])
@@ -223,25 +233,29 @@ pub(super) async fn record_arrival(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let (id, keyed) = (booking_id(&id)?, form.write());
-    let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id)).await.0;
-    let arrived = arrived.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let id = booking_id(&id)?;
+    let keyed = form.write();
+
+    let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id))
+        .await
+        .0
+        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
     Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived.value)?.back(ctx, PATH, ""))
 }
 
 impl TodayView<'_> {
-    fn attendance(&self, listed: &ListedBooking) -> Arrival {
+    fn arrival(&self, listed: &ListedBooking) -> Arrival {
         Arrival::of(&listed.shown.details.booking, self.today.now)
     }
 
-    /// This screen with some parameters changed.
+    /// The address of this screen with some parameters changed.
     fn link(&self, change: impl FnOnce(&mut Params)) -> String {
         let mut params = self.params.clone();
         change(&mut params);
         params.url()
     }
 
-    /// The form that books for a member on this day.
+    /// The address of the form that books for a member on this day.
     fn book_url(&self, user: Option<String>) -> String {
         let date = self.params.date.map(|date| date.to_string());
         let path = format!("/admin/spaces/{}/book", self.params.space);
@@ -273,12 +287,16 @@ impl TodayView<'_> {
         }
     }
 
+    /// The links to the day before, today, tomorrow and the day after.
     fn days(&self) -> Markup {
         let ctx = self.ctx;
         let Today { date, today, .. } = &self.today;
         let on = |from: LocalDate, days| {
-            self.link(|params| params.date = dates::plus_days(from, days).filter(|it| it != today))
+            self.link(|params| {
+                params.date = dates::plus_days(from, days).filter(|day| day != today);
+            })
         };
+
         html! {
             nav.tabs aria-label=(ctx.locale.t("date")) {
                 a href=(on(*date, -1)) aria-label=(ctx.locale.t("day-before")) { (icon("left")) }
@@ -307,6 +325,7 @@ impl TodayView<'_> {
         }
     }
 
+    /// The part of the page that its script replaces: the lists, the plan and the rooms.
     fn live(&self) -> Markup {
         html! {
             div.today-lists { (lists::show(self)) }

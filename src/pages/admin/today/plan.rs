@@ -21,25 +21,37 @@ const NAME_CHARS_MAX: usize = 9;
 pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let locale = &screen.ctx.locale;
     let halls = &screen.today.halls;
+
     // Each desk shows its present or next booking among those that the search finds.
     let mut next: BTreeMap<DeskId, &ListedBooking> = BTreeMap::new();
-    let is_over =
-        |it: &&ListedBooking| matches!(screen.attendance(it), Arrival::NoShow | Arrival::Ended);
-    for listed in
-        screen.today.bookings.iter().filter(|it| !is_over(it) && it.is_found_by(&screen.search))
+    let is_over = |listed: &&ListedBooking| {
+        matches!(screen.arrival(listed), Arrival::NoShow | Arrival::Ended)
+    };
+    for listed in screen
+        .today
+        .bookings
+        .iter()
+        .filter(|listed| !is_over(listed) && listed.is_found_by(&screen.search))
     {
         next.entry(listed.shown.details.booking.desk).or_insert(listed);
     }
-    let having = |has: &dyn Fn(&TodayDesk) -> bool| {
+
+    // The hall to show is the one asked for, or else one with a match of the search, or else one
+    // with desks rather than only rooms, or else the first.
+    let hall_with = |has: &dyn Fn(&TodayDesk) -> bool| {
         halls.iter().filter(|(_, desks)| desks.iter().any(has)).min_by_key(|(hall, _)| hall.id)
     };
     let named = halls.iter().find(|(hall, _)| hall.id.to_string() == screen.params.hall);
-    let of_search = having(&|it| !screen.params.q.is_empty() && next.contains_key(&it.desk.id));
-    let Some((hall, desks)) =
-        named.or(of_search).or(having(&|it| it.desk.kind() == DeskKind::Desk)).or(halls.first())
+    let of_search =
+        hall_with(&|place| !screen.params.q.is_empty() && next.contains_key(&place.desk.id));
+    let Some((hall, desks)) = named
+        .or(of_search)
+        .or(hall_with(&|place| place.desk.kind() == DeskKind::Desk))
+        .or(halls.first())
     else {
         return html! {};
     };
+
     let spots = desks.iter().map(|desk| spot(screen, desk, next.get(&desk.desk.id).copied()));
     let label = locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]);
     html! {
@@ -53,6 +65,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                     }
                 }
             }
+
             ul.key {
                 @for (state, id) in [
                     ("free", "state-free"),
@@ -64,6 +77,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                 }
             }
         }
+
         div.plan id=(hall.id) data-keep-scroll data-zoom tabindex="0" role="region"
             aria-label=(label)
         {
@@ -77,21 +91,24 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     }
 }
 
+/// How to draw a desk. `next` is its present or next booking.
 fn spot<'a>(
     screen: &TodayView<'_>,
     desk: &'a TodayDesk,
     next: Option<&ListedBooking>,
 ) -> DrawnDesk<'a> {
-    let state = match next.map(|listed| screen.attendance(listed)) {
+    let state = match next.map(|listed| screen.arrival(listed)) {
         Some(Arrival::Arrived) => DeskState::Taken,
         Some(_) => DeskState::Partly,
         None if desk.is_blocked => DeskState::Blocked,
         None if desk.kept_for.is_some() => DeskState::Mine,
         None => DeskState::Free,
     };
+
     let name = next.map(|listed| occupant_name(screen.ctx, listed)).or(desk.kept_for.clone());
     let is_found =
         next.is_some() || desk.kept_for.as_ref().is_some_and(|name| screen.search.matches(&[name]));
+
     DrawnDesk {
         desk: &desk.desk,
         state,
@@ -110,8 +127,10 @@ fn spot<'a>(
 fn short_name(name: &str) -> String {
     let mut words = name.split([' ', '@']);
     let first = words.next().unwrap_or_default();
+    let is_address = name.contains('@');
     let initial =
-        words.next_back().and_then(|word| word.chars().next()).filter(|_| !name.contains('@'));
+        if is_address { None } else { words.next_back().and_then(|word| word.chars().next()) };
+
     match initial {
         Some(initial) if first.chars().count() + 3 <= NAME_CHARS_MAX => {
             format!("{first} {initial}.")

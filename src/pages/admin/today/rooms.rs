@@ -13,12 +13,14 @@ const ROOMS_MAX: usize = 30;
 pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let locale = &screen.ctx.locale;
     let today = &screen.today;
-    let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|it| &it.desk);
+    let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|place| &place.desk);
     let rooms = Vec::from_iter(desks.filter(|desk| desk.kind() == DeskKind::Room).take(ROOMS_MAX));
+
     let calendar = links::with_query(
         &format!("/spaces/{}/calendar", screen.params.space),
         [("date", today.date.to_string())],
     );
+
     html! {
         @if !rooms.is_empty() {
             div.scroll #today-rooms data-keep-scroll tabindex="0" role="region"
@@ -26,17 +28,17 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
             {
                 p.room-line { a href=(calendar) { (locale.t("calendar")) } }
                 @for room in rooms {
-                    @let own = today.bookings.iter().filter(|it| {
-                        it.shown.details.booking.desk == room.id && it.is_found_by(&screen.search)
+                    @let meetings = today.bookings.iter().filter(|listed| {
+                        listed.shown.details.booking.desk == room.id
+                            && listed.is_found_by(&screen.search)
+                            && !matches!(screen.arrival(listed), Arrival::NoShow | Arrival::Ended)
                     });
                     div.room-line {
                         strong.user-text { (room.label) }
                         div {
-                            @for listed in own.filter(|it| {
-                                !matches!(screen.attendance(it), Arrival::NoShow | Arrival::Ended)
-                            }) {
+                            @for listed in meetings {
                                 @let details = &listed.shown.details;
-                                a.tag.meeting.partly[screen.attendance(listed) != Arrival::Arrived]
+                                a.tag.meeting.partly[screen.arrival(listed) != Arrival::Arrived]
                                     href={ "/bookings/" (details.booking.id) }
                                 {
                                     (locale.span(details.booking.interval, &details.time_zone)) " "

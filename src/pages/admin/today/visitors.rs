@@ -27,104 +27,101 @@ struct VisitorRow<'a> {
     action: String,
 }
 
+/// The visitors and outside attendees whom the search finds, those who have not arrived first.
 fn rows<'a>(screen: &'a TodayView<'_>) -> Vec<VisitorRow<'a>> {
-    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|it| VisitorRow {
-        name: it.visitor.person.name.as_str(),
-        email: it.visitor.person.email.as_ref().map_or("", |it| it.as_str()),
-        host: it.host.as_ref(),
+    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|shown| VisitorRow {
+        name: shown.visitor.person.name.as_str(),
+        email: shown.visitor.person.email.as_ref().map_or("", |email| email.as_str()),
+        host: shown.host.as_ref(),
         room: "",
-        expected_at: it.visitor.expected_at,
-        arrived_at: it.visitor.arrived_at,
-        action: format!("/admin/visitors/{}/arrival", it.visitor.id),
+        expected_at: shown.visitor.expected_at,
+        arrived_at: shown.visitor.arrived_at,
+        action: format!("/admin/visitors/{}/arrival", shown.visitor.id),
     }));
-    for listed in
-        screen.today.bookings.iter().filter(|it| {
-            it.shown.details.booking.is_active() && !it.shown.details.booking.is_pending()
-        })
-    {
+
+    for listed in &screen.today.bookings {
         let details = &listed.shown.details;
-        rows.extend(
-            details.attendees.iter().filter(|it| it.is_invited() && it.user.is_none()).map(|it| {
-                VisitorRow {
-                    name: it.person.label(),
-                    email: it.person.email.as_ref().map_or("", |it| it.as_str()),
-                    host: listed.user.as_ref(),
-                    room: details.desk_label.as_str(),
-                    expected_at: details.booking.interval.starts(),
-                    arrived_at: it.arrived_at,
-                    action: format!(
-                        "/admin/bookings/{}/attendees/{}/arrival",
-                        details.booking.id, it.number
-                    ),
-                }
-            }),
-        );
+        let booking = &details.booking;
+        if !booking.is_active() || booking.is_pending() {
+            continue;
+        }
+
+        let outsiders = details
+            .attendees
+            .iter()
+            .filter(|attendee| attendee.is_invited() && attendee.user.is_none());
+        rows.extend(outsiders.map(|attendee| VisitorRow {
+            name: attendee.person.label(),
+            email: attendee.person.email.as_ref().map_or("", |email| email.as_str()),
+            host: listed.user.as_ref(),
+            room: details.desk_label.as_str(),
+            expected_at: booking.interval.starts(),
+            arrived_at: attendee.arrived_at,
+            action: format!("/admin/bookings/{}/attendees/{}/arrival", booking.id, attendee.number),
+        }));
     }
-    rows.retain(|it| {
-        screen.search.matches(&[it.name, it.email, it.room, it.host.map_or("", User::name)])
+
+    rows.retain(|row| {
+        screen.search.matches(&[row.name, row.email, row.room, row.host.map_or("", User::name)])
     });
-    rows.sort_by_key(|it| (it.arrived_at.is_some(), it.expected_at));
+    rows.sort_by_key(|row| (row.arrived_at.is_some(), row.expected_at));
     rows
 }
 
 pub(super) fn show(screen: &TodayView<'_>) -> Markup {
-    let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
-    let today = &screen.today;
     let rows = rows(screen);
-    let time = |at| locale.time(at, &today.space.details.time_zone);
+
     html! {
         @if !rows.is_empty() {
             section #today-visitors {
                 h2 { (locale.t("visitors")) }
                 table.dense {
-                    tbody {
-                        @for row in rows.iter().take(ROWS_MAX) {
-                            tr {
-                                th.user-text scope="row" {
-                                    (row.name)
-                                    @if let Some(host) = row.host {
-                                        " "
-                                        span.fine {
-                                            (locale.t_with(
-                                                "guest-of",
-                                                &[("host", people::name(ctx, host).into())],
-                                            ))
-                                        }
-                                    }
-                                }
-                                td { (row.room) }
-                                td.when {
-                                    (time(row.expected_at))
-                                    @if let Some(at) = row.arrived_at {
-                                        span.fine {
-                                            (locale.t_with(
-                                                "today-arrived-at",
-                                                &[("time", time(at).into())],
-                                            ))
-                                        }
-                                    }
-                                }
-                                td.do {
-                                    @if row.arrived_at.is_none() && today.date == today.today {
-                                        form method="post" action=(row.action) data-send {
-                                            (ctx.hidden_fields())
-                                            button.small.main
-                                                aria-label={ (locale.t("today-check-in")) ": " (row.name) }
-                                            {
-                                                (locale.t("today-check-in"))
-                                            }
-                                        }
-                                    }
-                                }
-                            }
-                        }
-                    }
+                    tbody { @for row in rows.iter().take(ROWS_MAX) { (table_row(screen, row)) } }
                 }
                 @if rows.len() > ROWS_MAX {
-                    p.hint {
-                        (locale
-                            .t_with("visitors-more", &[("count", (rows.len() - ROWS_MAX).into())]))
+                    @let more = rows.len() - ROWS_MAX;
+                    p.hint { (locale.t_with("visitors-more", &[("count", more.into())])) }
+                }
+            }
+        }
+    }
+}
+
+fn table_row(screen: &TodayView<'_>, row: &VisitorRow<'_>) -> Markup {
+    let ctx = screen.ctx;
+    let locale = &ctx.locale;
+    let today = &screen.today;
+    let time = |at| locale.time(at, &today.space.details.time_zone);
+
+    html! {
+        tr {
+            th.user-text scope="row" {
+                (row.name)
+                @if let Some(host) = row.host {
+                    " "
+                    span.fine {
+                        (locale.t_with("guest-of", &[("host", people::name(ctx, host).into())]))
+                    }
+                }
+            }
+            td { (row.room) }
+            td.when {
+                (time(row.expected_at))
+                @if let Some(at) = row.arrived_at {
+                    span.fine { (locale.t_with("today-arrived-at", &[("time", time(at).into())])) }
+                }
+            }
+
+            td.do {
+                @if row.arrived_at.is_none() && today.date == today.today {
+                    form method="post" action=(row.action) data-send {
+                        (ctx.hidden_fields())
+                        button.small.main
+                            aria-label={ (locale.t("today-check-in")) ": " (row.name) }
+                        {
+                            (locale.t("today-check-in"))
+                        }
                     }
                 }
             }
@@ -138,9 +135,15 @@ pub(crate) async fn check_in(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let (id, keyed) = (id.parse().map_err(|_| Failure::NotFound("visitor"))?, form.write());
+    let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
+    let keyed = form.write();
+
     let arrived = write(|| ctx.service().check_in_visitor(caller, &keyed, id)).await.0;
-    after(&staff_ctx, &form, arrived.map(|it| it.value.visitor.person.name.to_string()))
+    back_to_today(
+        &staff_ctx,
+        &form,
+        arrived.map(|shown| shown.value.visitor.person.name.to_string()),
+    )
 }
 
 pub(crate) async fn check_in_attendee(
@@ -149,25 +152,26 @@ pub(crate) async fn check_in_attendee(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let (id, number, keyed) = (
-        booking_id(&id)?,
-        number.parse().map_err(|_| Failure::NotFound("attendee"))?,
-        form.write(),
-    );
+    let id = booking_id(&id)?;
+    let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
+    let keyed = form.write();
+
     let arrived = write(|| ctx.service().check_in_attendee(staff, &keyed, id, number)).await.0;
-    let name = arrived.map(|it| {
-        it.value
+    let name = arrived.map(|shown| {
+        shown
+            .value
             .details
             .attendees
             .iter()
-            .filter(|it| it.number == number)
-            .map(|it| it.person.label())
+            .filter(|attendee| attendee.number == number)
+            .map(|attendee| attendee.person.label())
             .collect()
     });
-    after(&staff_ctx, &form, name)
+    back_to_today(&staff_ctx, &form, name)
 }
 
-fn after(
+/// Redirects back with a notice that names who was checked in, or fails as the check-in did.
+fn back_to_today(
     StaffContext { ctx, .. }: &StaffContext,
     form: &Form,
     name: Result<String, Failure>,

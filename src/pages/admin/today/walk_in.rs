@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
 use mesto_booking::{Instant, Interval, spaces::layout::DeskKind};
-use mesto_service::{bookings::booking::NewDetails, bookings::today::TodayDesk};
+use mesto_service::{
+    Failure, Indexed,
+    bookings::{booking::NewDetails, shown::ShownBooking, today::TodayDesk},
+};
 
 use super::{PATH, Params, TodayView, whole_page};
 use crate::{
@@ -17,7 +20,12 @@ use crate::{
         undo::{self, StaffAction},
     },
     bookings::sheet::{guest_inputs, info_of},
-    shared::{calls::write, form::Form, links, picker::Picker},
+    shared::{
+        calls::write,
+        form::Form,
+        links,
+        picker::{self, Picker},
+    },
 };
 
 /// The most desks that the form offers; the best come first.
@@ -29,6 +37,7 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> M
     let locale = &screen.ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+
     html! {
         form.card #walk-in method="post" action=(PATH) aria-labelledby="walk-in-title" {
             h2.vh #walk-in-title { (locale.t("walk-in")) }
@@ -54,30 +63,37 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> M
 pub(super) fn places(screen: &TodayView<'_>, value: &dyn Fn(&str) -> String) -> Markup {
     let locale = &screen.ctx.locale;
     let zone = &screen.today.space.details.time_zone;
-    let span = |desk: &TodayDesk| {
+
+    let free_span = |desk: &TodayDesk| {
         Interval::new(desk.free.first()?.starts(), desk.free.last()?.ends()).ok()
     };
     let mut free = Vec::new();
     for (hall, desks) in &screen.today.halls {
-        free.extend(desks.iter().filter_map(|desk| Some((hall, desk, span(desk)?))));
+        free.extend(desks.iter().filter_map(|desk| Some((hall, desk, free_span(desk)?))));
     }
+
     // The first one is a desk that is free now and for the longest time.
     let now = screen.today.now;
     free.sort_by_key(|(_, desk, span)| {
         (desk.desk.kind() != DeskKind::Desk, span.starts().max(now), std::cmp::Reverse(span.ends()))
     });
     free.truncate(DESKS_MAX);
+
     let desks = free.iter().map(|(hall, TodayDesk { desk, .. }, span)| {
         let [from, to] = [span.starts(), span.ends()].map(links::instant);
-        let word = format!("{} · {} · {}", desk.label, hall.name, locale.span(*span, zone));
-        (format!("{} {from} {to}", desk.id), word)
+        let label = format!("{} · {} · {}", desk.label, hall.name, locale.span(*span, zone));
+        (format!("{} {from} {to}", desk.id), label)
     });
+
     let slots = free.iter().flat_map(|(_, desk, _)| &desk.free);
     let ends: BTreeSet<Instant> = slots.map(|slot| slot.ends()).collect();
     let ends = ends.into_iter().map(|at| (links::instant(at), locale.time(at, zone)));
     let longest = std::iter::once((String::new(), locale.t("walk-in-longest")));
+
     html! {
-        @if free.is_empty() { p { (locale.t("walk-in-full")) } } @else {
+        @if free.is_empty() {
+            p { (locale.t("walk-in-full")) }
+        } @else {
             (choice("place", &locale.t("desk"), desks, &value("place")))
             (choice("ends_at", &locale.t("walk-in-until"), longest.chain(ends), &value("ends_at")))
             button.main { (locale.t("walk-in-seat")) }
@@ -86,46 +102,46 @@ pub(super) fn places(screen: &TodayView<'_>, value: &dyn Fn(&str) -> String) -> 
 }
 
 pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageResult {
-    let StaffContext { ctx, caller, .. } = &staff_ctx;
+    let StaffContext { ctx, .. } = &staff_ctx;
     let space = form.text("space");
-    let seated = async {
-        let details =
-            NewDetails { info: info_of(&form)?, answers: form.answers(), exception: None };
-        let place = form.text("place");
-        let mut parts = place.split(' ').map(str::to_owned);
-        let request = BookingRequest {
-            desk: parts.next().unwrap_or_default(),
-            starts_at: parts.next().unwrap_or_default(),
-            ends_at: form.optional("ends_at").or(parts.next()),
-            ..BookingRequest::default()
-        };
-        let (mut wanted, keyed) = (request.parse()?, form.write());
-        wanted.user = match form.optional("host") {
-            Some(_) => Some(
-                crate::shared::picker::booked_for(
-                    &staff_ctx.ctx,
-                    &staff_ctx.staff,
-                    &space,
-                    "host",
-                    &form.text("host"),
-                )
-                .await?,
-            ),
-            None => ctx.service().no_host(),
-        };
-        write(|| ctx.service().book(caller, &keyed, form.channel(), wanted, &details)).await.0
-    };
-    let seated = seated.await;
+    let seated = seat(&staff_ctx, &space, &form).await;
+
     let params = Params { space, ..Params::default() };
     match seated {
-        Ok(seated) => Ok(undo::notice(&staff_ctx, StaffAction::Seat, seated.value)?.back(
-            ctx,
-            &params.url(),
-            "",
-        )),
+        Ok(seated) => {
+            let notice = undo::notice(&staff_ctx, StaffAction::Seat, seated.value)?;
+            Ok(notice.back(ctx, &params.url(), ""))
+        }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             whole_page(&staff_ctx, params, Some((&form, &problem))).await
         }
     }
+}
+
+/// Books the place that the form names for a guest.
+async fn seat(
+    StaffContext { ctx, caller, staff }: &StaffContext,
+    space: &str,
+    form: &Form,
+) -> Result<Indexed<ShownBooking>, Failure> {
+    let details = NewDetails { info: info_of(form)?, answers: form.answers(), exception: None };
+
+    // Without a chosen end, the booking lasts for the desk's whole free time.
+    let place = form.text("place");
+    let mut parts = place.split(' ').map(str::to_owned);
+    let request = BookingRequest {
+        desk: parts.next().unwrap_or_default(),
+        starts_at: parts.next().unwrap_or_default(),
+        ends_at: form.optional("ends_at").or(parts.next()),
+        ..BookingRequest::default()
+    };
+    let mut wanted = request.parse()?;
+
+    let keyed = form.write();
+    wanted.user = match form.optional("host") {
+        Some(_) => Some(picker::booked_for(ctx, staff, space, "host", &form.text("host")).await?),
+        None => ctx.service().no_host(),
+    };
+    write(|| ctx.service().book(caller, &keyed, form.channel(), wanted, &details)).await.0
 }
