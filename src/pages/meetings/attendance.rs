@@ -43,6 +43,7 @@ pub(crate) async fn act(ctx: PageContext, form: Form) -> PageResult {
         }
         .parse()?,
     };
+
     match write(|| ctx.service().use_invitation(&ctx.context, &token, action)).await.0 {
         Ok(_) => Ok(redirect(&links::with_query(PATH, [("token", token)]), Vec::new())),
         Err(failure @ Failure::Refused(_)) => page(&ctx, &token, Some(failure)).await,
@@ -50,17 +51,20 @@ pub(crate) async fn act(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
+/// Renders the page of a token. `refused` is the refusal of the form that was just sent.
 async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageResult {
     // No form may name a page whose address has the token.
     ctx.set_return_page("/");
+
     let locale = &ctx.locale;
     let problem = refused.map(mesto_api::problem::Problem::from);
-    let mut status = problem.as_ref().map(|it| it.code().status()).unwrap_or_default();
+    let mut status = problem.as_ref().map(|problem| problem.code().status()).unwrap_or_default();
+
     let body = match ctx.service().invitation(token).await {
         Ok(shown) => {
             let link = InvitationPage { ctx, token, shown: &shown.value };
             html! {
-                @if let Some(problem) = problem.filter(|_| shown.value.ending.is_none()) {
+                @if let Some(problem) = problem && shown.value.ending.is_none() {
                     p.alert role="alert" { (errors::title(locale, &problem)) }
                 }
                 (link.meeting())
@@ -76,6 +80,7 @@ async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageR
         }
         Err(failure) => return Err(failure.into()),
     };
+
     let main = html! { section.narrow.ticket { p.eyebrow { (locale.t("attendance")) } (body) } };
     Ok(Page::new(locale.t("attendance"), NavItem::Elsewhere, main)
         .status(status)
@@ -90,6 +95,7 @@ struct InvitationPage<'a> {
 }
 
 impl InvitationPage<'_> {
+    /// A form that acts on the invitation, or on `only` one of its dates.
     fn form(&self, only: Option<BookingId>, buttons: &Markup) -> Markup {
         html! { form.actions method="post" action=(PATH) data-send {
             (self.ctx.hidden_fields())
@@ -110,8 +116,10 @@ impl InvitationPage<'_> {
             };
             return html! { h1 { (locale.t(id)) } };
         };
-        let all_have =
-            |response| shown.dates.iter().all(|(it, _)| it.attendee.response() == Some(response));
+
+        let all_have = |response| {
+            shown.dates.iter().all(|(date, _)| date.attendee.response() == Some(response))
+        };
         let is_series = shown.dates.len() > 1;
         let zone = &details.time_zone;
         let button = |response: Response, [one, all]: [&str; 2]| {
@@ -123,9 +131,10 @@ impl InvitationPage<'_> {
                 }
             }
         };
+
         html! {
             h1.user-text {
-                (details.title.as_ref().map_or(details.desk_label.as_str(), |it| it.as_str()))
+                (details.title.as_ref().map_or(details.desk_label.as_str(), |title| title.as_str()))
             }
             @if all_have(Response::Accepted) {
                 p.banner.done role="status" { (icon("check")) (locale.t("invitation-accepted")) }
@@ -133,6 +142,7 @@ impl InvitationPage<'_> {
             @if all_have(Response::Declined) {
                 p.banner.moving role="status" { (locale.t("invitation-declined")) }
             }
+
             dl.facts {
                 dt { (locale.t("when")) }
                 dd {
@@ -153,6 +163,7 @@ impl InvitationPage<'_> {
                 }
                 (super::details::description(self.ctx, details))
             }
+
             @if next.booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
             (self.check_in())
             (self.form(None, &html! {
@@ -166,14 +177,17 @@ impl InvitationPage<'_> {
         }
     }
 
+    /// The check-in button or its confirmation, once check-in has opened for the next date that is
+    /// not declined.
     fn check_in(&self) -> Markup {
         let mut invited =
-            self.shown.dates.iter().map(|(it, _)| it).filter(|it| it.attendee.is_invited());
-        let due = invited
-            .next()
-            .filter(|it| !it.booking.is_pending() && it.check_in_opens_at() <= self.shown.now);
+            self.shown.dates.iter().map(|(date, _)| date).filter(|date| date.attendee.is_invited());
+        let due = invited.next().filter(|date| {
+            !date.booking.is_pending() && date.check_in_opens_at() <= self.shown.now
+        });
+
         html! {
-            @match due.map(|it| it.attendee.arrived_at) {
+            @match due.map(|date| date.attendee.arrived_at) {
                 Some(Some(_)) => p.banner.done role="status" {
                     (icon("check")) (self.ctx.locale.t("attendance-arrived"))
                 },
@@ -194,14 +208,15 @@ impl InvitationPage<'_> {
         } else {
             (Response::Declined, "decline")
         };
+
         html! {
             li {
                 div.user-text {
                     strong { (when) }
                     " · " (details.desk_label)
-                    @if let Some(it) = response {
+                    @if let Some(response) = response {
                         " "
-                        span.fine { "(" (locale.t(&format!("attendee-{}", it.name()))) ")" }
+                        span.fine { "(" (locale.t(&format!("attendee-{}", response.name()))) ")" }
                     }
                 }
                 (self.form(Some(date.booking.id), &html! {
@@ -215,6 +230,7 @@ impl InvitationPage<'_> {
         }
     }
 
+    /// The button that stops or resumes the emails about this invitation.
     fn emails(&self) -> Markup {
         let locale = &self.ctx.locale;
         html! {

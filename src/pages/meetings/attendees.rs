@@ -15,7 +15,7 @@ use mesto_booking::{
     },
     query::MAX_ATTENDED,
 };
-use mesto_service::{Failure, bookings::history::Listing};
+use mesto_service::{Failure, bookings::history::Listing, meetings::attendees::Invitation};
 
 use super::pasted_people::requests;
 use crate::{
@@ -38,35 +38,41 @@ pub(crate) async fn of_form(
     listed: &[Person],
 ) -> Result<Vec<Person>, Failure> {
     let mut entries = requests(&format!("{}\n{}", form.text("attendees"), form.text("colleague")));
+    let mut names = Vec::from_iter(entries.iter().filter_map(|entry| entry.name.clone()));
+
+    // Look up each new name that came without an address.
     let mut picked = Vec::new();
-    let mut names = Vec::from_iter(entries.iter().filter_map(|it| it.name.clone()));
     for (number, entry) in entries.iter_mut().enumerate().take(MAX_ATTENDEES) {
-        let is_new = |name: &&String| listed.iter().all(|it| it.label() != *name);
-        let Some(name) =
-            entry.name.as_ref().filter(is_new).filter(|_| {
-                entry.email.is_none() && ctx.service().is_enabled(gate::INVITES_BY_NAME)
-            })
-        else {
-            continue;
-        };
-        if let Some((name, address)) =
-            picker::member_named(ctx, &format!("/attendees/{number}"), name).await?
+        if let Some(typed) = &entry.name
+            && listed.iter().all(|person| person.label() != typed)
+            && entry.email.is_none()
+            && ctx.service().is_enabled(gate::INVITES_BY_NAME)
+            && let Some((name, address)) =
+                picker::member_named(ctx, &format!("/attendees/{number}"), typed).await?
         {
-            // Without their addresses, namesakes are told apart by a number.
-            if let Some(own) = names.iter().position(|it| Some(it) == entry.name.as_ref()) {
+            if let Some(own) = names.iter().position(|other| other == typed) {
                 names.remove(own);
             }
-            let numbered = (2..=MAX_ATTENDEES).map(|it| format!("{name} ({it})"));
-            let name = std::iter::once(name.clone()).chain(numbered).find(|it| !names.contains(it));
-            names.extend(name.clone());
-            (entry.name, entry.email) = (name, Some(address.to_string()));
+
+            // Without their addresses, namesakes are told apart by a number.
+            let numbered = (2..=MAX_ATTENDEES).map(|suffix| format!("{name} ({suffix})"));
+            let unique = std::iter::once(name.clone())
+                .chain(numbered)
+                .find(|candidate| !names.contains(candidate));
+            names.extend(unique.clone());
+
+            entry.name = unique;
+            entry.email = Some(address.to_string());
             picked.push(address);
         }
     }
+
+    // Validate the entries, and keep each person once.
     let mut people = Vec::<Person>::new();
     for mut person in parse_attendees(&entries)? {
-        person.is_picked = Added(person.email.as_ref().filter(|it| picked.contains(it)).map(drop));
-        if !people.iter().any(|it| it.is(&person)) {
+        let is_picked = person.email.as_ref().is_some_and(|email| picked.contains(email));
+        person.is_picked = Added(is_picked.then_some(()));
+        if !people.iter().any(|other| other.is(&person)) {
             people.push(person);
         }
     }
@@ -82,7 +88,7 @@ fn line(person: &Person) -> String {
 
 /// The text that lists these attendees in the field.
 pub(crate) fn text(attendees: &[Attendee]) -> String {
-    Vec::from_iter(attendees.iter().map(|it| line(&it.person))).join("\n")
+    Vec::from_iter(attendees.iter().map(|attendee| line(&attendee.person))).join("\n")
 }
 
 /// The picker, which adds a member to the list, and the list. `picking` is the text in the picker.
@@ -95,8 +101,18 @@ pub(crate) fn input(
     let locale = &ctx.locale;
     let entries = requests(&format!("{typed}\n{picking}"));
     let wrong = Vec::from_iter(
-        problem.iter().flat_map(|it| it.errors()).filter(|it| it.pointer.starts_with("/attendees")),
+        problem
+            .iter()
+            .flat_map(|problem| problem.errors())
+            .filter(|error| error.pointer.starts_with("/attendees")),
     );
+
+    // The pointer `/attendees/2` means the third entry.
+    let typed_at = |pointer: &str| {
+        let entry = entries.get(pointer.split('/').nth(2)?.parse::<usize>().ok()?)?;
+        entry.email.as_ref().or(entry.name.as_ref())
+    };
+
     html! {
         div.picker data-adds-to="attendees" {
             label.field {
@@ -104,6 +120,7 @@ pub(crate) fn input(
                 (picker::input(ctx, "colleague", picking, false, None))
             }
         }
+
         div.attendees {
             label.field {
                 span { (locale.t("attendees-optional")) }
@@ -114,16 +131,8 @@ pub(crate) fn input(
                 }
             }
             @for error in &wrong {
-                @let entry = error
-                    .pointer
-                    .split('/')
-                    .nth(2)
-                    .and_then(|it| entries.get(it.parse::<usize>().ok()?));
                 p.wrong.user-text {
-                    @if let Some(text) = entry.and_then(|it| it.email.as_ref().or(it.name.as_ref()))
-                    {
-                        (text) ": "
-                    }
+                    @if let Some(text) = typed_at(&error.pointer) { (text) ": " }
                     (errors::field(locale, error))
                 }
             }
@@ -134,16 +143,17 @@ pub(crate) fn input(
 
 /// The attendees of a booking, for its organiser and staff.
 pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
-    let note = |it: &Attendee| match it {
-        _ if !it.is_invited() => Some("attendee-declined"),
+    let note = |attendee: &Attendee| match attendee {
+        _ if !attendee.is_invited() => Some("attendee-declined"),
         Attendee { arrived_at: Some(_), .. } => Some("today-arrived"),
-        _ if it.accepted.is_some() => Some("attendee-accepted"),
-        _ if it.person.email.is_some() && (!it.emailed || it.missed_change) => {
+        _ if attendee.accepted.is_some() => Some("attendee-accepted"),
+        _ if attendee.person.email.is_some() && (!attendee.emailed || attendee.missed_change) => {
             Some("attendee-not-emailed")
         }
-        _ if it.person.is_picked.is_some() => Some("attendee-member"),
+        _ if attendee.person.is_picked.is_some() => Some("attendee-member"),
         _ => None,
     };
+
     html! {
         @for attendee in attendees {
             div {
@@ -163,96 +173,91 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
         .await?
         .indexed
         .value;
-    all.sort_by_key(|it| it.shown.details.booking.interval);
-    let dates = |series| {
-        all.iter().filter(|it| it.shown.details.booking.recurring_event() == Some(series)).count()
+
+    all.sort_by_key(|invitation| invitation.shown.details.booking.interval);
+    let count_dates = |series| {
+        all.iter()
+            .filter(|invitation| invitation.shown.details.booking.recurring_event() == Some(series))
+            .count()
     };
+
     let mut seen = std::collections::BTreeSet::new();
     // The next date stands for its series.
-    let next = all
-        .iter()
-        .filter(|it| it.shown.details.booking.recurring_event().is_none_or(|id| seen.insert(id)));
+    let next = all.iter().filter(|invitation| {
+        invitation.shown.details.booking.recurring_event().is_none_or(|id| seen.insert(id))
+    });
+
     Ok(html! {
         @if !all.is_empty() {
             section #invitations {
                 h2 { (locale.t("invitations")) }
                 ul.meetings {
                     @for invitation in next {
-                        @let details = &invitation.shown.details;
-                        @let booking = &invitation.shown.details.booking;
-                        @let when = ctx.interval(booking.interval, &details.time_zone);
-                        @let series = booking
+                        @let series = invitation.shown.details.booking
                             .recurring_event()
-                            .map(|id| (id, dates(id)))
+                            .map(|id| (id, count_dates(id)))
                             .filter(|(_, count)| *count > 1);
-                        li {
-                            div.user-text {
-                                strong { (when) }
-                                " · " (details.desk_label)
-                                @if booking.is_pending() {
-                                    " "
-                                    span.tag.partly { (locale.t("status-pending")) }
-                                }
-                                (crate::bookings::unavailable_tag(ctx, booking))
-                                div.fine {
-                                    (Vec::from_iter(
-                                        details
-                                            .title
-                                            .iter()
-                                            .map(ToString::to_string)
-                                            .chain(invitation.organiser.clone()),
-                                    )
-                                    .join(" · "))
-                                }
-                                @if let Some((_, count)) = series {
-                                    div.fine {
-                                        (locale.t_with(
-                                            "invitation-dates",
-                                            &[("count", count.into())],
-                                        ))
-                                    }
-                                }
-                                @if invitation.has_accepted {
-                                    div.fine { (locale.t("invitation-accepted")) }
-                                }
-                                a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download {
-                                    (locale.t("add-to-calendar"))
-                                }
-                            }
-                            div.actions {
-                                @let button = |action: &str, id: &str, series: Option<SeriesId>| html! {
-                                    form method="post"
-                                        action={ "/bookings/" (booking.id) "/" (action) } data-send
-                                    {
-                                        (ctx.hidden_fields())
-                                        @if let Some(series) = series {
-                                            input type="hidden" name="series" value=(series);
-                                        }
-                                        button.quiet aria-label={ (locale.t(id)) ": " (when) } {
-                                            (locale.t(id))
-                                        }
-                                    }
-                                };
-                                @if !invitation.has_accepted
-                                    && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES)
-                                {
-                                    (button(
-                                        "accept",
-                                        if series.is_some() { "accept-all" } else { "accept" },
-                                        series.map(|(id, _)| id),
-                                    ))
-                                }
-                                (button("decline", "decline", None))
-                                @if let Some((id, _)) = series {
-                                    (button("decline", "decline-all", Some(id)))
-                                }
-                            }
-                        }
+                        (invitation_row(ctx, invitation, series))
                     }
                 }
             }
         }
     })
+}
+
+/// One meeting, with the buttons that reply to it. `series` is its series and the number of
+/// upcoming dates, if there are several.
+fn invitation_row(
+    ctx: &PageContext,
+    invitation: &Invitation,
+    series: Option<(SeriesId, usize)>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let details = &invitation.shown.details;
+    let booking = &details.booking;
+    let when = ctx.interval(booking.interval, &details.time_zone);
+    let title = details.title.iter().map(ToString::to_string);
+    let title_and_organiser = Vec::from_iter(title.chain(invitation.organiser.clone())).join(" · ");
+
+    let button = |action: &str, id: &str, series: Option<SeriesId>| {
+        html! {
+            form method="post" action={ "/bookings/" (booking.id) "/" (action) } data-send {
+                (ctx.hidden_fields())
+                @if let Some(series) = series { input type="hidden" name="series" value=(series); }
+                button.quiet aria-label={ (locale.t(id)) ": " (when) } { (locale.t(id)) }
+            }
+        }
+    };
+
+    html! {
+        li {
+            div.user-text {
+                strong { (when) }
+                " · " (details.desk_label)
+                @if booking.is_pending() { " " span.tag.partly { (locale.t("status-pending")) } }
+                (crate::bookings::unavailable_tag(ctx, booking))
+
+                div.fine { (title_and_organiser) }
+                @if let Some((_, count)) = series {
+                    div.fine { (locale.t_with("invitation-dates", &[("count", count.into())])) }
+                }
+                @if invitation.has_accepted { div.fine { (locale.t("invitation-accepted")) } }
+                a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download {
+                    (locale.t("add-to-calendar"))
+                }
+            }
+
+            div.actions {
+                @if !invitation.has_accepted && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES)
+                {
+                    @let label = if series.is_some() { "accept-all" } else { "accept" };
+                    (button("accept", label, series.map(|(id, _)| id)))
+                }
+                (button("decline", "decline", None))
+                @if let Some((id, _)) = series { (button("decline", "decline-all", Some(id))) }
+            }
+        }
+    }
 }
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
@@ -263,21 +268,23 @@ pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form
     respond(&ctx, &id, &form, Response::Declined).await
 }
 
-/// For one booking, or for the series that the form names.
+/// Replies for one booking, or for the series that the form names.
 async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -> PageResult {
-    let (caller, id, keyed) = (ctx.member()?.caller, booking_id(id)?, form.write());
+    let caller = ctx.member()?.caller;
+    let id = booking_id(id)?;
+    let keyed = form.write();
+
     let meeting = form.text("series").parse().map_or(Meeting::Booking(id), Meeting::Series);
     let result = if (meeting, response) == (Meeting::Booking(id), Response::Declined) {
         write(|| ctx.service().decline_attendance(&caller, &keyed, id)).await.0
     } else {
         write(|| ctx.service().respond(&caller, &keyed, meeting, response)).await.0
     };
+
     result.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    Ok(Notice::new(ctx.locale.t(&format!("invitation-{}", response.name()))).back(
-        ctx,
-        "/bookings",
-        "",
-    ))
+
+    let text = ctx.locale.t(&format!("invitation-{}", response.name()));
+    Ok(Notice::new(text).back(ctx, "/bookings", ""))
 }
 
 /// Whether the visitor is invited to a meeting in this room that runs, or is open for check-in.
@@ -288,9 +295,12 @@ pub(crate) async fn is_expected_at(ctx: &PageContext, desk: DeskId) -> Result<bo
         .await?
         .indexed
         .value;
+
     let now = Instant::from_ms(ctx.service().now_ms());
-    let is_due = |it: &Booking| {
-        it.desk == desk && (it.is_running(now) || it.check_in.is_some_and(|it| it.contains(now)))
+    let is_due = |booking: &Booking| {
+        booking.desk == desk
+            && (booking.is_running(now)
+                || booking.check_in.is_some_and(|window| window.contains(now)))
     };
-    Ok(all.iter().any(|it| is_due(&it.shown.details.booking)))
+    Ok(all.iter().any(|invitation| is_due(&invitation.shown.details.booking)))
 }

@@ -29,7 +29,7 @@ pub(crate) struct Asked {
 }
 
 impl Asked {
-    /// Nothing, if the desk cannot be read.
+    /// Reads what a desk requires. If the desk cannot be read, it requires nothing.
     pub(crate) async fn at(ctx: &PageContext, desk: DeskId) -> Self {
         let service = ctx.service();
         let viewer = ctx.viewer();
@@ -38,7 +38,8 @@ impl Asked {
         else {
             return Self::default();
         };
-        let is_staff = ctx.caller().is_some_and(|it| it.manages(space.id));
+
+        let is_staff = ctx.caller().is_some_and(|caller| caller.manages(space.id));
         Self {
             questions: space.details.questions().to_vec(),
             needs_approval: space.details.rules.approval.is_some() && !is_staff,
@@ -57,9 +58,10 @@ impl Asked {
 
     /// Whether a booking lacks a required answer.
     pub(crate) fn is_missing(&self, details: &BookingDetails) -> bool {
-        let is_answered =
-            |question: &Question| details.answers.iter().any(|it| question.is_answered_by(it));
-        self.questions.iter().any(|it| it.is_required && !is_answered(it))
+        let is_answered = |question: &Question| {
+            details.answers.iter().any(|answer| question.is_answered_by(answer))
+        };
+        self.questions.iter().any(|question| question.is_required && !is_answered(question))
     }
 }
 
@@ -68,7 +70,10 @@ pub(crate) fn description_input(
     typed: &str,
     problem: Option<&Problem>,
 ) -> Markup {
-    let wrong = problem.iter().flat_map(|it| it.errors()).find(|it| it.pointer == "/description");
+    let wrong = problem
+        .iter()
+        .flat_map(|problem| problem.errors())
+        .find(|error| error.pointer == "/description");
     html! {
         @if ctx.service().is_enabled(gate::HAS_DESCRIPTIONS) {
             div {
@@ -100,21 +105,29 @@ pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup
 pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let locale = &ctx.locale;
     let place = details.approved_label.as_ref().zip(details.booking.approved_as.as_ref());
-    let answers =
-        details.approved_answers.iter().flatten().filter(|it| !details.answers.contains(it));
+
+    // The approved answers that have changed, then the questions that had no answer, with a dash.
+    let changed = details
+        .approved_answers
+        .iter()
+        .flatten()
+        .filter(|old| !details.answers.contains(old))
+        .map(|old| format!("{}: {}", old.label, questions::value(locale, old)));
     let is_new = |new: &&Answer| {
-        details.approved_answers.as_ref().is_some_and(|old| old.iter().all(|it| it.key != new.key))
+        details
+            .approved_answers
+            .as_ref()
+            .is_some_and(|approved| approved.iter().all(|old| old.key != new.key))
     };
-    let answers = answers.map(|it| format!("{}: {}", it.label, questions::value(locale, it)));
-    let answers = Vec::from_iter(
-        answers.chain(details.answers.iter().filter(is_new).map(|it| format!("{}: –", it.label))),
-    );
+    let added = details.answers.iter().filter(is_new).map(|new| format!("{}: –", new.label));
+    let answers = Vec::from_iter(changed.chain(added));
+
     html! {
         @if place.is_some() || !answers.is_empty() {
             dt { (locale.t("approved-as")) }
             dd.who.user-text {
-                @if let Some((label, it)) = place {
-                    div { (label) ", " (ctx.interval(it.interval, &details.time_zone)) }
+                @if let Some((label, approved)) = place {
+                    div { (label) ", " (ctx.interval(approved.interval, &details.time_zone)) }
                 }
                 @for answer in &answers { div { (answer) } }
             }
@@ -124,13 +137,13 @@ pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
 
 /// The button that takes a waiting change back.
 pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Markup {
-    html! { @if let Some(it) = booking.approved_as.as_ref() {
+    html! { @if let Some(approved) = booking.approved_as.as_ref() {
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
             (ctx.hidden_fields())
             input type="hidden" name="version" value=(booking.version);
-            input type="hidden" name="desk" value=(it.desk);
-            input type="hidden" name="starts_at" value=(links::instant(it.interval.starts()));
-            input type="hidden" name="ends_at" value=(links::instant(it.interval.ends()));
+            input type="hidden" name="desk" value=(approved.desk);
+            input type="hidden" name="starts_at" value=(links::instant(approved.interval.starts()));
+            input type="hidden" name="ends_at" value=(links::instant(approved.interval.ends()));
             button.small { (ctx.locale.t("change-take-back")) }
         }
     } }
@@ -152,14 +165,16 @@ pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
     }
 }
 
-/// "Add to calendar".
+/// Serves a booking as an iCalendar file, for the link "Add to calendar".
 pub(crate) async fn calendar_file(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
+
     let calendar = read(|consistency| ctx.service().calendar_of_booking(&caller, consistency, id))
         .await?
         .indexed
         .value;
+
     let headers = [
         (header::CONTENT_TYPE, "text/calendar; charset=utf-8"),
         (header::CONTENT_DISPOSITION, "attachment; filename=\"booking.ics\""),

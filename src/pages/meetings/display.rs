@@ -31,21 +31,24 @@ const PATH: &str = "/display";
 const COOKIE: &str = "mesto_display";
 /// The most later meetings that a room lists.
 const NEXT_MAX: usize = 4;
-/// The most lengths that are all offered.
+/// The most lengths of a new booking that are offered without thinning them out.
 const LENGTHS_MAX: usize = 5;
 
+/// The device whose token is in the cookie.
 async fn device(ctx: &PageContext, headers: &HeaderMap) -> Result<Device, Failure> {
     ctx.set_return_page(PATH);
     ctx.service().authenticate_device(ctx.sent_cookie(headers, COOKIE).unwrap_or_default()).await
 }
 
 pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
-    let screen = match device(&ctx, &headers).await.and_then(|it| ctx.service().screen(&it)) {
+    let screen = match device(&ctx, &headers).await.and_then(|device| ctx.service().screen(&device))
+    {
         Ok(screen) => Some(screen.value),
         Err(Failure::Unauthenticated) => return Ok(pairing(&ctx, None)),
         // The script keeps trying, which an error page would not.
         Err(_) => None,
     };
+
     let main = html! {
         div #display {
             p.banner.stale #display-stale role="alert" hidden[screen.is_some()] {
@@ -60,6 +63,7 @@ pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
             }
         }
     };
+
     let mut response = Page::new(ctx.locale.t("display"), NavItem::Elsewhere, main)
         .wide()
         .scripts(&["display.js"])
@@ -73,15 +77,19 @@ pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
 
 /// The part of the page that changes, for its script. `state` differs only when the screen does.
 pub(crate) async fn screen(ctx: PageContext, headers: HeaderMap) -> PageResult {
-    let body = match device(&ctx, &headers).await.and_then(|it| ctx.service().screen(&it)) {
+    let body = match device(&ctx, &headers).await.and_then(|device| ctx.service().screen(&device)) {
         Ok(screen) => {
             let screen = screen.value;
             let state = format!("{:?} {}", screen.rooms, screen.now.as_ms() / 60_000);
-            serde_json::json!({"state": blake3::hash(state.as_bytes()).to_string(), "live": live(&ctx, &screen).0})
+            serde_json::json!({
+                "state": blake3::hash(state.as_bytes()).to_string(),
+                "live": live(&ctx, &screen).0,
+            })
         }
         Err(Failure::Unauthenticated) => serde_json::json!({"revoked": true}),
         Err(failure) => return Err(failure.into()),
     };
+
     // A tablet may never load its page again, so each request renews the cookie.
     let cookie = ctx.remember(COOKIE, ctx.sent_cookie(&headers, COOKIE).unwrap_or_default());
     Ok(([(header::CACHE_CONTROL, "no-store")], [(header::SET_COOKIE, cookie)], Json(body))
@@ -108,7 +116,7 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
     let locale = &ctx.locale;
     let zone = &screen.time_zone;
     let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);
-    let running = room.meetings.first().filter(|it| it.interval.contains(screen.now));
+    let running = room.meetings.first().filter(|meeting| meeting.interval.contains(screen.now));
     let later = &room.meetings[usize::from(running.is_some())..];
     let (class, state) = match room.state {
         RoomState::Taken { until } => ("taken", with_time("display-taken", until)),
@@ -116,112 +124,126 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
         RoomState::Free { until: Some(at) } => ("free", with_time("display-free-until", at)),
         RoomState::Free { until: None } => ("free", locale.t("display-free")),
     };
-    let about = |it: &DisplayedMeeting| {
+
+    let about = |meeting: &DisplayedMeeting| {
         html! {
-            strong { (locale.span(it.interval, zone)) }
-            @if let Some(title) = &it.title { " " span.user-text { (title) } }
-            @if it.is_checked_in { " " span.tag.free { (locale.t("today-arrived")) } }
+            strong { (locale.span(meeting.interval, zone)) }
+            @if let Some(title) = &meeting.title { " " span.user-text { (title) } }
+            @if meeting.is_checked_in { " " span.tag.free { (locale.t("today-arrived")) } }
         }
     };
-    // The button says whose meeting it is, because the next one takes its place.
-    let check_in = |id| {
-        let meeting = room.meetings.iter().find(|it| it.id == id);
-        let whose = meeting.map(|it| {
-            format!(
-                ": {} {}",
-                locale.span(it.interval, zone),
-                it.title.as_ref().map_or("", |it| it.as_str())
-            )
-        });
-        format!("{}{}", locale.t("today-check-in"), whose.unwrap_or_default().trim_end())
-    };
+    let shown_later = if room.actions.is_empty() { usize::MAX } else { NEXT_MAX };
+
     html! {
         section class={ "card " (class) } {
             h2 { @if screen.rooms.len() > 1 { span { (room.desk.label) } } (state) }
             @if let Some(meeting) = running { p { (about(meeting)) } }
             div.actions {
                 @for action in offered(&room.actions, screen.now) {
-                    @let (name, id, at, label) = match action {
-                        DisplayAction::CheckIn(id) => {
-                            ("check-in", id.to_string(), screen.now, check_in(id))
-                        }
-                        DisplayAction::Book(id, at) => {
-                            ("book", id.to_string(), at, with_time("display-book", at))
-                        }
-                        DisplayAction::Extend(id, at) => {
-                            ("extend", id.to_string(), at, with_time("extend-to", at))
-                        }
-                        DisplayAction::End(id, at) => {
-                            ("end", id.to_string(), at, with_time("display-end", at))
-                        }
-                        DisplayAction::Undo(id) => {
-                            ("undo", id.to_string(), screen.now, locale.t("notice-undo"))
-                        }
-                    };
-                    form method="post" action={ (PATH) "/press" } data-send {
-                        (ctx.hidden_fields())
-                        input type="hidden" name="action" value=(name);
-                        input type="hidden" name="id" value=(id);
-                        input type="hidden" name="at" value=(links::instant(at));
-                        button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
-                    }
+                    (action_form(ctx, screen, room, action))
                 }
             }
+
             @if let Some(open) = room.open {
                 (day_bar::show(
                     locale,
                     zone,
                     open,
-                    room.meetings.iter().map(|it| it.interval),
+                    room.meetings.iter().map(|meeting| meeting.interval),
                     Some(screen.now),
                 ))
             }
+
             @if !later.is_empty() {
                 h3 { (locale.t("display-next")) }
                 ul {
-                    @for meeting in later.iter().take(if room.actions.is_empty() {
-                        usize::MAX
-                    } else {
-                        NEXT_MAX
-                    }) {
-                        li { (about(meeting)) }
-                    }
+                    @for meeting in later.iter().take(shown_later) { li { (about(meeting)) } }
                 }
             }
         }
     }
 }
 
-/// Of many lengths, the first and those that end on the half hour.
+/// The button for one action at a room.
+fn action_form(
+    ctx: &PageContext,
+    screen: &Screen,
+    room: &RoomNow,
+    action: DisplayAction,
+) -> Markup {
+    let locale = &ctx.locale;
+    let zone = &screen.time_zone;
+    let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);
+
+    // The button says whose meeting it is, because the next one takes its place.
+    let check_in = |id| {
+        let meeting = room.meetings.iter().find(|meeting| meeting.id == id);
+        let whose = meeting.map(|meeting| {
+            let title = meeting.title.as_ref().map_or("", |title| title.as_str());
+            format!(": {} {title}", locale.span(meeting.interval, zone))
+        });
+        format!("{}{}", locale.t("today-check-in"), whose.unwrap_or_default().trim_end())
+    };
+
+    let (name, id, at, label) = match action {
+        DisplayAction::CheckIn(id) => ("check-in", id.to_string(), screen.now, check_in(id)),
+        DisplayAction::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
+        DisplayAction::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
+        DisplayAction::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
+        DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("notice-undo")),
+    };
+
+    html! {
+        form method="post" action={ (PATH) "/press" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="action" value=(name);
+            input type="hidden" name="id" value=(id);
+            input type="hidden" name="at" value=(links::instant(at));
+            button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
+        }
+    }
+}
+
+/// The actions to offer. Of many lengths to book, it keeps those that end on the half hour or within
+/// 15 minutes.
 fn offered(actions: &[DisplayAction], now: Instant) -> Vec<DisplayAction> {
-    let is_many =
-        actions.iter().filter(|it| matches!(it, DisplayAction::Book(..))).count() > LENGTHS_MAX;
+    let is_many = actions.iter().filter(|action| matches!(action, DisplayAction::Book(..))).count()
+        > LENGTHS_MAX;
     let is_round = |at: Instant| {
         at.as_ms().is_multiple_of(30 * MINUTE_MS) || at.ms_since(now) <= 15 * MINUTE_MS
     };
     actions
         .iter()
         .copied()
-        .filter(|it| !is_many || !matches!(it, DisplayAction::Book(_, at) if !is_round(*at)))
+        .filter(|action| {
+            !is_many || !matches!(action, DisplayAction::Book(_, at) if !is_round(*at))
+        })
         .collect()
 }
 
-pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
-    let (id, at, keyed) =
-        (form.text("id"), links::instant_in_query(&form.text("at")), form.write());
-    let action = || match form.text("action").as_str() {
+/// Reads the action that a form of [`action_form`] sends.
+fn action_of(form: &Form) -> Option<DisplayAction> {
+    let id = form.text("id");
+    let at = links::instant_in_query(&form.text("at"));
+    match form.text("action").as_str() {
         "check-in" => Some(DisplayAction::CheckIn(id.parse().ok()?)),
         "book" => Some(DisplayAction::Book(id.parse().ok()?, at?)),
         "extend" => Some(DisplayAction::Extend(id.parse().ok()?, at?)),
         "end" => Some(DisplayAction::End(id.parse().ok()?, at?)),
         "undo" => Some(DisplayAction::Undo(id.parse().ok()?)),
         _ => None,
-    };
+    }
+}
+
+pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
+    let keyed = form.write();
+
     let pressed = async {
         let device = device(&ctx, &headers).await?;
-        let action = action().ok_or(Failure::NotFound("page"))?;
+        let action = action_of(&form).ok_or(Failure::NotFound("page"))?;
         write(|| ctx.service().press(&device, &keyed, action)).await.0
     };
+
     match pressed.await {
         Ok(_) | Err(Failure::Unauthenticated) => Ok(redirect(PATH, Vec::new())),
         Err(failure @ (Failure::Refused(_) | Failure::NotFound(_) | Failure::Fields(_))) => {
@@ -231,6 +253,7 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
     }
 }
 
+/// The page that asks for a pairing code.
 fn pairing(ctx: &PageContext, problem: Option<&Problem>) -> axum::response::Response {
     let locale = &ctx.locale;
     let code = Input {
@@ -242,6 +265,7 @@ fn pairing(ctx: &PageContext, problem: Option<&Problem>) -> axum::response::Resp
         hint: None,
         required: true,
     };
+
     let main = html! { section.narrow {
         h1 { (locale.t("display-pair")) }
         p.lead { (locale.t("display-pair-why")) }
@@ -252,8 +276,9 @@ fn pairing(ctx: &PageContext, problem: Option<&Problem>) -> axum::response::Resp
             button.main { (locale.t("display-pair")) }
         }
     } };
+
     Page::new(locale.t("display-pair"), NavItem::Elsewhere, main)
-        .status(problem.map(|it| it.code().status()).unwrap_or_default())
+        .status(problem.map(|problem| problem.code().status()).unwrap_or_default())
         .show(ctx)
 }
 
@@ -262,16 +287,16 @@ pub(crate) async fn pair(
     ClientAddress(client): ClientAddress,
     form: Form,
 ) -> PageResult {
-    let (code, keyed) = (form.text("code"), form.write());
+    let code = form.text("code");
+    let keyed = form.write();
+
     match write(|| ctx.service().pair(client, &keyed, &code)).await.0 {
         Ok(token) => Ok(redirect(PATH, vec![ctx.remember(COOKIE, token.reveal())])),
-        Err(Failure::Refused(_)) => Ok(pairing(
-            &ctx,
-            Some(
-                &Failure::field("/code", "unknown_code", "the code is wrong, used or expired")
-                    .into(),
-            ),
-        )),
+        Err(Failure::Refused(_)) => {
+            let failure =
+                Failure::field("/code", "unknown_code", "the code is wrong, used or expired");
+            Ok(pairing(&ctx, Some(&failure.into())))
+        }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

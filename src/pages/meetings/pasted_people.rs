@@ -32,23 +32,26 @@ pub(crate) fn requests(typed: &str) -> Vec<AttendeeRequest> {
 fn row(line: &str) -> Option<Vec<&str>> {
     let is_row =
         line.contains('\t') || line.trim_end_matches(';').contains(';') && !line.contains("; ");
-    let cells = Vec::from_iter(line.split(['\t', ';']).map(str::trim).filter(|it| !it.is_empty()));
+    let cells =
+        Vec::from_iter(line.split(['\t', ';']).map(str::trim).filter(|cell| !cell.is_empty()));
     let addresses = line.matches('@').count();
-    let is_header = addresses == 0 && cells.iter().any(|it| is_one_of(ADDRESS_HEADERS, it));
+    let is_header = addresses == 0 && cells.iter().any(|cell| is_one_of(ADDRESS_HEADERS, cell));
     (is_row && addresses == 1 && !line.contains('<') || is_header).then_some(cells)
 }
 
-/// The cells before the address are the name, or else the first two after it. The rest, such as a phone number, is about the same person.
+/// The person in a spreadsheet's row. The cells before the address are the name, or else the first two after it. The rest, such as a phone number, is about the same person.
 fn person_in(cells: &[&str]) -> Option<AttendeeRequest> {
-    let at = cells.iter().position(|it| it.contains('@'))?;
-    let mut person = people_in(cells[at]).into_iter().find(|it| it.email.is_some())?;
+    let at = cells.iter().position(|cell| cell.contains('@'))?;
+    let mut person = people_in(cells[at]).into_iter().find(|person| person.email.is_some())?;
+
     let before = &cells[..at];
     let after = &cells[at + 1..];
-    let is_word = |it: &&&str| it.contains(char::is_alphabetic);
+    let is_word = |cell: &&&str| cell.contains(char::is_alphabetic);
     let mut words = Vec::from_iter(
         if before.is_empty() { after } else { before }.iter().filter(is_word).copied(),
     );
-    words.truncate(if words.first().is_some_and(|it| it.contains(' ')) { 1 } else { 2 });
+    words.truncate(if words.first().is_some_and(|word| word.contains(' ')) { 1 } else { 2 });
+
     person.name = person.name.or_else(|| name(&words.join(" ")));
     Some(person)
 }
@@ -61,33 +64,41 @@ fn without_label(line: &str) -> &str {
 
 fn is_one_of(words: &str, text: &str) -> bool {
     let text = text.trim().to_lowercase();
-    words.split('|').any(|it| it == text)
+    words.split('|').any(|word| word == text)
 }
 
+/// The people in a part of a line between semicolons.
 fn people_in(entry: &str) -> Vec<AttendeeRequest> {
     let mut people = Vec::new();
     let (found, rest) = addresses(entry);
+
     // Only the end of a list shows whether its names follow their addresses.
     let names_follow = !rest.trim_start().starts_with(',') && name(rest).is_some();
-    let mut before = found.first().map_or(rest, |it| it.before);
+    let mut before = found.first().map_or(rest, |first| first.before);
+
     for (number, own) in found.iter().enumerate() {
         let next = found.get(number + 1);
-        let mut after = next.map_or(rest, |it| it.before);
+        let mut after = next.map_or(rest, |next| next.before);
+
         // Several whole names before a comma are people without an address.
         let names = Vec::from_iter(before.split(',').filter_map(name));
-        if names.len() > 1 && names.iter().all(|it| it.contains(' ')) && !before.contains('"') {
+        if names.len() > 1 && names.iter().all(|name| name.contains(' ')) && !before.contains('"') {
             let (others, last) = before.rsplit_once(',').unwrap_or_default();
             people.extend(others.split(',').filter_map(without_address));
             before = last;
         }
+
+        // A name stands before its address, or else after it.
         let mut own_name = name(before);
         if own_name.is_none() {
             let (head, tail) = split_following_name(after, next, names_follow);
-            (own_name, after) = (name(head), tail);
+            own_name = name(head);
+            after = tail;
         }
         people.push(AttendeeRequest { email: Some(own.address.to_owned()), name: own_name });
         before = after;
     }
+
     people.extend(without_address(before));
     people
 }
@@ -98,7 +109,10 @@ fn without_address(text: &str) -> Option<AttendeeRequest> {
 
 /// The addresses in an entry, and the text after the last. Programs repeat an address as its own name or link: that is one.
 fn addresses(entry: &str) -> (Vec<PastedAddress<'_>>, &str) {
-    let is_delimiter = |it: char| it.is_whitespace() || ",<>()[]\"“”".contains(it);
+    let is_delimiter =
+        |character: char| character.is_whitespace() || ",<>()[]\"“”".contains(character);
+
+    // `from` is where the last address ended, and `at` is where the next part begins.
     let mut found = Vec::<PastedAddress<'_>>::new();
     let mut from = 0;
     let mut at = 0;
@@ -110,17 +124,20 @@ fn addresses(entry: &str) -> (Vec<PastedAddress<'_>>, &str) {
         if word.len() < 2 || !word.contains('@') {
             continue;
         }
+
         let address = word.trim_matches(['\'', '‘', '’']).trim_end_matches('.');
         let address = address.strip_prefix("mailto:").unwrap_or(address);
         let before = &entry[from..start];
         let is_bracketed = before.trim_end().ends_with('<');
+
         match found.last_mut() {
             Some(last) if last.address.eq_ignore_ascii_case(address) && name(before).is_none() => {
                 last.is_bracketed |= is_bracketed;
             }
             // An address in quotes is the name of the one in brackets after it.
             Some(last) if is_bracketed && before.starts_with('"') && name(before).is_none() => {
-                (last.address, last.is_bracketed) = (address, true);
+                last.address = address;
+                last.is_bracketed = true;
             }
             _ => found.push(PastedAddress { before, address, is_bracketed }),
         }
@@ -135,10 +152,12 @@ fn split_following_name<'a>(
     next: Option<&PastedAddress<'_>>,
     names_follow: bool,
 ) -> (&'a str, &'a str) {
-    let text = text.trim_start_matches(|it: char| it.is_whitespace() || it == '>');
-    if let Some(parts) = text.strip_prefix('(').and_then(|it| it.split_once(')')) {
+    let text =
+        text.trim_start_matches(|character: char| character.is_whitespace() || character == '>');
+    if let Some(parts) = text.strip_prefix('(').and_then(|rest| rest.split_once(')')) {
         return parts;
     }
+
     match next {
         _ if text.starts_with(',') => ("", text),
         None => (text, ""),
@@ -151,12 +170,13 @@ fn split_following_name<'a>(
 
 /// A name without the punctuation around it.
 fn name(text: &str) -> Option<String> {
-    let is_edge = |it: char| it.is_whitespace() || ",\"“”<>".contains(it);
-    let text = text.trim_start_matches(|it| is_edge(it) || ")]".contains(it));
-    let text = text.trim_end_matches(|it| is_edge(it) || "([".contains(it));
-    let text = text.strip_prefix('\'').and_then(|it| it.strip_suffix('\'')).unwrap_or(text);
+    let is_edge = |character: char| character.is_whitespace() || ",\"“”<>".contains(character);
+    let text = text.trim_start_matches(|character| is_edge(character) || ")]".contains(character));
+    let text = text.trim_end_matches(|character| is_edge(character) || "([".contains(character));
+    let text = text.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(text);
+
     let mut words = Vec::from_iter(text.split_whitespace());
-    if words.first().is_some_and(|it| CONJUNCTIONS.split('|').any(|word| word == *it)) {
+    if words.first().is_some_and(|first| CONJUNCTIONS.split('|').any(|word| word == *first)) {
         words.remove(0);
     }
     (!words.is_empty()).then(|| words.join(" "))

@@ -4,8 +4,13 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem};
 use mesto_booking::{
-    Instant, Interval, bookings::booking::BookingStatus, ids::DeskId, instant::HOUR_MS,
-    meetings::approval::Approval, spaces::layout::Space, text::TimeZoneName,
+    Instant, Interval,
+    bookings::booking::BookingStatus,
+    ids::DeskId,
+    instant::HOUR_MS,
+    meetings::approval::Approval,
+    spaces::{calendar::LocalDate, layout::Space},
+    text::TimeZoneName,
 };
 use mesto_service::{
     Failure,
@@ -43,14 +48,18 @@ fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Markup {
         .first()
         .zip(room.slots.last())
         .and_then(|((first, _), (last, _))| Interval::new(first.starts(), last.ends()).ok());
-    let taken = room.slots.iter().filter(|(_, is_free)| !is_free).map(|(it, _)| *it);
+    let taken = room.slots.iter().filter(|(_, is_free)| !is_free).map(|(slot, _)| *slot);
     let free = free_times(room);
+
     html! {
         p.fine { (crate::spaces::traits(ctx, &room.desk).join(", ")) }
         (crate::rooms::about(ctx, &room.desk))
         @if let Some(open) = open { (day_bar::show(&ctx.locale, zone, open, taken, None)) }
-        @if free.is_empty() { p { (ctx.locale.t("request-not-free")) } }
-        @else { p { @for time in &free { span.tag.free { (ctx.locale.span(*time, zone)) } " " } } }
+        @if free.is_empty() {
+            p { (ctx.locale.t("request-not-free")) }
+        } @else {
+            p { @for time in &free { span.tag.free { (ctx.locale.span(*time, zone)) } " " } }
+        }
     }
 }
 
@@ -58,7 +67,7 @@ fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Markup {
 fn free_times(room: &PublicRoom) -> Vec<Interval> {
     let mut times: Vec<Interval> = Vec::new();
     for (slot, _) in room.slots.iter().filter(|(_, is_free)| *is_free) {
-        let before = times.pop_if(|it| it.ends() == slot.starts());
+        let before = times.pop_if(|time| time.ends() == slot.starts());
         times.extend(Interval::new(before.map_or(slot.starts(), Interval::starts), slot.ends()));
     }
     times
@@ -73,27 +82,24 @@ pub(crate) async fn show(
     page(&ctx, &space, &|name| links::parameter(&query, name).unwrap_or_default(), None).await
 }
 
-/// `value` reads the query, or the form that was refused.
+/// Renders the list of rooms, or the request form of the chosen one. `value` reads the query, or the form that was refused.
 async fn page(
     ctx: &PageContext,
     space: &str,
     value: &(dyn Fn(&str) -> String + Sync),
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> PageResult {
-    let dragged = ["local_start", "local_end"].map(|it| dates::clock_time(&value(it)));
+    // A time that was dragged in the calendar arrives as clock times, and sets the date.
     let locale = &ctx.locale;
-    let date = dragged[0].map(|(date, _)| date).or_else(|| date_bar::date_in(value));
+    let clock_times = ["local_start", "local_end"].map(|name| dates::clock_time(&value(name)));
+    let date = clock_times[0].map(|(date, _)| date).or_else(|| date_bar::date_in(value));
+
     let found = read(|consistency| ctx.service().public_rooms(consistency, space, date)).await?;
     let all = &found.indexed.value;
-    let dragged =
-        dragged.map(|it| it.and_then(|(date, minute)| at_clock(&all.time_zone, date, minute)));
-    let link = |date: Option<_>, desk: String| {
-        links::with_given(
-            &path(space),
-            [("date", date.unwrap_or(all.date).to_string()), ("desk", desk)],
-        )
-    };
-    let chosen = all.rooms.iter().find(|it| it.desk.id.to_string() == value("desk"));
+    let dragged = clock_times
+        .map(|time| time.and_then(|(date, minute)| at_clock(&all.time_zone, date, minute)));
+    let chosen = all.rooms.iter().find(|room| room.desk.id.to_string() == value("desk"));
+
     let title = locale.t_with("request-title", &[("space", all.name.to_string().into())]);
     let main = html! {
         h1 { (title) }
@@ -103,41 +109,13 @@ async fn page(
                 h2 { (room.desk.label) }
                 (alert(ctx, sent.and_then(|(_, problem)| problem)))
                 (request_form(ctx, (space, all), (room, dragged), sent))
-                p { a href=(link(None, String::new())) { (locale.t("back")) } }
+                p { a href=(list_link(space, all.date)) { (locale.t("back")) } }
             }
         } @else {
-            p.lead {
-                (locale.t_with("request-why", &[("city", locale.city(&all.time_zone).into())]))
-            }
-            form.find-room #request-date method="get" action=(path(space)) {
-                label.field {
-                    span { (locale.t("date")) }
-                    input type="date" name="date" value=(all.date) min=(all.today) required;
-                }
-                button.small { (locale.t("show")) }
-                a.button.small href=(link(dates::plus_days(all.date, 1), String::new())) {
-                    (locale.t("day-after"))
-                }
-            }
-            h2 { (locale.date(all.date)) }
-            div.cards {
-                @for room in &all.rooms {
-                    section.card {
-                        h3 { (room.desk.label) }
-                        (about(ctx, room, &all.time_zone))
-                        // The button sends the date that the field shows, applied or not.
-                        @if !free_times(room).is_empty() {
-                            button.main form="request-date" name="desk" value=(room.desk.id)
-                                aria-label={ (locale.t("request-ask")) ": " (room.desk.label) }
-                            {
-                                (locale.t("request-ask"))
-                            }
-                        }
-                    }
-                }
-            }
+            (room_list(ctx, space, all))
         }
     };
+
     let status = sent.and_then(|(_, problem)| Some(problem?.code().status())).unwrap_or_default();
     Ok(Page::new(title, NavItem::Elsewhere, main)
         .status(status)
@@ -145,6 +123,48 @@ async fn page(
         .show(ctx))
 }
 
+/// The address of the list of rooms on a date.
+fn list_link(space: &str, date: LocalDate) -> String {
+    links::with_given(&path(space), [("date", date.to_string())])
+}
+
+/// The choice of a date, and a card for each room.
+fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
+    let locale = &ctx.locale;
+    let day_after = dates::plus_days(all.date, 1).unwrap_or(all.date);
+
+    html! {
+        p.lead { (locale.t_with("request-why", &[("city", locale.city(&all.time_zone).into())])) }
+        form.find-room #request-date method="get" action=(path(space)) {
+            label.field {
+                span { (locale.t("date")) }
+                input type="date" name="date" value=(all.date) min=(all.today) required;
+            }
+            button.small { (locale.t("show")) }
+            a.button.small href=(list_link(space, day_after)) { (locale.t("day-after")) }
+        }
+
+        h2 { (locale.date(all.date)) }
+        div.cards {
+            @for room in &all.rooms {
+                section.card {
+                    h3 { (room.desk.label) }
+                    (about(ctx, room, &all.time_zone))
+                    // The button sends the date that the field shows, applied or not.
+                    @if !free_times(room).is_empty() {
+                        button.main form="request-date" name="desk" value=(room.desk.id)
+                            aria-label={ (locale.t("request-ask")) ": " (room.desk.label) }
+                        {
+                            (locale.t("request-ask"))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The form that asks for one room. `from` and `to` are the times to preselect, if any were dragged.
 fn request_form(
     ctx: &PageContext,
     (space, all): (&str, &PublicRooms),
@@ -154,20 +174,23 @@ fn request_form(
     let locale = &ctx.locale;
     let problem = sent.and_then(|(_, problem)| problem);
     let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+
     let free = room.slots.iter().filter(|(_, is_free)| *is_free).map(|(slot, _)| *slot);
     let time = |at| (links::instant(at), locale.time(at, &all.time_zone));
-    // At first, an hour from the first free time.
+
+    // Unless the times are given, offer up to an hour from the first free time.
     let from = from.or_else(|| free.clone().next().map(Interval::starts));
-    let run = free_times(room).into_iter().find(|it| from.is_some_and(|at| it.contains(at)));
+    let run = free_times(room).into_iter().find(|time| from.is_some_and(|at| time.contains(at)));
     let within_hour = |at: &Instant| {
         run.zip(from).is_some_and(|(run, from)| *at <= run.ends().min(from.plus_ms(HOUR_MS)))
     };
-    let ends = free.clone().map(Interval::ends).filter(|it| Some(*it) > from);
+    let ends = free.clone().map(Interval::ends).filter(|end| Some(*end) > from);
     let to = to.or_else(|| ends.clone().filter(within_hour).max()).or_else(|| ends.min());
     let chosen = |name, usual: Option<Instant>| match sent {
         Some((form, _)) => on_date(form, name, &all.time_zone),
         None => usual.map(links::instant).unwrap_or_default(),
     };
+
     let input = |name, kind| {
         Input {
             name,
@@ -180,7 +203,10 @@ fn request_form(
         }
         .show(ctx, problem)
     };
+    let is_end_wrong = problem
+        .is_some_and(|problem| problem.errors().iter().any(|error| error.pointer == "/ends_at"));
     let given = sent.map(|(form, _)| questions::given(form, &room.questions)).unwrap_or_default();
+
     html! {
         form.stack method="post" action=(path(space)) data-send {
             (ctx.hidden_fields())
@@ -192,22 +218,20 @@ fn request_form(
                     (choice(
                         "starts_at",
                         &locale.t("from"),
-                        free.clone().map(|it| time(it.starts())),
+                        free.clone().map(|slot| time(slot.starts())),
                         &chosen("starts_at", from),
                     ))
                     (choice(
                         "ends_at",
                         &locale.t("to"),
-                        free.map(|it| time(it.ends())),
+                        free.map(|slot| time(slot.ends())),
                         &chosen("ends_at", to),
                     ))
                 }
             }
-            @if problem
-                .is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at"))
-            {
-                p.wrong { (locale.t("request-end-first")) }
-            }
+
+            @if is_end_wrong { p.wrong { (locale.t("request-end-first")) } }
+
             (input("name", "text"))
             (input("email", "email"))
             (questions::inputs(ctx, &room.questions, true, &given, problem))
@@ -216,10 +240,11 @@ fn request_form(
     }
 }
 
-/// A time of the form on the date that the form shows. Its lists of times may be those of another day.
+/// A time of the form on the date that the form shows. The form's lists of times may be those of another day.
 fn on_date(form: &Form, name: &str, zone: &TimeZoneName) -> String {
     let moved = || {
-        let [starts, at] = ["starts_at", name].map(|it| links::instant_in_query(&form.text(it)));
+        let [starts, at] =
+            ["starts_at", name].map(|field| links::instant_in_query(&form.text(field)));
         date_bar::moved_to(form.text("date").parse().ok()?, zone, starts?, at?)
     };
     moved().map_or_else(|| form.text(name), links::instant)
@@ -235,20 +260,23 @@ pub(crate) async fn create(
     if date_bar::is_browsing(&|name| form.text(name)) {
         return page(&ctx, &space, &|name| form.text(name), Some((&form, None))).await;
     }
+
     let PublicRooms { rooms, time_zone, .. } =
         service.public_rooms(mesto_service::Consistency::LOCAL, &space, None).await?.value;
     let room = rooms
         .iter()
-        .find(|it| it.desk.id.to_string() == form.text("desk"))
+        .find(|room| room.desk.id.to_string() == form.text("desk"))
         .ok_or(Failure::NotFound("desk"))?;
+
     let request = RoomRequest {
         desk: form.text("desk"),
         starts_at: on_date(&form, "starts_at", &time_zone),
-        ends_at: Some(on_date(&form, "ends_at", &time_zone)).filter(|it| !it.is_empty()),
+        ends_at: Some(on_date(&form, "ends_at", &time_zone)).filter(|time| !time.is_empty()),
         name: form.text("name"),
         email: form.text("email"),
         answers: questions::given(&form, &room.questions),
     };
+
     let requested = async {
         let wanted = NewRequest { language: Some(ctx.locale.language.into()), ..request.parse()? };
         service.request_room(&ctx.context, client, form.channel(), &space, &wanted).await
@@ -262,6 +290,7 @@ pub(crate) async fn create(
     }
 }
 
+/// The page after a request was sent, which says to look for the email.
 pub(crate) async fn sent(ctx: PageContext) -> PageResult {
     let (title, why) = if ctx.service().has_mail_server() {
         ("request-sent", "request-sent-why")
@@ -273,12 +302,13 @@ pub(crate) async fn sent(ctx: PageContext) -> PageResult {
     Ok(Page::new(title, NavItem::Elsewhere, main).show(&ctx))
 }
 
-/// The page of an email's link.
+/// The page that the link in a request's email opens, to confirm the request or to manage it.
 pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let locale = &ctx.locale;
     let token = links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default();
     // No form may name a page whose address has the token.
     ctx.set_return_page("/");
+
     let button = |action: &str, id: &str| {
         html! {
             form method="post" action=(action) data-send {
@@ -294,7 +324,8 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             dd { strong { (locale.interval(interval, zone, None)) } " (" (locale.city(zone)) ")" }
         }
     };
-    let (title, main) = match ctx.service().request_state(&token).await? {
+
+    let (title, body) = match ctx.service().request_state(&token).await? {
         RequestState::Unconfirmed { room, interval, time_zone } => (
             "request-confirm",
             html! {
@@ -306,12 +337,13 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
         RequestState::Confirmed(shown) => {
             let all = &shown.details;
             let booking = &shown.details.booking;
-            let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
+            let now = Instant::from_ms(ctx.service().now_ms());
             let may_check_in = booking.is_active()
                 && !booking.is_pending()
-                && booking.check_in.is_some_and(|it| it.contains(now));
+                && booking.check_in.is_some_and(|window| window.contains(now));
             let is_upcoming = shown.status == BookingStatus::Active
                 && booking.interval.starts().as_ms() > ctx.service().now_ms();
+
             (
                 status_id(booking.approval.get(), shown.status),
                 html! {
@@ -323,8 +355,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
                     @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }
                     @if booking.checked_in_at.is_some() {
                         p.banner.done role="status" { (locale.t("attendance-arrived")) }
-                    }
-                    @else if may_check_in {
+                    } @else if may_check_in {
                         (button("/requests/check-in", "check-in"))
                     }
                     @if is_upcoming { (button("/requests/withdraw", "request-withdraw")) }
@@ -332,8 +363,9 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             )
         }
     };
+
     let main =
-        html! { section.narrow.ticket { p.eyebrow role="status" { (locale.t(title)) } (main) } };
+        html! { section.narrow.ticket { p.eyebrow role="status" { (locale.t(title)) } (body) } };
     Ok(Page::new(locale.t(title), NavItem::Elsewhere, main).once(true).show(&ctx))
 }
 
@@ -351,35 +383,24 @@ pub(crate) fn status_id(approval: Option<Approval>, status: BookingStatus) -> &'
 
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    back_to_state(
-        &ctx,
-        &form,
-        write(|| ctx.service().confirm_request(&ctx.context, &token)).await.0,
-    )
+    let confirmed = write(|| ctx.service().confirm_request(&ctx.context, &token)).await.0;
+    back_to_state(&ctx, &form, confirmed)
 }
 
 pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    back_to_state(
-        &ctx,
-        &form,
-        write(|| ctx.service().withdraw_request(&ctx.context, &token)).await.0,
-    )
+    let withdrawn = write(|| ctx.service().withdraw_request(&ctx.context, &token)).await.0;
+    back_to_state(&ctx, &form, withdrawn)
 }
 
 pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    back_to_state(
-        &ctx,
-        &form,
-        write(|| ctx.service().check_in_request(&ctx.context, &token)).await.0,
-    )
+    let checked_in = write(|| ctx.service().check_in_request(&ctx.context, &token)).await.0;
+    back_to_state(&ctx, &form, checked_in)
 }
 
 fn back_to_state<T>(ctx: &PageContext, form: &Form, result: Result<T, Failure>) -> PageResult {
     result.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    Ok(redirect(
-        &links::with_query("/requests/confirm", [("token", form.text("token"))]),
-        Vec::new(),
-    ))
+    let url = links::with_query("/requests/confirm", [("token", form.text("token"))]);
+    Ok(redirect(&url, Vec::new()))
 }

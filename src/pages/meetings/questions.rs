@@ -25,11 +25,13 @@ pub(crate) const ANSWERED: &str = "answered";
 /// The page that asks the questions which a form has left open, and sends the form again with the answers.
 pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Response<Body> {
     let problem = Problem::from(Failure::Fields(open.errors.clone()));
+
     // Somebody who has not seen the questions has made no mistake.
     let was_asked = form.optional(ANSWERED).is_some() || !form.answers().is_empty();
     let wrong = was_asked.then_some(&problem);
     let kept =
         form.pairs().filter(|(name, _)| *name != ANSWERED && !name.starts_with(ANSWER_PREFIX));
+
     let title = ctx.locale.t("details-answer");
     let main = html! {
         section.narrow #questions {
@@ -47,6 +49,7 @@ pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Resp
             }
         }
     };
+
     Page::new(title, NavItem::Find, main).status(problem.code().status()).show(ctx)
 }
 
@@ -61,16 +64,14 @@ fn field_name(question: &Question) -> String {
 
 /// The answers in a form.
 pub(crate) fn given(form: &Form, questions: &[Question]) -> GivenAnswers {
-    let answer = |it: &Question| {
-        let typed = form.text(&field_name(it));
-        (
-            it.key.to_string(),
-            if it.kind == QuestionKind::Checkbox {
-                Value::Bool(!typed.is_empty())
-            } else {
-                typed.into()
-            },
-        )
+    let answer = |question: &Question| {
+        let typed = form.text(&field_name(question));
+        let value = if question.kind == QuestionKind::Checkbox {
+            Value::Bool(!typed.is_empty())
+        } else {
+            typed.into()
+        };
+        (question.key.to_string(), value)
     };
     questions.iter().map(answer).collect()
 }
@@ -89,8 +90,9 @@ pub(crate) fn differ(
 
 /// The answers to these questions as their fields show them, each with its key.
 pub(crate) fn as_lines(locale: &Locale, questions: &[Question], answers: &GivenAnswers) -> String {
-    let line =
-        |it: &Question| format!("{}={}\n", it.key, as_text(locale, answers.get(it.key.as_str())));
+    let line = |question: &Question| {
+        format!("{}={}\n", question.key, as_text(locale, answers.get(question.key.as_str())))
+    };
     questions.iter().map(line).collect()
 }
 
@@ -102,11 +104,12 @@ fn as_text(locale: &Locale, answer: Option<&Value>) -> String {
     }
 }
 
+/// A JSON number with the decimal mark of the locale.
 fn number(locale: &Locale, json: &str) -> String {
     json.replace('.', &locale.decimal_mark().to_string())
 }
 
-/// With `is_strict`, the browser asks for the required answers.
+/// A field for each question. With `is_strict`, the browser asks for the required answers.
 pub(crate) fn inputs(
     ctx: &PageContext,
     questions: &[Question],
@@ -138,10 +141,13 @@ fn input(
     } else {
         ctx.locale.t_with("question-optional", &[("label", question.label.to_string().into())])
     };
+
+    let error = problem.and_then(|problem| {
+        problem.errors().iter().find(|error| error.pointer == format!("/{name}"))
+    });
     let wrong =
-        problem.and_then(|it| it.errors().iter().find(|error| error.pointer == format!("/{name}")));
-    let wrong =
-        html! { @if let Some(error) = wrong { p.wrong { (errors::field(&ctx.locale, error)) } } };
+        html! { @if let Some(error) = error { p.wrong { (errors::field(&ctx.locale, error)) } } };
+
     match question.kind {
         QuestionKind::Checkbox => html! {
             label.check {
@@ -170,6 +176,7 @@ fn input(
     }
 }
 
+/// A stored answer as text.
 pub(crate) fn value(locale: &Locale, answer: &Answer) -> String {
     match &answer.value {
         AnswerValue::Text(text) => text.to_string(),
@@ -182,14 +189,10 @@ pub(crate) fn value(locale: &Locale, answer: &Answer) -> String {
 
 /// The answers in one line of a staff's list.
 pub(crate) fn line(locale: &Locale, answers: &[Answer]) -> Markup {
+    let text = |answer: &Answer| format!("{}: {}", answer.label, value(locale, answer));
     html! {
         @if !answers.is_empty() {
-            div.fine {
-                (Vec::from_iter(
-                    answers.iter().map(|it| format!("{}: {}", it.label, value(locale, it))),
-                )
-                .join(" · "))
-            }
+            div.fine { (Vec::from_iter(answers.iter().map(text)).join(" · ")) }
         }
     }
 }

@@ -49,7 +49,7 @@ pub(crate) async fn show(ctx: PageContext, Path(desk): Path<String>) -> PageResu
     page(&ctx, desk_id(&desk)?, None).await
 }
 
-/// `address` is that of a new link, which is shown once.
+/// Renders the page. `address` is that of a new link, which is shown once.
 async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResult {
     let caller = ctx.member()?.caller;
     let locale = &ctx.locale;
@@ -57,6 +57,7 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
         ctx.service().desk_with_space(ctx.viewer(), id).await?.ok_or(Failure::NotFound("desk"))?;
     let rooms =
         read(|consistency| ctx.service().room_feeds(&caller, consistency)).await?.indexed.value;
+
     let main = html! {
         section.narrow {
             p.eyebrow { (locale.t("calendar")) }
@@ -69,12 +70,13 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
                 }
                 p { (locale.t("room-feed-secret")) }
             }
+
             div.actions {
                 form method="post" action=(path(id)) {
                     (ctx.hidden_fields())
                     button { (locale.t("calendar-open")) }
                 }
-                @if rooms.iter().any(|it| it.id == id) {
+                @if rooms.iter().any(|room| room.id == id) {
                     form method="post" action={ (path(id)) "/close" } {
                         (ctx.hidden_fields())
                         button.quiet { (locale.t("calendar-close")) }
@@ -83,19 +85,27 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
             }
         }
     };
+
     Ok(Page::new(locale.t("calendar"), NavItem::Bookings, main).once(address.is_some()).show(ctx))
 }
 
 pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
-    let (caller, desk, keyed) = (ctx.member()?.caller, desk_id(&desk)?, form.write());
+    let caller = ctx.member()?.caller;
+    let desk = desk_id(&desk)?;
+    let keyed = form.write();
+
     let opened = write(|| ctx.service().open_room_feed(&caller, &keyed, desk)).await.0;
     let feed = opened.map_err(|failure| PageError::of_form(failure, &ctx, &form))?.value;
-    page(&ctx, desk, Some(&format!("{}{}", ctx.origin(), FeedBody::of_room(desk, &feed).path)))
-        .await
+
+    let address = format!("{}{}", ctx.origin(), FeedBody::of_room(desk, &feed).path);
+    page(&ctx, desk, Some(&address)).await
 }
 
 pub(crate) async fn close(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
-    let (caller, desk, keyed) = (ctx.member()?.caller, desk_id(&desk)?, form.write());
+    let caller = ctx.member()?.caller;
+    let desk = desk_id(&desk)?;
+    let keyed = form.write();
+
     let closed = write(|| ctx.service().close_room_feed(&caller, &keyed, desk)).await.0;
     closed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))

@@ -27,7 +27,7 @@ use crate::{
 /// The length of the meeting that is offered.
 const USUAL_MS: u64 = HOUR_MS;
 const USUAL_PEOPLE: u16 = 2;
-/// The number of rooms offered at once, and the most that are held against the rules to find them.
+/// The number of rooms offered at once, and the most that are checked against the rules to find them.
 const OFFERED: usize = 3;
 const TRIED: usize = 20;
 
@@ -44,12 +44,12 @@ fn slots<'a>(
     all.filter(|(_, cell)| !matches!(cell, Cell::Over | Cell::Closed))
 }
 
-fn calendar(day: &Day) -> String {
+fn calendar_link(day: &Day) -> String {
     let pairs = [("date", day.date.to_string()), ("kind", "room".to_owned())];
     links::with_query(&format!("/spaces/{}/calendar", day.space.details.slug), pairs)
 }
 
-fn sheet(day: &Day, room: &Desk, time: Interval) -> String {
+fn sheet_link(day: &Day, room: &Desk, time: Interval) -> String {
     let pairs = [
         ("desk", room.id.to_string()),
         ("starts_at", links::instant(time.starts())),
@@ -62,36 +62,14 @@ fn sheet(day: &Day, room: &Desk, time: Interval) -> String {
 pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let locale = &ctx.locale;
     let details = &day.space.details;
+
     let soonest = |room| slots(day, room).find_map(|(slot, _)| free_from(day, room, slot.starts()));
     let mut free = Vec::from_iter(rooms(day).filter_map(|room| Some((&room.0, soonest(room)?))));
     free.sort_by_key(|(room, time)| (time.starts(), room.capacity.get()));
     let can_book = |(room, time): &&(&Desk, Interval)| {
-        ctx.caller().and_then(|it| ctx.service().refusal_of(it, room.id, *time)).is_none()
+        ctx.caller().and_then(|caller| ctx.service().refusal_of(caller, room.id, *time)).is_none()
     };
-    let starts = BTreeSet::from_iter(
-        rooms(day).flat_map(|room| slots(day, room)).map(|(slot, _)| slot.starts()),
-    );
-    let time = |at: &Instant| {
-        (
-            links::instant(*at),
-            if *at <= day.now {
-                locale.t("room-now")
-            } else {
-                locale.time(*at, &details.time_zone)
-            },
-        )
-    };
-    let times = starts
-        .range(..=day.now)
-        .next_back()
-        .into_iter()
-        .chain(starts.range(day.now.plus_ms(1)..))
-        .map(time);
-    let largest =
-        rooms(day).filter_map(|(desk, _)| desk.capacity.get()).max().unwrap_or(USUAL_PEOPLE);
-    let sizes = (1..=largest)
-        .filter(|it| *it <= 12 || it.is_multiple_of(5) || *it == largest)
-        .map(|it| (it.to_string(), it.to_string()));
+
     html! {
         @if rooms(day).next().is_some() {
             section.offer {
@@ -99,7 +77,7 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
                 ul.offers {
                     @for (room, time) in free.iter().take(TRIED).filter(can_book).take(OFFERED) {
                         li {
-                            a.offer-desk.of-room href=(sheet(day, room, *time)) {
+                            a.offer-desk.of-room href=(sheet_link(day, room, *time)) {
                                 strong.user-text { (room.label) }
                                 span {
                                     (ctx.interval(*time, &details.time_zone))
@@ -112,28 +90,53 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
                         }
                     }
                 }
-                div.find-room {
-                    @if !starts.is_empty() {
-                        form method="get" action={ "/spaces/" (details.slug) "/room" }
-                            aria-label={ (locale.t("room-find")) ": " (details.name) }
-                        {
-                            (choice(
-                                "people",
-                                &locale.t("room-for"),
-                                sizes,
-                                &USUAL_PEOPLE.to_string(),
-                            ))
-                            label.field {
-                                span { (locale.t("date")) }
-                                input type="date" name="date" value=(day.date) min=(day.today)
-                                    required;
-                            }
-                            (choice("at", &locale.t("from"), times, ""))
-                            button.small { (locale.t("room-find")) }
-                        }
-                    }
+                div.find-room { (search_form(ctx, day)) }
+                p {
+                    a.button href=(calendar_link(day)) { (icon("calendar")) (locale.t("calendar")) }
                 }
-                p { a.button href=(calendar(day)) { (icon("calendar")) (locale.t("calendar")) } }
+            }
+        }
+    }
+}
+
+/// The form that asks for a number of people, a date and a start. Nothing if no room has a slot left.
+fn search_form(ctx: &PageContext, day: &Day) -> Markup {
+    let locale = &ctx.locale;
+    let details = &day.space.details;
+
+    // Of the slots that have begun, only the latest is offered, as "now".
+    let starts = BTreeSet::from_iter(
+        rooms(day).flat_map(|room| slots(day, room)).map(|(slot, _)| slot.starts()),
+    );
+    let running = starts.range(..=day.now).next_back();
+    let later = starts.range(day.now.plus_ms(1)..);
+    let times = running.into_iter().chain(later).map(|at| {
+        let label = if *at <= day.now {
+            locale.t("room-now")
+        } else {
+            locale.time(*at, &details.time_zone)
+        };
+        (links::instant(*at), label)
+    });
+
+    let largest =
+        rooms(day).filter_map(|(desk, _)| desk.capacity.get()).max().unwrap_or(USUAL_PEOPLE);
+    let sizes = (1..=largest)
+        .filter(|size| *size <= 12 || size.is_multiple_of(5) || *size == largest)
+        .map(|size| (size.to_string(), size.to_string()));
+
+    html! {
+        @if !starts.is_empty() {
+            form method="get" action={ "/spaces/" (details.slug) "/room" }
+                aria-label={ (locale.t("room-find")) ": " (details.name) }
+            {
+                (choice("people", &locale.t("room-for"), sizes, &USUAL_PEOPLE.to_string()))
+                label.field {
+                    span { (locale.t("date")) }
+                    input type="date" name="date" value=(day.date) min=(day.today) required;
+                }
+                (choice("at", &locale.t("from"), times, ""))
+                button.small { (locale.t("room-find")) }
             }
         }
     }
@@ -141,21 +144,23 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
 
 /// The time from the slot of `at` on that a room is free, up to the usual length or the shortest that its rules allow.
 fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interval> {
+    let is_allowed = |time: Interval| day.grids.allows_length(&room.0, time.length_ms());
+
     let mut free: Option<Interval> = None;
     for (slot, cell) in slots(day, room).skip_while(|(slot, _)| slot.ends() <= at) {
-        let follows = free.map_or(slot.contains(at), |it| it.ends() == slot.starts());
+        let follows = free.map_or(slot.contains(at), |time| time.ends() == slot.starts());
         let longer =
             Interval::new(free.map_or(slot.starts(), Interval::starts), slot.ends()).ok()?;
-        let allows = |it: Interval| day.grids.allows_length(&room.0, it.length_ms());
-        if cell != Cell::Free
-            || !follows
-            || free.is_some_and(|it| allows(it) && (it.length_ms() >= USUAL_MS || !allows(longer)))
-        {
+        let is_enough = |time: Interval| {
+            is_allowed(time) && (time.length_ms() >= USUAL_MS || !is_allowed(longer))
+        };
+        if cell != Cell::Free || !follows || free.is_some_and(is_enough) {
             break;
         }
         free = Some(longer);
     }
-    free.filter(|it| day.grids.allows_length(&room.0, it.length_ms()))
+
+    free.filter(|time| is_allowed(*time))
 }
 
 /// Leads to the confirmation of the smallest room that is large enough and free, or to the calendar if there is none.
@@ -168,32 +173,44 @@ pub(crate) async fn find(
     let query = query.unwrap_or_default();
     let value = |name| links::parameter(&query, name).unwrap_or_default();
     let which = value("date").parse().map_or(WhichDay::Next, WhichDay::On);
+
     let day =
         read(|consistency| ctx.service().day(Some(&caller), consistency, &space, which, None))
             .await?
             .indexed
             .value;
+
     let people = value("people").parse().unwrap_or(USUAL_PEOPLE);
     let at = links::instant_in_query(&value("at"))
         .and_then(|at| date_bar::moved_to(day.date, &day.space.details.time_zone, at, at))
         .unwrap_or(day.now)
         .max(day.now);
-    let large_enough = rooms(&day).filter(|(desk, _)| desk.capacity.is_none_or(|it| it >= people));
+    let large_enough =
+        rooms(&day).filter(|(desk, _)| desk.capacity.is_none_or(|capacity| capacity >= people));
+
     // A room that needs approval cannot be had at once, so "now" also means its next slot.
     let soon = |room| {
-        let next = slots(&day, room).map(|(slot, _)| slot.starts()).find(|it| *it > at)?;
-        (at == day.now && next.ms_since(at) <= USUAL_MS).then(|| free_from(&day, room, next))?
+        let next = slots(&day, room).map(|(slot, _)| slot.starts()).find(|start| *start > at)?;
+        if at == day.now && next.ms_since(at) <= USUAL_MS {
+            free_from(&day, room, next)
+        } else {
+            None
+        }
     };
+
     let free = large_enough
         .filter_map(|room| Some((&room.0, free_from(&day, room, at).or_else(|| soon(room))?)));
-    let Some((room, time)) = free.min_by_key(|(room, time)| {
+
+    // The earliest start wins, then the longest time up to the usual one, then the smallest room.
+    let best = free.min_by_key(|(room, time)| {
         (
             time.starts().max(at),
             Reverse(time.length_ms().min(USUAL_MS)),
             room.capacity.unwrap_or(u16::MAX),
         )
-    }) else {
-        return Ok(Notice::refusal(ctx.locale.t("room-none")).at(&ctx, &calendar(&day), ""));
+    });
+    let Some((room, time)) = best else {
+        return Ok(Notice::refusal(ctx.locale.t("room-none")).at(&ctx, &calendar_link(&day), ""));
     };
-    Ok(redirect(&sheet(&day, room, time), Vec::new()))
+    Ok(redirect(&sheet_link(&day, room, time), Vec::new()))
 }

@@ -5,7 +5,12 @@ use maud::{Markup, html};
 use mesto_api::{
     meetings::wire::visitor::VisitorRequest, problem::Problem, spaces::wire::parse_minute,
 };
-use mesto_booking::{Instant, spaces::layout::Space};
+use mesto_booking::{
+    Instant,
+    meetings::visitor::Visitor,
+    spaces::{calendar::LocalDate, layout::Space},
+    text::TimeZoneName,
+};
 use mesto_service::{Failure, spaces::schedule::at_clock};
 
 use crate::{
@@ -35,12 +40,8 @@ pub(crate) fn link(ctx: &PageContext, space: &Space) -> Markup {
 }
 
 async fn space_of(ctx: &PageContext, name: &str) -> Result<Space, Failure> {
-    Ok(read(|consistency| ctx.service().space(ctx.viewer(), consistency, name))
-        .await?
-        .indexed
-        .value
-        .space
-        .clone())
+    let found = read(|consistency| ctx.service().space(ctx.viewer(), consistency, name)).await?;
+    Ok(found.indexed.value.space.clone())
 }
 
 pub(crate) async fn show(ctx: PageContext, Path(space): Path<String>) -> PageResult {
@@ -57,7 +58,8 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
     })
     .await?;
     let today = dates::local_date(Instant::from_ms(ctx.service().now_ms()), zone);
-    let problem = sent.map(|(_, it)| it);
+
+    let problem = sent.map(|(_, problem)| problem);
     let typed = |name: &str| sent.map(|(form, _)| form.text(name));
     let input = |name, label, kind, usual: String| {
         let value = typed(name).unwrap_or(usual);
@@ -76,12 +78,14 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
             }
         }
     };
+
     let main = html! {
         section.narrow {
             p.eyebrow { (space.details.name) }
             h1 { (locale.t("visitor-expect")) }
             p.lead { (locale.t("visitor-why")) }
             (alert(ctx, problem))
+
             form.stack method="post" action=(path(space)) data-send {
                 (ctx.hidden_fields())
                 (input("name", "name", "text", String::new()))
@@ -101,43 +105,19 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
                 }
                 button.main { (locale.t("visitor-add")) }
             }
+
             @if !found.indexed.value.is_empty() {
                 h2 { (locale.t("visitors")) }
                 ul.meetings {
                     @for shown in found.indexed.value.iter().take(LISTED_MAX) {
-                        @let visitor = &shown.visitor;
-                        li {
-                            div.user-text {
-                                strong { (visitor.person.name) }
-                                @if visitor.arrived_at.is_some() {
-                                    " "
-                                    span.tag.free { (locale.t("today-arrived")) }
-                                }
-                                div.fine {
-                                    (locale.near_date(
-                                        dates::local_date(visitor.expected_at, zone),
-                                        today,
-                                    ))
-                                    ", " (locale.time(visitor.expected_at, zone))
-                                }
-                            }
-                            form method="post" action={ "/visitors/" (visitor.id) "/remove" }
-                                data-send
-                            {
-                                (ctx.hidden_fields())
-                                button.quiet
-                                    aria-label={ (locale.t("remove-do")) ": " (visitor.person.name) }
-                                {
-                                    (locale.t("remove-do"))
-                                }
-                            }
-                        }
+                        (visitor_row(ctx, &shown.visitor, zone, today))
                     }
                 }
             }
         }
     };
-    let status = problem.map(|it| it.code().status()).unwrap_or_default();
+
+    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
     ctx.set_return_page(&path(space));
     Ok(Page::new(locale.t("visitor-expect"), NavItem::Bookings, main)
         .status(status)
@@ -145,9 +125,43 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
         .show(ctx))
 }
 
+fn visitor_row(
+    ctx: &PageContext,
+    visitor: &Visitor,
+    zone: &TimeZoneName,
+    today: LocalDate,
+) -> Markup {
+    let locale = &ctx.locale;
+    let date = dates::local_date(visitor.expected_at, zone);
+
+    html! {
+        li {
+            div.user-text {
+                strong { (visitor.person.name) }
+                @if visitor.arrived_at.is_some() {
+                    " "
+                    span.tag.free { (locale.t("today-arrived")) }
+                }
+                div.fine {
+                    (locale.near_date(date, today)) ", " (locale.time(visitor.expected_at, zone))
+                }
+            }
+
+            form method="post" action={ "/visitors/" (visitor.id) "/remove" } data-send {
+                (ctx.hidden_fields())
+                button.quiet aria-label={ (locale.t("remove-do")) ": " (visitor.person.name) } {
+                    (locale.t("remove-do"))
+                }
+            }
+        }
+    }
+}
+
 pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: Form) -> PageResult {
-    let (caller, keyed) = (ctx.member()?.caller, form.write());
+    let caller = ctx.member()?.caller;
+    let keyed = form.write();
     let space = space_of(&ctx, &name).await?;
+
     let expected = async {
         let when = form.text("date").parse().ok().zip(parse_minute(&form.text("expected_at")));
         let at = when.and_then(|(date, minute)| at_clock(&space.details.time_zone, date, minute));
@@ -156,19 +170,17 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
             email: form.optional("email"),
             expected_at: at.map(links::instant).unwrap_or_default(),
             host: Some(picker::resolve(&ctx, "host", &form.text("host")).await?)
-                .filter(|it| !it.is_empty()),
+                .filter(|host| !host.is_empty()),
         };
         let wanted = request.parse()?;
         write(|| ctx.service().expect_visitor(&caller, &keyed, &name, &wanted)).await.0
     };
+
     let problem = match expected.await {
         Ok(shown) => {
             let with = [("name", shown.value.visitor.person.name.to_string().into())];
-            return Ok(Notice::new(ctx.locale.t_with("visitor-added", &with)).at(
-                &ctx,
-                &path(&space),
-                "",
-            ));
+            let notice = Notice::new(ctx.locale.t_with("visitor-added", &with));
+            return Ok(notice.at(&ctx, &path(&space), ""));
         }
         Err(Failure::NotFound("user")) => {
             Problem::from(Failure::field("/host", "unknown_person", "nobody has this address"))
@@ -176,12 +188,15 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
         Err(failure @ (Failure::Fields(_) | Failure::Refused(_))) => Problem::from(failure),
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
     };
+
     page(&ctx, &space, Some((&form, &problem))).await
 }
 
 pub(crate) async fn remove(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) =
-        (ctx.member()?.caller, id.parse().map_err(|_| Failure::NotFound("visitor"))?, form.write());
+    let caller = ctx.member()?.caller;
+    let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
+    let keyed = form.write();
+
     let removed = write(|| ctx.service().remove_visitor(&caller, &keyed, id)).await.0;
     removed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings", ""))

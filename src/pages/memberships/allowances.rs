@@ -99,6 +99,7 @@ pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
                                 }
                             }
                         }
+
                         span {
                             (left(locale, balance)) " "
                             (overage_tag(locale, allowance.unit, balance.overage))
@@ -116,7 +117,7 @@ pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
 }
 
 pub(crate) fn has_overage(uses: &[AllowanceUse]) -> bool {
-    uses.iter().any(|it| it.cover != Cover::Included)
+    uses.iter().any(|used| used.cover != Cover::Included)
 }
 
 /// The share of each allowance that a booking would take, and the rest. Overage is a warning.
@@ -129,6 +130,7 @@ pub(crate) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
             (Cover::Included, None) => "allowance-uses-unlimited",
             (Cover::Overage | Cover::Excess, _) => "allowance-uses-overage",
         };
+
         locale.t_with(
             id,
             &[
@@ -139,6 +141,7 @@ pub(crate) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
             ],
         )
     };
+
     html! {
         @if !uses.is_empty() {
             div.banner.uses.overage[has_overage(uses)] #uses {

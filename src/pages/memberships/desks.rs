@@ -44,6 +44,7 @@ pub(super) fn title(locale: &Locale, own: &AssignedDesk) -> String {
     locale.t_with("assigned-desk", &with)
 }
 
+/// An assigned desk with its releases, and the form that releases it for some days.
 pub(super) fn card(
     ctx: &PageContext,
     own: &AssignedDesk,
@@ -53,6 +54,7 @@ pub(super) fn card(
     let desk = own.desk.id;
     let refused = refused.filter(|refused| refused.desk == desk);
     let problem = refused.map(|refused| &refused.problem);
+
     let now = Instant::from_ms(ctx.service().now_ms());
     let today = dates::local_date(now, &own.space.details.time_zone);
     let typed = |name| refused?.form.text(name).parse().ok();
@@ -65,22 +67,18 @@ pub(super) fn card(
         hint: None,
         required: true,
     };
+
     html! {
         section.card {
             h2 { (title(locale, own)) }
             @if let Some((taken, name)) = refused.and_then(|refused| refused.in_the_way.clone()) {
                 @let name = name.unwrap_or_else(|| locale.t("take-back-somebody"));
+                @let when = ctx.interval(taken, &own.space.details.time_zone);
                 div.alert.user-text role="alert" {
                     strong {
                         (locale.t_with(
                             "take-back-booked",
-                            &[
-                                ("name", name.into()),
-                                (
-                                    "when",
-                                    ctx.interval(taken, &own.space.details.time_zone).into(),
-                                ),
-                            ],
+                            &[("name", name.into()), ("when", when.into())],
                         ))
                     }
                     p { (locale.t("take-back-others")) }
@@ -88,6 +86,7 @@ pub(super) fn card(
             } @else {
                 (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields)))
             }
+
             @for release in &own.releases { (release_row(ctx, own, *release)) }
             form.stack method="post" action={ "/desks/" (desk) "/release" } data-send {
                 (ctx.hidden_fields())
@@ -110,6 +109,8 @@ fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Mark
     let zone = &own.space.details.time_zone;
     let from = LocalTime::of(release.starts(), zone);
     let until = LocalTime::of_end(release.ends(), zone);
+
+    // Whole days, from minute 0 to minute 1440, are shown as dates.
     let when = match (from.minute, until.minute) {
         (0, 1440) if from.date == until.date => locale.date(from.date),
         (0, 1440) => {
@@ -117,6 +118,7 @@ fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Mark
         }
         _ => ctx.interval(release, zone),
     };
+
     html! {
         form.actions method="post" action={ "/desks/" (own.desk.id) "/take-back" } data-send {
             (ctx.hidden_fields())
@@ -151,12 +153,13 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
     let caller = ctx.member()?.caller;
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let request = ReleaseRequest { from: form.text("from"), until: form.text("until") };
+
     let changed = async {
-        let (absence, keyed) = (request.parse()?, form.write());
-        let service = ctx.service();
-        let call = || service.change_release(&caller, &keyed, desk, action, absence);
-        write(call).await.0
+        let absence = request.parse()?;
+        let keyed = form.write();
+        write(|| ctx.service().change_release(&caller, &keyed, desk, action, absence)).await.0
     };
+
     let failure = match (changed.await, action) {
         (Ok(_), ReleaseAction::Release) => {
             return Ok(redirect("/membership?done=released", Vec::new()));
@@ -166,20 +169,22 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
         }
         (Err(failure), _) => failure,
     };
+
+    // These problems are shown on the desk's card. Any other gets an error page.
     let problem = Problem::from(failure.clone());
     let codes = [Code::InvalidFields, Code::SlotTaken, Code::InThePast, Code::Full];
     if !codes.contains(&problem.code()) {
         return Err(PageError::of_form(failure, ctx, form));
     }
-    let in_the_way = match &failure {
-        Failure::Refused(refused) => match refused.refusal {
-            Refusal::SlotTaken { taken } => {
-                Some((taken, ctx.service().shown_at(&caller, desk, taken).await?))
-            }
-            _ => None,
-        },
-        _ => None,
+
+    let in_the_way = if let Failure::Refused(refused) = &failure
+        && let Refusal::SlotTaken { taken } = refused.refusal
+    {
+        Some((taken, ctx.service().shown_at(&caller, desk, taken).await?))
+    } else {
+        None
     };
+
     let refused = RefusedForm { desk, form, problem, in_the_way };
     super::page(ctx, None, None, Some(&refused)).await
 }

@@ -34,20 +34,26 @@ pub(crate) fn overage(locale: &Locale, overage: Overage) -> Markup {
     }
 }
 
-fn amount(locale: &Locale, line: &Line, of: i64) -> String {
-    quantity(locale, line.unit.unwrap_or(Unit::Days), of.unsigned_abs())
+/// A quantity in the unit of a line, without its sign.
+fn amount(locale: &Locale, line: &Line, value: i64) -> String {
+    quantity(locale, line.unit.unwrap_or(Unit::Days), value.unsigned_abs())
 }
 
 fn limit(locale: &Locale, line: &Line) -> String {
-    line.included.map_or_else(|| locale.t("allowance-no-limit"), |it| amount(locale, line, it))
+    line.included
+        .map_or_else(|| locale.t("allowance-no-limit"), |included| amount(locale, line, included))
 }
 
 /// The subject of a line, such as "Rooms (team)".
 fn subject(locale: &Locale, line: &Line) -> String {
     let kinds = kinds(locale, line.kinds);
     let note = line.note.clone().unwrap_or_default();
-    let named = |what: String| line.note.iter().fold(what, |what, name| format!("{what}, {name}"));
+    let named = |what: String| match &line.note {
+        Some(name) => format!("{what}, {name}"),
+        None => what,
+    };
     let of = |id| format!("{kinds} ({})", named(locale.t(id)));
+
     match line.item {
         Item::Team => locale.t("team"),
         Item::Plan => format!("{}: {note}", locale.t("membership-plan")),
@@ -66,9 +72,11 @@ fn subject(locale: &Locale, line: &Line) -> String {
     }
 }
 
+/// The small print after a line: the dates between which it applies, and whether it is a former
+/// plan.
 fn dates(locale: &Locale, line: &Line) -> Markup {
     let date = |id, date: Option<LocalDate>| {
-        date.map(|it| locale.t_with(id, &[("date", locale.short_date(it).into())]))
+        date.map(|date| locale.t_with(id, &[("date", locale.short_date(date).into())]))
     };
     let not_counted =
         (line.unit.is_none() && line.used == 0).then(|| locale.t("statement-former-plan"));
@@ -79,10 +87,11 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
 
 /// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only for its dates.
 pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>) -> Markup {
-    let is_shown = |it: &&Line| {
-        it.corrects.is_none()
-            && (!matches!(it.item, Item::Plan | Item::Team) || it.from.or(it.until).is_some())
+    let is_shown = |line: &&Line| {
+        line.corrects.is_none()
+            && (!matches!(line.item, Item::Plan | Item::Team) || line.from.or(line.until).is_some())
     };
+
     html! {
         @for line in lines.into_iter().filter(is_shown) {
             div.user-text data-item=(line.item.name()) {
@@ -112,11 +121,13 @@ pub(crate) fn corrections<'a>(
         entry.figures.invoiced().filter_map(move |line| Some((entry, line.corrects?, line)))
     };
     let all = Vec::from_iter(entries.flat_map(of_entry));
+
     let signed = |line: &Line, by: i64| match by {
         _ if by == 0 || matches!(line.item, Item::PassGiven(_)) => "–".to_owned(),
         ..0 => format!("−{}", amount(locale, line, by)),
         _ => format!("+{}", amount(locale, line, by)),
     };
+
     let title = locale.t("statement-corrections");
     html! {
         @if !all.is_empty() {
@@ -137,6 +148,7 @@ pub(crate) fn corrections<'a>(
                                 }
                             }
                         }
+
                         tbody {
                             @for (entry, month, line) in all {
                                 tr {
@@ -174,7 +186,7 @@ pub(crate) fn card(
                 (closed_tag(locale, statement))
             }
             @if let Some(PayerStatement { figures, .. }) =
-                entry.filter(|it| !it.figures.lines.is_empty())
+                entry.filter(|entry| !entry.figures.lines.is_empty())
             {
                 div {
                     @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
@@ -188,8 +200,9 @@ pub(crate) fn card(
                 p { (locale.t("statement-nothing")) }
             }
         }
-        (corrections(locale, entry.into_iter(), |it| html! {
-            span.user-text { (name_or_erased(locale, it.name())) }
+
+        (corrections(locale, entry.into_iter(), |entry| html! {
+            span.user-text { (name_or_erased(locale, entry.name())) }
         }))
     }
 }

@@ -18,7 +18,7 @@ use mesto_booking::{
     statistics::Month,
 };
 use mesto_service::{
-    Consistency, Failure,
+    Consistency, Failure, Indexed,
     memberships::{assignments::AssignedDesk, balances::MemberMonth, plans::SpaceWithHalls},
     spaces::day::{Cell, WhichDay},
 };
@@ -43,11 +43,11 @@ pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         _ => None,
     };
     let month =
-        links::parameter(&query.unwrap_or_default(), "month").and_then(|it| it.parse().ok());
+        links::parameter(&query.unwrap_or_default(), "month").and_then(|month| month.parse().ok());
     page(&ctx, month, done, None).await
 }
 
-/// `month` is that of the statement; the current one by default.
+/// Renders the page. `month` is that of the statement, the current one by default, and `done` is the id of a message for the banner.
 async fn page(
     ctx: &PageContext,
     month: Option<Month>,
@@ -57,24 +57,27 @@ async fn page(
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let locale = &ctx.locale;
+
     let this = read(|consistency| service.allowance(&caller, consistency, None)).await?;
+
     // The first read has brought this node up to date.
     let allowance = &this.indexed.value;
     let local = Consistency::LOCAL;
-    let next = service.allowance(&caller, local, Some(allowance.month.next()));
-    let next = next.await?.value;
+    let next = service.allowance(&caller, local, Some(allowance.month.next())).await?.value;
     let places = service.plan_places(&caller, local).await?.value;
     let desks = service.own_desks(&caller, local).await?.value;
-    let statement = service.own_statement(&caller, local, month.unwrap_or(allowance.month));
-    let statement = statement.await?.value;
-    let own = statement.entries.iter().find(|it| it.figures.payer == Payer::Member(caller.user));
+    let statement =
+        service.own_statement(&caller, local, month.unwrap_or(allowance.month)).await?.value;
+    let own =
+        statement.entries.iter().find(|entry| entry.figures.payer == Payer::Member(caller.user));
+
     let main = html! {
         h1 { (locale.t("membership")) }
         @if let Some(done) = done { div.banner.done role="status" { strong { (locale.t(done)) } } }
         div.cards {
             @for month in [allowance, &next]
                 .into_iter()
-                .filter(|it| !it.balances.is_empty() || it.left_ms().is_some())
+                .filter(|month| !month.balances.is_empty() || month.left_ms().is_some())
             {
                 section.card data-month=(month.month) {
                     h2 { (month_name(locale, month.month)) }
@@ -82,6 +85,7 @@ async fn page(
                     @if let Some(left) = hours_left(locale, month) { p { (left) } }
                 }
             }
+
             section.card {
                 @if let Some(plan) = &allowance.plan {
                     h2 { (plan.name) }
@@ -98,11 +102,13 @@ async fn page(
             }
             @for desk in &desks { (desks::card(ctx, desk, refused)) }
         }
+
         div.own-statement {
             (month_links(locale, "/membership", statement.month))
             (lines::card(locale, &statement, own))
         }
     };
+
     let status = refused.map(|refused| refused.problem.code().status());
     let page = Page::new(locale.t("membership"), NavItem::Bookings, main);
     let page = page.at_index(this.indexed.index, this.stale);
@@ -120,15 +126,19 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
     let allowance = service.allowance(caller, local, month).await?.value;
     let desks = service.own_desks(caller, local).await?.value;
     let invitations = service.my_team_invitations(caller, local).await?.value;
+
     // Spent passes are listed on the membership page only.
     let balances = allowance
         .balances
         .iter()
-        .filter(|it| !matches!(it.source, AllowanceSource::Pass(_)) || it.left() != Some(0))
-        .filter(|it| it.allowance.amount != Some(0));
+        .filter(|balance| {
+            !matches!(balance.source, AllowanceSource::Pass(_)) || balance.left() != Some(0)
+        })
+        .filter(|balance| balance.allowance.amount != Some(0));
     let balances = Vec::from_iter(balances.cloned());
+
     Ok(html! {
-        @for (_, team) in invitations.iter().take(1).filter(|_| allowance.team.is_none()) {
+        @if let Some((_, team)) = invitations.first() && allowance.team.is_none() {
             div.banner {
                 p.user-text {
                     (locale.t_with("team-invited", &[("team", team.to_string().into())]))
@@ -136,6 +146,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                 a.button.small href=(team::PATH) { (locale.t("team-answer")) }
             }
         }
+
         @if allowance.plan.is_some()
             || allowance.team.is_some()
             || !allowance.balances.is_empty()
@@ -146,7 +157,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                     @if let Some(plan) = &allowance.plan { p { strong.user-text { (plan.name) } } }
                     @if let (Some(left), Some(hours)) = (
                         allowance.left_ms(),
-                        allowance.plan.as_ref().and_then(|it| it.hours_per_month),
+                        allowance.plan.as_ref().and_then(|plan| plan.hours_per_month),
                     ) {
                         ul.balances {
                             li {
@@ -157,6 +168,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                             }
                         }
                     }
+
                     @if !balances.is_empty() {
                         @if allowance.left_ms().is_none() {
                             p.fine { (month_name(locale, allowance.month)) }
@@ -184,7 +196,7 @@ fn hours_left(locale: &Locale, allowance: &MemberMonth) -> Option<String> {
     Some(locale.t_with("membership-left", &with))
 }
 
-/// The sentence about a change of plan that is entered ahead.
+/// The sentence about a change of plan that is scheduled for a later month.
 pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, plan) = membership.next_plan.as_ref()?;
     let plan = plan.as_ref().map_or_else(|| locale.t("membership-no-plan"), ToString::to_string);
@@ -194,7 +206,7 @@ pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<Str
     ))
 }
 
-/// The same for a change of team.
+/// The sentence about a change of team that is scheduled for a later month.
 pub(crate) fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, team) = membership.next_team.as_ref()?;
     let team = team.as_ref().map_or_else(|| locale.t("team-no-team"), ToString::to_string);
@@ -228,8 +240,10 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
         let amount = if kind == DeskKind::Room { hours } else { format!("{days}, {hours}") };
         format!("{}: {amount}", kind_name(locale, kind))
     };
+
     let mut parts =
         Vec::from_iter(DeskKind::ALL.into_iter().filter(|kind| used.days(*kind) > 0).map(part));
+
     let guests: u64 = DeskKind::ALL.iter().map(|kind| used.booked_minutes(*kind, true)).sum();
     if guests > 0 {
         parts.push(format!(
@@ -238,6 +252,7 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
             allowances::quantity(locale, Unit::Hours, guests)
         ));
     }
+
     if parts.is_empty() { "–".to_owned() } else { parts.join(" · ") }
 }
 
@@ -272,18 +287,24 @@ pub(crate) fn zones(places: &[SpaceWithHalls]) -> Vec<(ZoneId, String)> {
 
 /// Renders a plan's terms.
 pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithHalls]) -> Markup {
-    let list = |is_open: bool, names: Vec<String>| match (is_open, names.is_empty()) {
+    // A plan that lists nothing allows all. A plan may also list only things that have no name
+    // here.
+    let list = |allows_all: bool, names: Vec<String>| match (allows_all, names.is_empty()) {
         (true, _) => locale.t("membership-all"),
         (false, true) => locale.t("membership-none"),
         (false, false) => names.join(", "),
     };
-    let spaces = places.iter().map(|(space, _)| space);
-    let spaces = spaces.filter(|space| plan.spaces.contains(&space.id));
-    let spaces = spaces.map(|space| space.details.name.to_string());
-    let zones = zones(places).into_iter();
-    let zones = zones.filter_map(|(id, name)| plan.zones.contains(&id).then_some(name));
+
+    let spaces = places
+        .iter()
+        .map(|(space, _)| space)
+        .filter(|space| plan.spaces.contains(&space.id))
+        .map(|space| space.details.name.to_string());
+    let zones =
+        zones(places).into_iter().filter_map(|(id, name)| plan.zones.contains(&id).then_some(name));
     let kinds = plan.kinds.iter().map(|kind| kind_name(locale, *kind));
     let hours = plan.hours_per_month.map(|hours| hours.to_string());
+
     html! {
         dl.facts {
             dt { (locale.t("membership-spaces")) }
@@ -292,6 +313,7 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithH
             dd { (list(plan.zones.is_empty(), zones.collect())) }
             dt { (locale.t("membership-kinds")) }
             dd { (list(plan.kinds.is_empty(), kinds.collect())) }
+
             @if !plan.allowances().is_empty() {
                 dt { (locale.t("allowances-monthly")) }
                 dd {
@@ -321,15 +343,25 @@ pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failur
     let Some(AssignedDesk { desk, space, releases }) = desks.first() else {
         return Ok(None);
     };
+
     let slug = space.details.slug.as_str();
-    let day = ctx.service().day(Some(caller), Consistency::LOCAL, slug, WhichDay::Next, None);
-    let Ok(day) = day.await.map(|it| it.value) else {
+    let Ok(Indexed { value: day, .. }) =
+        ctx.service().day(Some(caller), Consistency::LOCAL, slug, WhichDay::Next, None).await
+    else {
         return Ok(None);
     };
-    let cells = day.desks.iter().filter(|(it, _)| it.id == desk.id).flat_map(|(_, cells)| cells);
+
+    let mut cells =
+        day.desks.iter().filter(|(other, _)| other.id == desk.id).flat_map(|(_, cells)| cells);
     let is_gone = !desk.active
-        || cells.into_iter().any(|it| matches!(it, Cell::Taken | Cell::Blocked))
-        || day.slots.iter().any(|slot| releases.iter().any(|it| it.overlaps(slot.interval)));
-    Ok((!is_gone)
-        .then(|| ctx.locale.t_with("own-desk-waits", &[("desk", desk.label.to_string().into())])))
+        || cells.any(|cell| matches!(cell, Cell::Taken | Cell::Blocked))
+        || day
+            .slots
+            .iter()
+            .any(|slot| releases.iter().any(|release| release.overlaps(slot.interval)));
+    if is_gone {
+        return Ok(None);
+    }
+
+    Ok(Some(ctx.locale.t_with("own-desk-waits", &[("desk", desk.label.to_string().into())])))
 }

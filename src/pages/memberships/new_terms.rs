@@ -18,7 +18,7 @@ use crate::shared::{
 
 /// The field of a form that changes a plan or a team. "This month" asks again if that changes days that are over.
 pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
-    let is_next = sent.is_some_and(|it| it.text(TERMS_FROM) == NEXT_MONTH);
+    let is_next = sent.is_some_and(|form| form.text(TERMS_FROM) == NEXT_MONTH);
     html! {
         @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
             label.field { span { (ctx.locale.t("terms-from")) } select name=(TERMS_FROM) {
@@ -32,9 +32,11 @@ pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
 /// The field of an Undo, which asks nothing and names the month of the change.
 pub(crate) fn undo_field(ctx: &PageContext) -> (&'static str, String) {
     let month = ctx.service().month_of_terms();
-    (TERMS_FROM, month.map_or_else(|| THIS_MONTH.to_owned(), |it| it.to_string()))
+    (TERMS_FROM, month.map_or_else(|| THIS_MONTH.to_owned(), |month| month.to_string()))
 }
 
+/// A member's charges for the days that are over, under one set of terms. The plan is named only
+/// if it differs from that of `other`.
 fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
     html! {
         @if past.plan != other.plan {
@@ -42,6 +44,7 @@ fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
                 strong { (past.plan.clone().unwrap_or_else(|| locale.t("membership-no-plan"))) }
             }
         }
+
         @for ((key, is_overage), amount) in &past.charges {
             div {
                 @let source = locale.t(&format!("allowance-of-{}", key.source.name()));
@@ -64,10 +67,12 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
     let locale = &ctx.locale;
     let title = ctx.locale.t("terms-title");
     let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
+
     let main = html! {
         section.narrow #new-terms {
             h1 { (title) }
             p { (with_month("terms-why", effects.month)) }
+
             @if !effects.members.is_empty() {
                 div.scroll tabindex="0" role="region" aria-label=(title) {
                     table.dense {
@@ -79,11 +84,11 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
                             }
                         }
                         tbody {
-                            @for it in &effects.members {
+                            @for member in &effects.members {
                                 tr {
-                                    th.user-text scope="row" { (it.user.name()) }
-                                    td { (past(locale, &it.before, &it.after)) }
-                                    td { (past(locale, &it.after, &it.before)) }
+                                    th.user-text scope="row" { (member.user.name()) }
+                                    td { (past(locale, &member.before, &member.after)) }
+                                    td { (past(locale, &member.after, &member.before)) }
                                 }
                             }
                         }
@@ -91,6 +96,7 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
                 }
             }
             @if effects.has_more { p { (locale.t("terms-more")) } }
+
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
                 @for (name, value) in form.pairs().filter(|(name, _)| *name != TERMS_FROM) {
@@ -108,5 +114,6 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
             }
         }
     };
+
     Page::new(title, NavItem::Bookings, main).show(ctx)
 }

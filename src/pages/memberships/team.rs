@@ -46,21 +46,28 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let locale = &ctx.locale;
-    let month: Option<Month> = links::parameter(query, "month").and_then(|it| it.parse().ok());
+    let month: Option<Month> =
+        links::parameter(query, "month").and_then(|month| month.parse().ok());
+
     let found = read(|consistency| service.my_team(&caller, consistency, month)).await?;
     let invitations = service.my_team_invitations(&caller, Consistency::LOCAL).await?.value;
     let mine = found.indexed.value.as_ref();
-    let managed = match mine.filter(|it| it.is_manager) {
+
+    let managed = match mine.filter(|mine| mine.is_manager) {
         Some(mine) => Some(managed(ctx, mine, query, sent).await?),
         None => None,
     };
-    let title = mine.map_or_else(|| locale.t("team"), |it| it.team.name.to_string());
+
+    let title = mine.map_or_else(|| locale.t("team"), |mine| mine.team.name.to_string());
+    let problem =
+        sent.map(|(_, problem)| problem).filter(|problem| problem.code() != Code::InvalidFields);
     let main = html! {
         div.page-head {
             h1.user-text { (title) }
             @if let Some(mine) = mine { (month_links(locale, PATH, mine.month)) }
         }
-        (alert(ctx, sent.map(|(_, problem)| problem).filter(|it| it.code() != Code::InvalidFields)))
+        (alert(ctx, problem))
+
         div.team {
             @for (invitation, team) in &invitations { (invitation_card(ctx, invitation, team)) }
             @if let Some(mine) = mine {
@@ -75,6 +82,7 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
             @if let Some(managed) = managed { (managed) }
         }
     };
+
     let status = sent.map(|(_, problem)| problem.code().status());
     let page = Page::new(title, NavItem::Bookings, main).at_index(found.indexed.index, found.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
@@ -109,26 +117,22 @@ async fn managed(
 ) -> Result<Markup, PageError> {
     let caller = ctx.member()?.caller;
     let locale = &ctx.locale;
-    let bookings = ctx.service().team_bookings(&caller, Consistency::LOCAL, Some(mine.month));
-    let bookings = bookings.await?.value;
+
+    let bookings =
+        ctx.service().team_bookings(&caller, Consistency::LOCAL, Some(mine.month)).await?.value;
     let statement =
         ctx.service().own_statement(&caller, Consistency::LOCAL, mine.month).await?.value;
     let mut spaces = all_spaces(ctx).await?.indexed.value;
-    spaces.retain(|it| !it.is_archived());
-    let offset = links::parameter(query, "offset").and_then(|it| it.parse::<u32>().ok());
-    let offset = offset.map_or(0, |it| it as usize);
+    spaces.retain(|space| !space.is_archived());
+
+    let offset = links::parameter(query, "offset")
+        .and_then(|text| text.parse::<u32>().ok())
+        .map_or(0, |offset| offset as usize);
     let url = links::with_query(PATH, [("month", mine.month.to_string())]);
-    let email = Input {
-        name: "email",
-        label: locale.t("email"),
-        kind: "email",
-        complete: "off",
-        value: sent.map(|(form, _)| form.text("email")).unwrap_or_default(),
-        hint: Some(locale.t("team-invite-hint")),
-        required: true,
-    };
+
     Ok(html! {
         (lines::card(locale, &statement, statement.teams().next()))
+
         section.card #members {
             div.page-head {
                 h2 { (locale.t("team-members")) }
@@ -143,37 +147,9 @@ async fn managed(
             }
             ul.rows { @for member in &mine.members { (member_row(ctx, member)) } }
         }
-        section.card #invite {
-            h2 { (locale.t("team-invite")) }
-            @if !mine.invitations.is_empty() {
-                ul.rows {
-                    @for invitation in &mine.invitations {
-                        li {
-                            span.user-text {
-                                (invitation.email) " "
-                                span.tag { (locale.t("team-invitation-open")) }
-                            }
-                            form method="post"
-                                action={ (PATH) "/invitations/" (invitation.id) "/delete" }
-                                data-send
-                            {
-                                (ctx.hidden_fields())
-                                button.small
-                                    aria-label={ (locale.t("team-withdraw")) ": " (invitation.email) }
-                                {
-                                    (locale.t("team-withdraw"))
-                                }
-                            }
-                        }
-                    }
-                }
-            }
-            form.stack method="post" action={ (PATH) "/invitations" } data-send {
-                (ctx.hidden_fields())
-                (email.show_at(ctx, sent.map(|(_, problem)| problem), false))
-                button { (locale.t("team-invite-send")) }
-            }
-        }
+
+        (invite_card(ctx, mine, sent))
+
         section.card #bookings {
             h2 { (locale.t("admin-bookings")) }
             @if bookings.is_empty() {
@@ -190,12 +166,61 @@ async fn managed(
     })
 }
 
+/// The team's open invitations, and the form that sends another.
+fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let email = Input {
+        name: "email",
+        label: locale.t("email"),
+        kind: "email",
+        complete: "off",
+        value: sent.map(|(form, _)| form.text("email")).unwrap_or_default(),
+        hint: Some(locale.t("team-invite-hint")),
+        required: true,
+    };
+
+    html! {
+        section.card #invite {
+            h2 { (locale.t("team-invite")) }
+            @if !mine.invitations.is_empty() {
+                ul.rows {
+                    @for invitation in &mine.invitations {
+                        @let withdraw = locale.t("team-withdraw");
+                        li {
+                            span.user-text {
+                                (invitation.email) " "
+                                span.tag { (locale.t("team-invitation-open")) }
+                            }
+                            form method="post"
+                                action={ (PATH) "/invitations/" (invitation.id) "/delete" }
+                                data-send
+                            {
+                                (ctx.hidden_fields())
+                                button.small aria-label={ (withdraw) ": " (invitation.email) } {
+                                    (withdraw)
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+
+            form.stack method="post" action={ (PATH) "/invitations" } data-send {
+                (ctx.hidden_fields())
+                (email.show_at(ctx, sent.map(|(_, problem)| problem), false))
+                button { (locale.t("team-invite-send")) }
+            }
+        }
+    }
+}
+
 fn member_row(
     ctx: &PageContext,
     TeamMember { user, has_left, used, charged }: &TeamMember,
 ) -> Markup {
     let locale = &ctx.locale;
-    let is_manager = !has_left && user.team.is_some_and(|it| it.is_manager);
+    let is_manager = !has_left && user.team.is_some_and(|team| team.is_manager);
+
     html! {
         li id=(user.id) {
             span {
@@ -204,8 +229,7 @@ fn member_row(
                 @if *has_left {
                     " "
                     span.tag { (locale.t("team-has-left")) }
-                }
-                @else if let Some(next) = user.next_team.get() {
+                } @else if let Some(next) = user.next_team.get() {
                     " "
                     span.tag {
                         (locale.t_with(
@@ -217,6 +241,7 @@ fn member_row(
                 br;
                 span.fine { (booked_kinds(locale, used)) }
             }
+
             span {
                 @for line in charged {
                     div {
@@ -227,6 +252,7 @@ fn member_row(
                     }
                 }
             }
+
             @if !is_manager && !has_left {
                 details {
                     summary.grave { (locale.t("team-remove")) "…" }
@@ -283,7 +309,9 @@ fn invitation_id(id: &str) -> Result<TeamInvitationId, Failure> {
 }
 
 pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
-    let (caller, keyed) = (ctx.member()?.caller, form.write());
+    let caller = ctx.member()?.caller;
+    let keyed = form.write();
+
     let invited = async {
         let email: Email = text::parse(&form.text("email"))
             .map_err(|error| Failure::Fields(vec![error.at("/email")]))?;
@@ -297,15 +325,12 @@ pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form)
     let caller = ctx.member()?.caller;
     let keyed = form.write_terms();
     let id = invitation_id(&id)?;
+
     let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id)).await.0;
-    finish(
-        &ctx,
-        &form,
-        accepted.map(|it| {
-            ctx.locale.t(if it.value.team().is_some() { "team-joined" } else { "terms-scheduled" })
-        }),
-    )
-    .await
+    let text = accepted.map(|user| {
+        ctx.locale.t(if user.value.team().is_some() { "team-joined" } else { "terms-scheduled" })
+    });
+    finish(&ctx, &form, text).await
 }
 
 pub(crate) async fn delete_invitation(
@@ -313,7 +338,10 @@ pub(crate) async fn delete_invitation(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (caller, keyed, id) = (ctx.member()?.caller, form.write(), invitation_id(&id)?);
+    let caller = ctx.member()?.caller;
+    let keyed = form.write();
+    let id = invitation_id(&id)?;
+
     let deleted = write(|| ctx.service().delete_team_invitation(&caller, &keyed, id)).await.0;
     finish(&ctx, &form, deleted.map(|_| ctx.locale.t("team-invitation-gone"))).await
 }
@@ -323,19 +351,16 @@ pub(crate) async fn remove_member(
     Path(user): Path<String>,
     form: Form,
 ) -> PageResult {
-    // The days that are over stay with the team, and the member's other charges are not the manager's to see.
     let caller = ctx.member()?.caller;
+
+    // The days that are over stay with the team, and the member's other charges are not the manager's to see.
     let mut keyed = form.write_terms();
     let is_postponed = keyed.terms_start == TermsStart::NextMonth;
     if !is_postponed {
         keyed.terms_start = TermsStart::ThisMonth;
     }
+
     let removed = write(|| ctx.service().remove_from_team(&caller, &keyed, &user)).await.0;
-    finish(
-        &ctx,
-        &form,
-        removed
-            .map(|_| ctx.locale.t(if is_postponed { "terms-scheduled" } else { "team-removed" })),
-    )
-    .await
+    let id = if is_postponed { "terms-scheduled" } else { "team-removed" };
+    finish(&ctx, &form, removed.map(|_| ctx.locale.t(id))).await
 }
