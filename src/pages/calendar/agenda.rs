@@ -12,14 +12,14 @@ const NAMED_MAX: usize = 3;
 
 /// A booking or a block in words.
 pub(super) struct Label {
-    /// Its colour.
+    /// The CSS class, which sets its colour.
     pub(super) class: &'static str,
     pub(super) time: String,
     pub(super) text: String,
     pub(super) link: Option<String>,
 }
 
-/// With `names_desk`, the text begins with the desk.
+/// Describes a booking or a block. With `names_desk`, the text begins with the desk.
 pub(super) fn label(
     ctx: &PageContext,
     calendar: &Calendar,
@@ -28,6 +28,7 @@ pub(super) fn label(
 ) -> Label {
     let locale = &ctx.locale;
     let mut parts = Vec::from_iter(names_desk.then(|| entry.label.to_string()));
+
     let (class, link) = match &entry.what {
         What::Block(reason) => {
             parts.push(
@@ -35,28 +36,31 @@ pub(super) fn label(
             );
             ("closed", None)
         }
-        What::Booking(it) => {
-            parts.extend(it.title.iter().map(ToString::to_string).chain(it.name.clone()));
+        What::Booking(booking) => {
+            parts.extend(booking.title.iter().map(ToString::to_string).chain(booking.name.clone()));
             if parts.is_empty() {
-                parts.push(locale.t(if it.is_mine {
-                    "calendar-key-mine"
-                } else {
-                    "calendar-key-taken"
-                }));
+                let id = if booking.is_mine { "calendar-key-mine" } else { "calendar-key-taken" };
+                parts.push(locale.t(id));
             }
-            parts.extend(it.is_pending.then(|| locale.t("status-pending")));
-            parts.extend(it.is_reserved.then(|| locale.t("approved-as")));
-            let class = if it.is_pending {
+            if booking.is_pending {
+                parts.push(locale.t("status-pending"));
+            }
+            if booking.is_reserved {
+                parts.push(locale.t("approved-as"));
+            }
+
+            let class = if booking.is_pending {
                 "pending"
-            } else if it.is_mine {
+            } else if booking.is_mine {
                 "mine"
             } else {
                 "taken"
             };
-            let invitation = || it.is_mine.then(|| "/bookings#invitations".to_owned());
-            (class, it.open.map(|(id, _)| format!("/bookings/{id}")).or_else(invitation))
+            let invitation = || booking.is_mine.then(|| "/bookings#invitations".to_owned());
+            (class, booking.open.map(|(id, _)| format!("/bookings/{id}")).or_else(invitation))
         }
     };
+
     Label {
         class,
         time: locale.span(entry.interval, &calendar.space.details.time_zone),
@@ -81,15 +85,19 @@ fn by_date(calendar: &Calendar) -> Vec<Vec<&CalendarItem>> {
     let zone = &calendar.space.details.time_zone;
     let mut days = vec![Vec::new(); calendar.dates.len()];
     for entry in &calendar.entries {
+        // The end is exclusive, so an entry that ends at midnight is not on the next day.
         let [first, last] = [entry.interval.starts(), entry.interval.ends().minus_ms(1)]
-            .map(|it| dates::local_date(it, zone));
-        let from = calendar.dates.partition_point(|it| *it < first);
-        let to = calendar.dates.partition_point(|it| *it <= last);
-        days[from..to.max(from)].iter_mut().for_each(|it| it.push(entry));
+            .map(|at| dates::local_date(at, zone));
+        let from = calendar.dates.partition_point(|date| *date < first);
+        let to = calendar.dates.partition_point(|date| *date <= last);
+        for day in &mut days[from..to.max(from)] {
+            day.push(entry);
+        }
     }
     days
 }
 
+/// The calendar as a table: a month, or else a column for each date and a row for each desk.
 pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
@@ -98,12 +106,14 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
     if shown.view == CalendarMode::Month {
         return month(shown, &days);
     }
+
+    // The cells of one row: of the desk with this id and label, or of all desks.
     let cells = |desk: Option<(DeskId, &str)>| {
         html! {
             @for (date, entries) in calendar.dates.iter().zip(&days) {
                 td {
                     @let own = Vec::from_iter(
-                        entries.iter().filter(|it| desk.is_none_or(|(id, _)| id == it.desk)),
+                        entries.iter().filter(|entry| desk.is_none_or(|(id, _)| id == entry.desk)),
                     );
                     @if !own.is_empty() {
                         ul {
@@ -126,6 +136,7 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
             }
         }
     };
+
     html! {
         div.scroll tabindex="0" role="region" aria-label=(locale.t("calendar")) {
             table.agenda {
@@ -139,6 +150,7 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
                         }
                     }
                 }
+
                 tbody {
                     @if shown.view == CalendarMode::Mine { tr { (cells(None)) } }
                     @for desk in &calendar.desks {
@@ -159,31 +171,33 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
     }
 }
 
-/// Each day says how many bookings it has and how full it is. It names those of one desk, or else the visitor's own.
+/// The table of a month. Each day says how many bookings it has and how full it is. It lists its entries if one desk is shown, or else the visitor's own bookings.
 fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
     let calendar = shown.calendar();
-    let is_one = calendar.desks.len() == 1;
+    let is_one_desk = calendar.desks.len() == 1;
+
     let day = |number: usize, date: LocalDate| {
-        let bookings =
-            Vec::from_iter(days[number].iter().filter(|it| matches!(it.what, What::Booking(_))));
-        let named = days[number]
-            .iter()
-            .filter(|it| is_one || matches!(&it.what, What::Booking(it) if it.is_mine));
-        let slots = calendar.desks.iter().flat_map(|it| &calendar.slots[&it.zone][number]);
-        let open_ms: u64 = slots.clone().map(|it| it.interval.length_ms()).sum();
-        let open = slots
-            .clone()
-            .map(|it| it.interval.starts())
-            .min()
-            .zip(slots.map(|it| it.interval.ends()).max());
-        let open = open.and_then(|(from, to)| Interval::new(from, to).ok());
+        let bookings = Vec::from_iter(
+            days[number].iter().filter(|entry| matches!(entry.what, What::Booking(_))),
+        );
+        let named = days[number].iter().filter(|entry| {
+            is_one_desk || matches!(&entry.what, What::Booking(booking) if booking.is_mine)
+        });
+
+        // The meter counts only the booked time between the day's first and last slot.
+        let slots = calendar.desks.iter().flat_map(|desk| &calendar.slots[&desk.zone][number]);
+        let open_ms: u64 = slots.clone().map(|slot| slot.interval.length_ms()).sum();
+        let opens = slots.clone().map(|slot| slot.interval.starts()).min();
+        let closes = slots.map(|slot| slot.interval.ends()).max();
+        let open = opens.zip(closes).and_then(|(from, to)| Interval::new(from, to).ok());
         let booked_ms: u64 = bookings
             .iter()
-            .filter_map(|it| it.interval.intersection(open?))
+            .filter_map(|entry| entry.interval.intersection(open?))
             .map(Interval::length_ms)
             .sum();
+
         html! {
             td.other[date.month() != calendar.date.month()].closed[open_ms == 0]
                 aria-current=[(date == calendar.today).then_some("date")]
@@ -199,6 +213,7 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
                         i aria-hidden="true" { (bookings.len()) }
                     }
                 }
+
                 @if booked_ms > 0 {
                     meter max=(open_ms / 60_000) value=(booked_ms / 60_000)
                         aria-label=(locale.t("calendar-key-taken"))
@@ -207,13 +222,14 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
                 @if named.clone().next().is_some() {
                     ul {
                         @for entry in named.take(NAMED_MAX) {
-                            (label(ctx, calendar, entry, !is_one).show())
+                            (label(ctx, calendar, entry, !is_one_desk).show())
                         }
                     }
                 }
             }
         }
     };
+
     html! {
         div.scroll {
             table.agenda.month {
@@ -253,6 +269,7 @@ pub(crate) fn coming_days(
             [("view", CalendarMode::Mine.name().to_owned()), ("date", date.to_string())],
         )
     };
+
     html! {
         nav.my-week aria-label=(locale.t("calendar-mine")) {
             @for (date, entries) in calendar.dates.iter().zip(&days) {

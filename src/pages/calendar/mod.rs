@@ -106,8 +106,9 @@ pub(super) async fn live(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let query = query.unwrap_or_default();
-    let room = links::parameter(&query, "room").and_then(|it| it.parse().ok());
+    let room = links::parameter(&query, "room").and_then(|id| id.parse().ok());
     let shown = RequestedCalendar::read(&ctx, &space, &query, room).await?;
+
     let index = shown.read.indexed.index;
     let body = match grid::data(&shown) {
         Some(grid) => serde_json::json!({"index": index, "grid": grid}),
@@ -117,7 +118,7 @@ pub(super) async fn live(
 }
 
 impl<'a> RequestedCalendar<'a> {
-    /// With `room`, it is the calendar on that room's page.
+    /// Reads the calendar that a query asks for. With `room`, it is the calendar on that room's page.
     pub(crate) async fn read(
         ctx: &'a PageContext,
         space: &str,
@@ -125,13 +126,16 @@ impl<'a> RequestedCalendar<'a> {
         room: Option<DeskId>,
     ) -> Result<Self, PageError> {
         let value = |name| links::parameter(query, name).unwrap_or_default();
+
+        // `view` is parsed here, so `DayParams` gets the query without it.
         let others = links::replacing(&format!("?{query}"), "view", None);
         let mut params = DayParams::parse(others.trim_start_matches('?'));
-        let named = CalendarMode::ALL.into_iter().find(|it| it.name() == value("view"));
+        let named = CalendarMode::ALL.into_iter().find(|mode| mode.name() == value("view"));
         let view = params
             .ignored
             .known("shapes", &value("view"), named)
             .unwrap_or(if room.is_some() { CalendarMode::Week } else { CalendarMode::Day });
+
         let desk = room.or_else(|| value("desk").parse().ok());
         let subject = if view == CalendarMode::Mine {
             ctx.member()?;
@@ -139,12 +143,13 @@ impl<'a> RequestedCalendar<'a> {
         } else {
             CalendarSubject::Desks(CalendarFilter {
                 kind: params.kind,
-                hall: params.hall.as_ref().and_then(|it| it.parse().ok()),
-                zone: params.zone.as_ref().and_then(|it| it.parse().ok()),
+                hall: params.hall.as_ref().and_then(|id| id.parse().ok()),
+                zone: params.zone.as_ref().and_then(|id| id.parse().ok()),
                 features: params.features.clone(),
                 desk,
             })
         };
+
         let period = match view {
             CalendarMode::Day => CalendarPeriod::Day,
             CalendarMode::Week | CalendarMode::Mine => CalendarPeriod::Week,
@@ -159,8 +164,9 @@ impl<'a> RequestedCalendar<'a> {
                 &subject,
             )
         })
-        .await;
-        let read = read.map_err(|failure| ctx.unless_unknown(failure))?;
+        .await
+        .map_err(|failure| ctx.unless_unknown(failure))?;
+
         Ok(Self { ctx, read, view, params, desk, is_embedded: room.is_some(), request_link: None })
     }
 
@@ -172,40 +178,47 @@ impl<'a> RequestedCalendar<'a> {
         format!("/spaces/{}", self.calendar().space.details.slug)
     }
 
+    /// The room on whose page the calendar is, if it is embedded.
+    fn embedding_room(&self) -> Option<DeskId> {
+        if self.is_embedded { self.desk } else { None }
+    }
+
+    /// The path of the page that shows this calendar.
     fn path(&self) -> String {
-        self.desk
-            .filter(|_| self.is_embedded)
-            .map_or_else(|| format!("{}/calendar", self.space_path()), crate::rooms::path)
+        match self.embedding_room() {
+            Some(room) => crate::rooms::path(room),
+            None => format!("{}/calendar", self.space_path()),
+        }
     }
 
     fn link(&self, view: CalendarMode, date: LocalDate) -> String {
         let params =
             DayParams { from: None, to: None, end_day: 0, all_day: false, ..self.params.on(date) };
         let link = links::replacing(&params.link(&self.path()), "view", Some(view.name()));
-        links::replacing(
-            &link,
-            "desk",
-            self.desk.filter(|_| !self.is_embedded).map(|it| it.to_string()).as_deref(),
-        )
+
+        // On a room's page, the path names the desk already.
+        let desk = if self.is_embedded { None } else { self.desk };
+        links::replacing(&link, "desk", desk.map(|id| id.to_string()).as_deref())
     }
 
     fn here(&self) -> String {
         self.link(self.view, self.calendar().date)
     }
 
-    /// The booking sheet, which leads back here.
+    /// The address of the booking sheet, which leads back here.
     fn sheet_link(&self, desk: Option<DeskId>, date: Option<LocalDate>) -> String {
         if let Some(link) = &self.request_link {
-            let date = date.map(|it| it.max(self.calendar().today).to_string());
+            let date = date.map(|date| date.max(self.calendar().today).to_string());
             return links::replacing(link, "date", date.as_deref());
         }
+
         let kind = (desk.is_none() && self.view != CalendarMode::Mine)
             .then(|| self.calendar().kind.name().to_owned());
         let pairs = [
-            ("desk", desk.map(|it| it.to_string())),
+            ("desk", desk.map(|id| id.to_string())),
             ("kind", kind),
-            ("date", date.map(|it| it.max(self.calendar().today).to_string())),
-            ("moving", self.params.moving.map(|it| it.to_string())),
+            ("date", date.map(|date| date.max(self.calendar().today).to_string())),
+            ("moving", self.params.moving.map(|id| id.to_string())),
             (BACK, Some(self.here())),
         ];
         links::with_given(
@@ -223,9 +236,11 @@ impl<'a> RequestedCalendar<'a> {
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
         let details = &calendar.space.details;
+
         let grid = grid::data(self);
-        let room = self.desk.filter(|_| self.is_embedded).map(|it| it.to_string());
+        let room = self.embedding_room().map(|id| id.to_string());
         let query = links::replacing(&self.here(), "room", room.as_deref());
+
         html! {
             div.find.calendar.has-grid[grid.is_some()] data-space=(details.slug)
                 data-index=(self.read.indexed.index) data-path={ (self.space_path()) "/calendar" }
@@ -241,8 +256,9 @@ impl<'a> RequestedCalendar<'a> {
                 }
                 (self.bar())
                 (self.params.ignored.show(locale))
+
                 @for closure in
-                    details.closures.iter().filter(|it| calendar.dates.contains(&it.date))
+                    details.closures.iter().filter(|closure| calendar.dates.contains(&closure.date))
                 {
                     @if let Some(reason) = &closure.reason {
                         span.tag.user-text { (locale.short_date(closure.date)) ": " (reason) }
@@ -251,10 +267,10 @@ impl<'a> RequestedCalendar<'a> {
                 }
                 @if calendar.kinds.is_empty() {
                     (crate::shared::empty::no_desks(ctx, details.slug.as_str()))
-                }
-                @else if calendar.desks.is_empty() && self.view != CalendarMode::Mine {
+                } @else if calendar.desks.is_empty() && self.view != CalendarMode::Mine {
                     p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) }
                 }
+
                 @if let Some(grid) = &grid {
                     div #grid data-grid=(grid) {}
                     @if ctx.caller().is_some() {
@@ -268,6 +284,7 @@ impl<'a> RequestedCalendar<'a> {
                 @if calendar.more > 0 {
                     p.hint { (locale.t_with("timeline-more", &[("count", calendar.more.into())])) }
                 }
+
                 p.fine.calendar-key {
                     @for (class, id) in [
                         ("mine", "calendar-key-mine"),
@@ -289,21 +306,24 @@ impl<'a> RequestedCalendar<'a> {
         }
     }
 
-    /// The period before, this one, and the next.
+    /// The name of the period, between links to the one before and the one after.
     fn steps(&self) -> Markup {
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
         let date = calendar.date;
         let first = calendar.dates[0];
         let last = calendar.dates[calendar.dates.len() - 1];
+
+        // The steps are in days. For a month, they only have to land in the one before or after.
         let day = i32::from(date.day());
-        let (back, on, name) = match self.view {
+        let (back, forward, name) = match self.view {
             CalendarMode::Day => (-1, 1, locale.near_date(date, calendar.today)),
             CalendarMode::Week | CalendarMode::Mine => {
                 (-7, 7, format!("{} – {}", locale.short_date(first), locale.short_date(last)))
             }
             CalendarMode::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
         };
+
         let step = |days, id, picture| {
             html! {
                 @if let Some(date) = dates::plus_days(date, days) {
@@ -315,6 +335,7 @@ impl<'a> RequestedCalendar<'a> {
                 }
             }
         };
+
         html! {
             div.days {
                 (step(back, "calendar-earlier", "left"))
@@ -324,11 +345,22 @@ impl<'a> RequestedCalendar<'a> {
                         small { (locale.date(date)) }
                     }
                 }
-                (step(on, "calendar-later", "right"))
+                (step(forward, "calendar-later", "right"))
             }
         }
     }
 
+    /// Whether the calendar shows the desks of a space, and not one room's page or the visitor's week.
+    fn is_of_space(&self) -> bool {
+        self.view != CalendarMode::Mine && !self.is_embedded
+    }
+
+    /// The parameters for this date and a kind of desk, without any filter.
+    fn params_of_kind(&self, kind: DeskKind) -> DayParams {
+        DayParams { date: Some(self.calendar().date), kind: Some(kind), ..DayParams::default() }
+    }
+
+    /// The toolbar: the views, the kinds of desk, the filter and the links.
     fn bar(&self) -> Markup {
         let ctx = self.ctx;
         let locale = &self.ctx.locale;
@@ -336,12 +368,11 @@ impl<'a> RequestedCalendar<'a> {
         let has_view = |view: &CalendarMode| {
             *view != CalendarMode::Mine || ctx.caller().is_some() && !self.is_embedded
         };
-        let of_kind = |kind| DayParams {
-            date: Some(calendar.date),
-            kind: Some(kind),
-            ..DayParams::default()
+        let kind_link = |kind| {
+            let link = self.params_of_kind(kind).link(&self.path());
+            links::replacing(&link, "view", Some(self.view.name()))
         };
-        let is_of_space = self.view != CalendarMode::Mine && !self.is_embedded;
+
         html! {
             div.find-bar {
                 nav.tabs aria-label=(locale.t("shapes")) {
@@ -353,66 +384,74 @@ impl<'a> RequestedCalendar<'a> {
                         }
                     }
                 }
-                @if is_of_space {
-                    (kind_switch(locale, &calendar.kinds, calendar.kind, |kind| {
-                        links::replacing(
-                            &of_kind(kind).link(&self.path()),
-                            "view",
-                            Some(self.view.name()),
-                        )
-                    }))
+                @if self.is_of_space() {
+                    (kind_switch(locale, &calendar.kinds, calendar.kind, kind_link))
                 }
-                form.filter #filter method="get" action=(self.path()) {
-                    input type="hidden" name="view" value=(self.view.name());
-                    @if is_of_space {
-                        input type="hidden" name="kind" value=(calendar.kind.name());
-                        @for (name, value) in
-                            [("hall", &self.params.hall), ("zone", &self.params.zone)]
-                        {
-                            @if let Some(value) = value {
-                                input type="hidden" name=(name) value=(value);
-                            }
+                (self.filter_form())
+                (self.bar_links())
+            }
+        }
+    }
+
+    fn filter_form(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        let calendar = self.calendar();
+        let params = &self.params;
+        let desks = calendar.choices.iter().map(|(id, label)| (id.to_string(), label.to_string()));
+
+        html! {
+            form.filter #filter method="get" action=(self.path()) {
+                input type="hidden" name="view" value=(self.view.name());
+                @if self.is_of_space() {
+                    input type="hidden" name="kind" value=(calendar.kind.name());
+                    @for (name, value) in [("hall", &params.hall), ("zone", &params.zone)] {
+                        @if let Some(value) = value {
+                            input type="hidden" name=(name) value=(value);
                         }
-                        @let all = calendar
-                            .choices
-                            .iter()
-                            .map(|(id, label)| (id.to_string(), label.to_string()));
-                        (choice(
-                            "desk",
-                            &locale.t_of("desk-kind-name", calendar.kind, &[]),
-                            [(String::new(), locale.t("desk-kinds-all"))].into_iter().chain(all),
-                            &self.desk.map(|it| it.to_string()).unwrap_or_default(),
-                        ))
                     }
-                    label.field.date {
-                        span { (locale.t("date")) }
-                        input type="date" name="date" value=(calendar.date) required;
-                    }
-                    button.small.show { (locale.t("show")) }
+                    (choice(
+                        "desk",
+                        &locale.t_of("desk-kind-name", calendar.kind, &[]),
+                        [(String::new(), locale.t("desk-kinds-all"))].into_iter().chain(desks),
+                        &self.desk.map(|id| id.to_string()).unwrap_or_default(),
+                    ))
                 }
-                div.links {
-                    @if !calendar.dates.contains(&calendar.today) {
-                        a href=(self.link(self.view, calendar.today)) { (locale.t("date-today")) }
-                    }
-                    @if is_of_space {
-                        @let plan = DayParams {
-                            shape: ViewMode::Plan,
-                            names_shape: true,
-                            hall: self.params.hall.clone(),
-                            moving: self.params.moving,
-                            ..of_kind(calendar.kind)
-                        };
-                        a
-                            href=(plan.on(calendar.date.max(calendar.today))
-                                .link(&self.space_path()))
-                        {
-                            (locale.t("shape-plan"))
-                        }
-                    }
-                    @if !calendar.kinds.is_empty() {
-                        a.button.small.main #new-booking href=(self.new_booking_link()) {
-                            (icon("plus")) (locale.t("calendar-new"))
-                        }
+
+                label.field.date {
+                    span { (locale.t("date")) }
+                    input type="date" name="date" value=(calendar.date) required;
+                }
+                button.small.show { (locale.t("show")) }
+            }
+        }
+    }
+
+    /// The links to today, to the floor plan and to a new booking.
+    fn bar_links(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        let calendar = self.calendar();
+
+        html! {
+            div.links {
+                @if !calendar.dates.contains(&calendar.today) {
+                    a href=(self.link(self.view, calendar.today)) { (locale.t("date-today")) }
+                }
+
+                @if self.is_of_space() {
+                    @let plan = DayParams {
+                        shape: ViewMode::Plan,
+                        names_shape: true,
+                        hall: self.params.hall.clone(),
+                        moving: self.params.moving,
+                        ..self.params_of_kind(calendar.kind)
+                    };
+                    @let date = calendar.date.max(calendar.today);
+                    a href=(plan.on(date).link(&self.space_path())) { (locale.t("shape-plan")) }
+                }
+
+                @if !calendar.kinds.is_empty() {
+                    a.button.small.main #new-booking href=(self.new_booking_link()) {
+                        (icon("plus")) (locale.t("calendar-new"))
                     }
                 }
             }

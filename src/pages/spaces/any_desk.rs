@@ -1,6 +1,5 @@
 //! "Any free desk": one tap books a desk for the time and the filters that the page shows.
 
-use crate::{meetings::details::Asked, shared::layout::redirect};
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::{DeskKind, Space};
@@ -12,7 +11,10 @@ use super::{DeskState, find};
 use crate::{
     PageError, PageResult,
     bookings::{conflict_page, done},
-    shared::{calls::write, context::PageContext, form::Form, links, notice::Notice},
+    meetings::details::Asked,
+    shared::{
+        calls::write, context::PageContext, form::Form, layout::redirect, links, notice::Notice,
+    },
 };
 
 /// `query` says which time is meant. Without it, the query of the page that holds the button does.
@@ -35,18 +37,20 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
     let page = form.optional("query").unwrap_or_else(|| ctx.back().to_owned());
     let found = find(&ctx, &space, page.split_once('?').map_or("", |(_, query)| query)).await?;
     let view = found.view(&ctx);
+
     let desks = view.day.desks.iter().filter(|(desk, cells)| {
         desk.kind() == DeskKind::Desk
             && view.fits(desk)
             && view.state(desk, cells) == DeskState::Free
     });
+
     // The member's own desk comes first, then the hall on the page. Chance keeps apart two who tap at the same moment.
     let hall = view.hall().map(|hall| hall.id);
     let salt = random::<32>(ctx.service().entropy());
     let chance = |number: u64| *blake3::keyed_hash(&salt, &number.to_be_bytes()).as_bytes();
     let is_too_long = |desk| {
         let time = view.chosen_for(desk);
-        time.is_some_and(|it| !view.day.grids.allows_length(desk, it.to.ms_since(it.from)))
+        time.is_some_and(|time| !view.day.grids.allows_length(desk, time.to.ms_since(time.from)))
     };
     let best = desks.min_by_key(|(desk, _)| {
         (
@@ -56,15 +60,16 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
             chance(desk.id.number()),
         )
     });
+
     let Some((desk, time)) = best.and_then(|(desk, _)| Some((desk.id, view.chosen_for(desk)?)))
     else {
         return Ok(Notice::new(ctx.locale.t("any-desk-none")).back(&ctx, &view.path(), ""));
     };
-    let wanted = NewBooking { user: None, desk, starts_at: time.from, ends_at: Some(time.to) };
+
     // Questions, a request and a booking that cannot be cancelled need the confirmation page.
     let asked = Asked::at(&ctx, desk).await;
     if asked.needs_approval
-        || asked.questions.iter().any(|it| it.is_required)
+        || asked.questions.iter().any(|question| question.is_required)
         || crate::bookings::terms::is_binding(&ctx, view.day.space.id, &[desk], time.from)
     {
         let pairs = [
@@ -72,18 +77,18 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
             ("starts_at", links::instant(time.from)),
             ("ends_at", links::instant(time.to)),
         ];
-        return Ok(redirect(
-            &links::with_query(&format!("{}/book", view.path()), pairs),
-            Vec::new(),
-        ));
+        let url = links::with_query(&format!("{}/book", view.path()), pairs);
+        return Ok(redirect(&url, Vec::new()));
     }
+
     let keyed = form.write();
+    let wanted = NewBooking { user: None, desk, starts_at: time.from, ends_at: Some(time.to) };
     let answered = NewDetails { answers: form.answers(), ..NewDetails::default() };
     match write(|| ctx.service().book(&caller, &keyed, form.channel(), wanted, &answered)).await {
         (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),
         (Err(failure @ Failure::Refused(_)), _) => {
-            let wanted = (desk.to_string(), links::instant(time.from), links::instant(time.to));
-            conflict_page(&ctx, &form.to("/bookings"), failure, &wanted, None).await
+            let place = (desk.to_string(), links::instant(time.from), links::instant(time.to));
+            conflict_page(&ctx, &form.to("/bookings"), failure, &place, None).await
         }
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -1,10 +1,7 @@
-//! The query of the desk search, and the time range that it selects on a day.
-
-use std::collections::BTreeSet;
+//! The query of the desk search: its parameters, and fitting them to a day and a hall.
 
 use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::{
-    Instant, Interval,
     ids::{BookingId, HallId},
     instant::MINUTE_MS,
     spaces::{
@@ -14,16 +11,15 @@ use mesto_booking::{
     text::{Amenity, TimeZoneName},
 };
 use mesto_service::spaces::{
-    day::{Cell, Day, SlotEnd},
+    day::{Day, SlotEnd},
     local_time::LocalTime,
     schedule::NIGHTS_MAX,
 };
 use mesto_service::text::stored_amenity;
 
-use crate::shared::{dates, ignored_parameters::IgnoredParams, links, locale::Locale};
+use super::TimeRange;
+use crate::shared::{dates, ignored_parameters::IgnoredParams, links};
 
-/// The default number of slots to offer: half a day at a desk.
-const SLOTS_OFFERED: usize = 4;
 /// A value of this length is no id or name, so the page reports it as unknown.
 const VALUE_CHARS_MAX: usize = 64;
 /// The most features that are looked for.
@@ -118,11 +114,13 @@ impl DayParams {
                 "hall" => params.hall = text(),
                 "zone" => params.zone = text(),
                 "feature" => {
-                    let tag = mesto_service::text::parse_amenity(&value).ok();
-                    let tag = tag.filter(|_| params.features.len() < FEATURES_MAX);
-                    params
-                        .features
-                        .extend(params.ignored.known("features", &value, tag).map(String::from));
+                    let tag = if params.features.len() < FEATURES_MAX {
+                        mesto_service::text::parse_amenity(&value).ok()
+                    } else {
+                        None
+                    };
+                    let tag = params.ignored.known("features", &value, tag);
+                    params.features.extend(tag.map(String::from));
                 }
                 "kind" => {
                     params.kind = params.ignored.known("desk-kind", &value, value.parse().ok());
@@ -137,13 +135,19 @@ impl DayParams {
                 _ => {}
             }
         }
+
         if params.all_day {
-            (params.from, params.to, params.end_day) = (None, None, 0);
+            params.from = None;
+            params.to = None;
+            params.end_day = 0;
         }
+
+        // An end at 00:00 is 24:00 of the day before.
         if params.to == Some(0) {
             params.to = Some(DAY_MINUTES);
             params.end_day = params.end_day.saturating_sub(1);
         }
+
         params
     }
 
@@ -155,13 +159,15 @@ impl DayParams {
     }
 
     /// Whether this is the end that is asked for.
-    fn names_end(&self, end: &SlotEnd) -> bool {
+    pub(super) fn names_end(&self, end: &SlotEnd) -> bool {
         Some(end.minute) == self.to && (self.end_day..=self.nights()).contains(&end.day)
     }
 
     /// The end that is asked for, if the clocks skip it: the first one after the gap.
-    fn skipped_end<'a>(&self, day: &'a Day) -> Option<&'a SlotEnd> {
+    pub(super) fn skipped_end<'a>(&self, day: &'a Day) -> Option<&'a SlotEnd> {
         let to = self.to?;
+
+        // Two adjacent ends are further apart on the clock than in real time.
         let is_gap = |pair: &&[SlotEnd]| {
             let before = pair[0];
             let after = pair[1];
@@ -171,22 +177,24 @@ impl DayParams {
                 && after.at.ms_since(before.at)
                     < u64::from(after.minute - before.minute) * MINUTE_MS
         };
+
         day.ends.windows(2).find(is_gap).map(|pair| &pair[1])
     }
 
     /// Returns the time of the booking that is being moved, if the parameters request that time. It is used unchanged, because
     /// it may lie in a repeated hour or on an earlier grid.
-    fn unchanged(&self, day: &Day) -> Option<TimeRange> {
+    pub(super) fn unchanged(&self, day: &Day) -> Option<TimeRange> {
         let time = TimeRange::from(day.moving?);
         let own = Self::at(time, &day.space.details.time_zone);
         let asked = (Some(day.date), self.from, self.to, self.end_day);
         (asked == (own.date, own.from, own.to, own.end_day)).then_some(time)
     }
 
-    /// Has the day offer the times of the kind that is looked for in a hall. A time that only another kind has adds that kind's.
+    /// Makes the day offer the times of one kind of desk in a hall. If the query names no kind, and a time that this kind lacks, it offers those of the whole hall.
     pub(super) fn offer_times(&self, day: &mut Day, hall: HallId, kind: DeskKind) {
         day.offer_times_of(|desk| desk.hall == hall && desk.kind() == kind);
-        let has_start = |from| day.first_slots().iter().any(|it| it.local_minute == from);
+
+        let has_start = |from| day.first_slots().iter().any(|slot| slot.local_minute == from);
         let has_end = self.to.is_none() || day.ends.iter().any(|end| self.names_end(end));
         if self.kind.is_none() && !(self.from.is_none_or(has_start) && has_end) {
             day.offer_times_of(|desk| desk.hall == hall);
@@ -196,17 +204,28 @@ impl DayParams {
     /// Drops the filters that this day and the shown hall do not have, and notes them for the reader.
     #[must_use]
     pub(crate) fn fitted(mut self, day: &Day, hall: Option<&Hall>) -> Self {
+        self = self.fitted_to_hall(day, hall);
+        if !day.slots.is_empty() && self.unchanged(day).is_none() {
+            self.drop_unknown_times(day);
+        }
+        self
+    }
+
+    /// Drops a hall, zone, feature or kind that the shown hall does not have, and settles the view.
+    fn fitted_to_hall(mut self, day: &Day, hall: Option<&Hall>) -> Self {
         let ignored = &mut self.ignored;
         let shown = hall.map(|hall| hall.id.to_string());
         self.hall = self.hall.filter(|wanted| {
             let known = shown.as_ref().filter(|shown| *shown == wanted);
             ignored.known("halls", wanted, known).is_some()
         });
+
         self.zone = self.zone.filter(|wanted| {
             let mut zones = hall.into_iter().flat_map(|hall| &hall.zones);
             let known = zones.find(|zone| zone.id.to_string() == *wanted);
             ignored.known("zone", wanted, known).is_some()
         });
+
         let here = |desk: &&Desk| hall.is_some_and(|hall| hall.id == desk.hall);
         let desks = || day.desks.iter().map(|(desk, _)| desk).filter(here);
         let stored = |wanted: &String| {
@@ -216,37 +235,41 @@ impl DayParams {
             ignored.known("features", wanted, known.map(ToString::to_string))
         };
         self.features = self.features.iter().filter_map(stored).collect();
+
         self.kind = self.kind.filter(|kind| {
             let known = desks().find(|desk| desk.kind() == *kind);
             ignored.known("desk-kind", kind.name(), known).is_some()
         });
+
         if !self.names_shape {
             let kind = self.kind.or_else(|| desks().map(Desk::kind).min());
             self.shape = ViewMode::usual_for(kind.unwrap_or_default());
         }
-        if day.slots.is_empty() || self.unchanged(day).is_some() {
-            return self;
-        }
-        let starts = day.first_slots().iter();
+        self
+    }
+
+    /// Drops a start, a last day or an end that the day's slots do not have.
+    fn drop_unknown_times(&mut self, day: &Day) {
         if let Some(from) = self.from
-            && !starts.map(|slot| slot.local_minute).any(|own| own == from)
+            && !day.first_slots().iter().any(|slot| slot.local_minute == from)
         {
             self.ignored.note("from", &clock(from));
             self.from = None;
         }
+
         if !day.ends.iter().any(|end| end.day == self.end_day) {
             let date = dates::plus_days(day.date, self.end_day.into());
             self.ignored.note("end-day", &date.unwrap_or(day.date).to_string());
             self.end_day = 0;
         }
-        self.to = self.skipped_end(day).map(|it| it.minute).or(self.to);
+
+        self.to = self.skipped_end(day).map(|end| end.minute).or(self.to);
         if let Some(to) = self.to
             && !day.ends.iter().any(|end| self.names_end(end))
         {
             self.ignored.note("to", &clock(to));
             self.to = None;
         }
-        self
     }
 
     /// Returns the parameters that select a time range.
@@ -264,23 +287,26 @@ impl DayParams {
         }
     }
 
-    /// The same on another date.
+    /// The same parameters on another date.
     #[must_use]
     pub(crate) fn on(&self, date: LocalDate) -> Self {
         Self { date: Some(date), ..self.clone() }
     }
 
-    /// Its URL.
+    /// The URL of the page at `path` with these parameters.
     #[must_use]
     pub(crate) fn link(&self, path: &str) -> String {
         let mut pairs: Vec<(&str, String)> = Vec::new();
         pairs.extend(self.date.map(|date| ("date", date.to_string())));
         pairs.extend(self.from.map(|minute| ("from", clock(minute))));
         pairs.extend(self.to.map(|minute| ("to", clock(minute))));
-        pairs.extend(self.all_day.then(|| ("all_day", "1".to_owned())));
+        if self.all_day {
+            pairs.push(("all_day", "1".to_owned()));
+        }
         if self.end_day > 0 {
             pairs.push(("end_day", self.end_day.to_string()));
         }
+
         pairs.extend(self.hall.clone().map(|hall| ("hall", hall)));
         pairs.extend(self.zone.clone().map(|zone| ("zone", zone)));
         pairs.extend(self.features.iter().map(|one| ("feature", one.clone())));
@@ -289,6 +315,7 @@ impl DayParams {
         if self.names_shape {
             pairs.push(("view", self.shape.name().to_owned()));
         }
+
         links::with_query(path, pairs)
     }
 }
@@ -297,289 +324,6 @@ impl DayParams {
 #[must_use]
 pub(crate) fn clock(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
-}
-
-/// The state of a desk during a time range.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DeskState {
-    /// Free for all of it.
-    Free,
-    /// The viewer has booked the desk for part of the time.
-    Mine,
-    /// Another user's booking that is being moved occupies some of it.
-    Present,
-    /// Free for some of it.
-    Partly,
-    /// Another user has booked the desk.
-    Taken,
-    /// Blocked, or out of service.
-    Blocked,
-    /// The time is over.
-    Over,
-    /// Not open then.
-    Closed,
-}
-
-impl DeskState {
-    /// The name in styles and messages.
-    #[must_use]
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Free => "free",
-            // Both are where the booking is that the viewer has in hand, and look like it.
-            Self::Mine | Self::Present => "mine",
-            Self::Partly => "partly",
-            Self::Taken => "taken",
-            Self::Blocked => "blocked",
-            Self::Over => "over",
-            Self::Closed => "shut",
-        }
-    }
-}
-
-/// A cell in one letter, for the script that keeps the plan live.
-#[must_use]
-pub(crate) const fn cell_code(cell: Cell) -> char {
-    match cell {
-        Cell::Free => 'f',
-        Cell::Mine(_) => 'm',
-        Cell::Taken => 't',
-        Cell::Blocked => 'b',
-        Cell::Over => 'o',
-        Cell::Closed => 's',
-    }
-}
-
-/// The time that is wanted. It starts on the day that is shown, and may end on a later one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct TimeRange {
-    pub from: Instant,
-    pub to: Instant,
-}
-
-impl From<Interval> for TimeRange {
-    fn from(interval: Interval) -> Self {
-        Self { from: interval.starts(), to: interval.ends() }
-    }
-}
-
-impl TimeRange {
-    /// The time that is asked for, or the next that is likely to be wanted. None where the day has no slots.
-    #[must_use]
-    pub(crate) fn of(params: &DayParams, day: &Day) -> Option<Self> {
-        let slots = day.first_slots();
-        let asked = slots.iter().find(|slot| Some(slot.local_minute) == params.from);
-        let first =
-            asked.or_else(|| slots.iter().find(|slot| day.is_bookable(slot))).or(slots.first())?;
-        if let Some(unchanged) = params.unchanged(day) {
-            return Some(unchanged);
-        }
-        let from = first.interval.starts();
-        if params.all_day {
-            let to = end_of_day(day, from);
-            return Some(Self { from, to });
-        }
-        let ends = || day.ends.iter().filter(|end| end.at > from);
-        let skipped = params.skipped_end(day);
-        let asked = ends().find(|end| params.names_end(end) || skipped == Some(end));
-        let last = || ends().rfind(|end| end.day > 0 && end.day == params.end_day);
-        let to = asked.or_else(last);
-        let to = to.map_or_else(|| offered_end(day, from), |end| end.at);
-        Some(Self { from, to })
-    }
-
-    /// The next likely time for a user who already has bookings at these times. `None` if the day has none left.
-    #[must_use]
-    pub(crate) fn beside(day: &Day, booked: &[Interval]) -> Option<Self> {
-        let least = u64::from(day.space.details.rules.shortest_slots.unwrap_or(1));
-        let open = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
-        let mut starts = open.map(|slot| slot.interval);
-        starts.find_map(|first| {
-            let from = first.starts();
-            let to = offered_end(day, from);
-            let later = booked.iter().filter(|own| own.ends() > from);
-            let to = later.map(|own| own.starts()).fold(to, Ord::min);
-            let is_enough = to > from && to.ms_since(from) >= first.length_ms() * least;
-            is_enough.then_some(Self { from, to })
-        })
-    }
-
-    /// This time from its first slot that has not started, if it has one.
-    #[must_use]
-    pub(crate) fn not_started(self, day: &Day) -> Self {
-        let starts = day.grids.offered().iter().map(|slot| slot.interval.starts());
-        let next = starts.filter(|at| *at > day.now && *at < self.to).min();
-        let from = next.filter(|_| self.from <= day.now).unwrap_or(self.from);
-        Self { from, ..self }
-    }
-
-    /// This time in whole slots of a desk, where slot lengths differ: an hour at a desk that is booked by the day is that day.
-    #[must_use]
-    pub(crate) fn widened_for(self, day: &Day, desk: &Desk) -> Self {
-        if !day.grids.are_mixed() || day.moving.map(Self::from) == Some(self) {
-            return self;
-        }
-        let slots = || day.slots_of(desk).map(|slot| slot.interval);
-        let first = slots().rfind(|slot| slot.contains(self.from));
-        let last = slots().find(|slot| slot.contains(self.to.minus_ms(1)));
-        Self {
-            from: first.map_or(self.from, Interval::starts),
-            to: last.map_or(self.to, Interval::ends),
-        }
-    }
-
-    /// Returns the state of a desk with these cells during this time range.
-    #[must_use]
-    pub(crate) fn state(&self, day: &Day, cells: &[Cell]) -> DeskState {
-        let within: Vec<(Interval, Cell)> = self.within(day, cells).collect();
-        let any = |wanted: fn(Cell) -> bool| within.iter().any(|(_, cell)| wanted(*cell));
-        let free_ms: u64 = within
-            .iter()
-            .filter(|(_, cell)| *cell == Cell::Free)
-            .map(|(part, _)| part.length_ms())
-            .sum();
-        if any(|cell| matches!(cell, Cell::Mine(_))) {
-            DeskState::Mine
-        } else if free_ms == self.to.ms_since(self.from) {
-            DeskState::Free
-        } else if free_ms > 0 {
-            DeskState::Partly
-        } else if any(|cell| cell == Cell::Taken) {
-            DeskState::Taken
-        } else if any(|cell| cell == Cell::Blocked) {
-            DeskState::Blocked
-        } else if any(|cell| cell == Cell::Over) {
-            DeskState::Over
-        } else {
-            DeskState::Closed
-        }
-    }
-
-    /// The first piece of this time for which a desk is free.
-    #[must_use]
-    pub(crate) fn free_part(&self, day: &Day, cells: &[Cell]) -> Option<Interval> {
-        let mut free =
-            self.within(day, cells).filter(|(_, cell)| *cell == Cell::Free).map(|(part, _)| part);
-        let first = free.next()?;
-        let to =
-            free.fold(first.ends(), |to, next| if next.starts() == to { next.ends() } else { to });
-        Interval::new(first.starts(), to).ok()
-    }
-
-    /// The slots within this time, with their cells. A booking from an earlier grid that keeps its time also has parts of slots.
-    fn within<'a>(
-        &self,
-        day: &'a Day,
-        cells: &'a [Cell],
-    ) -> impl Iterator<Item = (Interval, Cell)> + use<'a> {
-        let whole = Interval::new(self.from, self.to).ok();
-        let slots = || day.slots.iter().map(|slot| slot.interval);
-        let takes_parts = whole == day.moving
-            && !(slots().any(|slot| slot.starts() == self.from)
-                && slots().any(|slot| slot.ends() == self.to));
-        slots().zip(cells).filter_map(move |(slot, cell)| {
-            let part = slot.intersection(whole?)?;
-            (takes_parts || part == slot).then_some((part, *cell))
-        })
-    }
-
-    /// The choices for the start, in local minutes: the slots that have not started, and the chosen one.
-    #[must_use]
-    pub(crate) fn starts(&self, day: &Day) -> BTreeSet<u16> {
-        let starts = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
-        let minutes = starts.map(|slot| slot.local_minute);
-        minutes.chain(self.params(day).from).collect()
-    }
-
-    /// The choices for the end, on whichever day.
-    #[must_use]
-    pub(crate) fn ends(&self, day: &Day) -> BTreeSet<u16> {
-        let ends = day.ends.iter().filter(|end| end.at > day.bookable);
-        ends.map(|end| end.minute).chain(self.params(day).to).collect()
-    }
-
-    /// The choices for the day of the end, as days after the start.
-    #[must_use]
-    pub(crate) fn end_days(&self, day: &Day) -> BTreeSet<u8> {
-        let days = day.ends.iter().map(|end| end.day);
-        days.chain([self.params(day).end_day]).collect()
-    }
-
-    /// This time as a URL names it.
-    pub(super) fn params(&self, day: &Day) -> DayParams {
-        DayParams::at(*self, &day.space.details.time_zone)
-    }
-
-    /// From when to when, on a page that names the day.
-    #[must_use]
-    pub(crate) fn span(&self, locale: &Locale, day: &Day) -> String {
-        let interval = Interval::new(self.from, self.to);
-        interval
-            .map_or(String::new(), |interval| locale.span(interval, &day.space.details.time_zone))
-    }
-
-    /// From when to when, with the date.
-    #[must_use]
-    pub(crate) fn dated(&self, locale: &Locale, day: &Day) -> String {
-        let interval = Interval::new(self.from, self.to);
-        interval.map_or(String::new(), |interval| {
-            locale.interval(interval, &day.space.details.time_zone, Some(day.today))
-        })
-    }
-}
-
-/// Half a day from a start, as far as slots follow each other and the rules of the space allow.
-fn offered_end(day: &Day, from: Instant) -> Instant {
-    let rules = &day.space.details.rules;
-    let least = usize::from(rules.shortest_slots.unwrap_or(1));
-    let most = rules.longest_slots.map_or(usize::MAX, usize::from);
-    let wanted = SLOTS_OFFERED.clamp(least.min(most), most);
-    let mut to = from;
-    let mut taken = 0;
-    for slot in day.grids.offered().iter().filter(|slot| slot.interval.starts() >= from) {
-        // The shortest booking is offered even if it does not fit: its refusal says why.
-        let fits = taken < least
-            || day
-                .allowance_ms
-                .get(&mesto_booking::spaces::desk_kind::DeskKind::Desk)
-                .is_none_or(|left| slot.interval.ends().ms_since(from) <= *left);
-        if slot.interval.starts() == to && taken < wanted && fits {
-            to = slot.interval.ends();
-            taken += 1;
-        }
-    }
-    to
-}
-
-/// The end of the date's slots that follow each other from a start, as far as the rules of the space allow.
-fn end_of_day(day: &Day, from: Instant) -> Instant {
-    let longest = day.space.details.rules.longest_slots;
-    let next = |at: &Instant| {
-        let slots = day.first_slots().iter().map(|slot| slot.interval);
-        let starting = slots.filter(|slot| slot.starts() == *at);
-        starting.map(Interval::ends).max()
-    };
-    let ends = std::iter::successors(next(&from), next);
-    let ends = ends.take(longest.map_or(usize::MAX, usize::from));
-    ends.last().unwrap_or(from)
-}
-
-/// The times of a day for which a desk is free, each in one piece.
-#[must_use]
-pub(crate) fn free_runs(day: &Day, cells: &[Cell]) -> Vec<Interval> {
-    let mut runs: Vec<Interval> = Vec::new();
-    let free = day.slots.iter().zip(cells).filter(|(_, cell)| **cell == Cell::Free);
-    for (slot, _) in free {
-        match runs.last_mut() {
-            Some(run) if run.ends() == slot.interval.starts() => {
-                if let Ok(longer) = Interval::new(run.starts(), slot.interval.ends()) {
-                    *run = longer;
-                }
-            }
-            _ => runs.push(slot.interval),
-        }
-    }
-    runs
 }
 
 #[cfg(test)]

@@ -49,15 +49,18 @@ impl Shape {
         let x = self.half_width;
         let y = self.half_depth;
         let is_desk = self.kind == DeskKind::Desk;
+
         html! {
             g transform=[turn] {
                 rect.ring x=(Units(-x - 8.0)) y=(Units(-y - 8.0)) width=(Units(2.0 * x + 16.0))
                     height=(Units(2.0 * y + 16.0)) rx="16"
                 {}
+
                 @if is_desk {
-                    path.chair
-                        d={ "M-24" (Units(-y - 14.0)) "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" }
-                    {}
+                    path.chair d={
+                        "M-24" (Units(-y - 14.0))
+                        "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z"
+                    } {}
                     @if has_occupant {
                         g.sitting {
                             ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {}
@@ -65,6 +68,7 @@ impl Shape {
                         }
                     }
                 }
+
                 rect.top x=(Units(-x)) y=(Units(-y)) width=(Units(2.0 * x)) height=(Units(2.0 * y))
                     rx="10"
                 {}
@@ -74,6 +78,7 @@ impl Shape {
                 @if is_desk && features.contains(&"lamp") {
                     circle.thing cx=(Units(x - 14.0)) cy=(Units(y - 14.0)) r="5" {}
                 }
+
                 @if has_sign {
                     g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } {
                         g transform=[back] {
@@ -104,6 +109,8 @@ impl Render for Units {
     }
 }
 
+/// Whether a desk is turned by about a quarter or three quarters, so that its width runs down the
+/// plan.
 fn is_upright(desk: &Desk) -> bool {
     (desk.rotation_degrees + 45) / 90 % 2 == 1
 }
@@ -117,6 +124,7 @@ pub(super) fn scale_of(desk: &Desk, hall: f64) -> f64 {
 pub(super) fn table_scale<'a>(desks: impl Iterator<Item = &'a Desk>) -> f64 {
     let desks = desks.filter(|desk| desk.size.is_none());
     let desks: Vec<(&Desk, Shape)> = desks.map(|desk| (desk, Shape::of(desk))).collect();
+
     let mut scale = 1.0_f64;
     for (number, (one, own)) in desks.iter().enumerate() {
         for (other, others) in &desks[number + 1..] {
@@ -140,6 +148,7 @@ pub(super) fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
     let scale = scale_of(desk, scale);
     let side = shape.half_width * scale;
     let front = shape.half_depth * scale;
+
     let back = match shape.kind {
         DeskKind::Desk => front + CHAIR_DEPTH * scale,
         DeskKind::Room | DeskKind::Parking => front,
@@ -160,12 +169,15 @@ pub(super) fn label(desk: &Desk) -> Markup {
     if is_upright(desk) {
         std::mem::swap(&mut width, &mut height);
     }
-    let capacity = desk.capacity.filter(|_| shape.kind == DeskKind::Room);
+
+    let capacity = if shape.kind == DeskKind::Room { desk.capacity.get() } else { None };
     let height = if capacity.is_some() { 0.6 * height } else { height };
+
     let largest = if shape.kind == DeskKind::Desk { 1.0 } else { 1.8 };
     let area = (0.92 * width, 0.8 * height);
     let (lines, scale) = fitted(desk.label.as_str(), area, largest);
     let scaled = |scale: f64| (scale != 1.0).then(|| format!("scale({scale:.2})"));
+
     html! {
         text.label transform=[scaled(scale)] {
             @match lines {
@@ -201,6 +213,7 @@ fn fitted(text: &str, area: (f64, f64), largest: f64) -> ((&str, &str), f64) {
     best
 }
 
+/// The scale, up to `largest`, at which these lines fit an area.
 fn fit(lines: &[&str], (width, height): (f64, f64), largest: f64) -> f64 {
     let ems = |line: &&str| line.chars().map(width_in_ems).sum::<f64>();
     let widest = lines.iter().map(ems).fold(0.0, f64::max) * LABEL_SIZE;

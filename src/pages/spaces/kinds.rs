@@ -27,7 +27,7 @@ impl Locale {
 /// Returns the texts shown beside a desk's label: its kind unless it is a plain desk, its capacity and its amenities.
 pub(crate) fn traits(ctx: &PageContext, desk: &Desk) -> Vec<String> {
     let locale = &ctx.locale;
-    let kind = desk.kind.map(|it| locale.t_of("desk-kind-name", it, &[]));
+    let kind = desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[]));
     let known = kind.into_iter().chain(capacity(locale, desk));
     known.chain(features(ctx, &desk.features)).collect()
 }
@@ -93,6 +93,7 @@ impl DayView<'_> {
                 }
             }
         };
+
         html! {
             @if kinds.len() > 1 {
                 nav.tabs aria-label=(locale.t("desk-kind")) {

@@ -29,19 +29,22 @@ pub(crate) async fn show(
     let caller = ctx.member()?.caller;
     let query = query.unwrap_or_default();
     let params = DayParams::parse(&query);
-    let name = parameter(&query, "name").unwrap_or_default();
-    let from = parameter(&query, "from_desk").and_then(|desk| desk.parse().ok());
+    let name = links::parameter(&query, "name").unwrap_or_default();
+    let from = links::parameter(&query, "from_desk").and_then(|desk| desk.parse().ok());
+
     let service = ctx.service();
     let found =
         read(|consistency| service.people(&caller, consistency, &space, params.date, from)).await?;
     let people = &found.indexed.value;
+
     let wanted = comparable(&name);
     let matching = people
         .page
         .items
         .iter()
-        .filter(|it| comparable(it.presence.name.as_str()).contains(&wanted));
-    let matching = sorted_by_name(matching, |it| it.presence.name.as_str());
+        .filter(|colleague| comparable(colleague.presence.name.as_str()).contains(&wanted));
+    let matching = sorted_by_name(matching, |colleague| colleague.presence.name.as_str());
+
     let locale = &ctx.locale;
     let details = &people.space.details;
     let path = format!("/spaces/{}/people", details.slug);
@@ -52,6 +55,7 @@ pub(crate) async fn show(
             [("date", date.clone()), ("name", name.clone()), ("from_desk", desk.to_string())];
         links::with_query(&path, pairs)
     });
+
     let main = html! {
         h1 { (locale.t("people")) " " small { a href=(plan) { (details.name) } } }
         form.filter method="get" action=(path) {
@@ -65,6 +69,7 @@ pub(crate) async fn show(
             }
             button { (locale.t("show")) }
         }
+
         (params.ignored.show(locale))
         @if matching.is_empty() && more.is_none() { p.lead { (locale.t("people-none")) } }
         @if !matching.is_empty() {
@@ -73,6 +78,7 @@ pub(crate) async fn show(
         @if let Some(more) = more { p { a.button href=(more) { (locale.t("more")) } } }
         p.hint { (locale.t("people-why")) " " a href="/profile#privacy" { (locale.t("privacy")) } }
     };
+
     let page = Page::new(locale.t("people"), NavItem::Find, main);
     Ok(page.at_index(found.indexed.index, found.stale).show(&ctx))
 }
@@ -87,6 +93,7 @@ fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
         ("ends_at", links::instant(interval.ends())),
     ];
     let near = links::with_query(&format!("/spaces/{}/near", space.details.slug), pairs);
+
     html! {
         li.card {
             div {
@@ -117,9 +124,11 @@ pub(crate) async fn near(
     ctx.member()?;
     let query = query.unwrap_or_default();
     let SelectedTime { day, time, .. } = when(&ctx, &space, &query).await?;
-    let id: Option<DeskId> = parameter(&query, "desk").and_then(|desk| desk.parse().ok());
-    let theirs = day.desks.iter().find(|(desk, _)| Some(desk.id) == id);
-    let (theirs, _) = theirs.ok_or(Failure::NotFound("desk"))?;
+
+    let id: Option<DeskId> = links::parameter(&query, "desk").and_then(|desk| desk.parse().ok());
+    let (theirs, _) =
+        day.desks.iter().find(|(desk, _)| Some(desk.id) == id).ok_or(Failure::NotFound("desk"))?;
+
     let others = day.desks.iter().filter(|(desk, _)| {
         desk.hall == theirs.hall && desk.id != theirs.id && desk.kind() == DeskKind::Desk
     });
@@ -127,6 +136,7 @@ pub(crate) async fn near(
     let best = free.min_by_key(|(desk, part)| {
         (std::cmp::Reverse(part.length_ms()), distance_squared(desk, theirs))
     });
+
     let to = match best {
         None => another_desk(&day.space, time, Some(theirs.hall), None),
         Some((desk, part)) => {
@@ -147,11 +157,7 @@ fn distance_squared(one: &Desk, other: &Desk) -> u32 {
     u32::from(dx).pow(2) + u32::from(dy).pow(2)
 }
 
+/// A name in the form in which it is searched: cleaned, in lower case, and with ё as е.
 fn comparable(name: &str) -> String {
     text::clean(name).to_lowercase().replace('ё', "е")
-}
-
-fn parameter(query: &str, name: &str) -> Option<String> {
-    let mut pairs = form_urlencoded::parse(query.as_bytes());
-    pairs.find(|(own, _)| own == name).map(|(_, value)| value.into_owned())
 }

@@ -92,29 +92,21 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
     let Some(hall) = view.hall() else {
         return html! {};
     };
-    // The names of the slots, for the space and for each zone with another slot length.
-    let grids = &view.day.grids;
-    let slots = &view.day.slots[..view.day.slots_of_date];
-    let zones = hall.zones.iter().map(|zone| Some(zone.id));
-    let zones = zones.filter(|zone| grids.slot_minutes(*zone) != grids.slot_minutes(None));
-    let names = zones.chain([None]).map(|zone| {
-        let columns = view.columns(zone).iter();
-        let names = columns.map(|at| locale.minute(slots[*at].local_minute));
-        let zone = zone.map(|zone| zone.to_string());
-        (zone.unwrap_or_default(), names.collect::<serde_json::Value>())
-    });
-    let names = serde_json::Value::Object(names.collect());
+
+    let slot_names = slot_names(view, hall);
     let drawing = view.drawing(hall);
     let (width, height) = readable_size(&drawing, drawing.scale());
+
     html! {
         div.plan-and-desk {
             div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1] {
-                div.plan #plan data-zoom data-slots=(names.to_string()) { (draw(&drawing)) }
+                div.plan #plan data-zoom data-slots=(slot_names.to_string()) { (draw(&drawing)) }
                 label.check.zoom {
                     input #zoom type="checkbox" checked;
                     span { (locale.t("plan-zoom")) }
                 }
             }
+
             aside.desk-card #desk aria-label=(locale.t("desk-card")) {
                 div #desk-none {
                     h2 { (locale.t_of("pick-title", view.kind(), &[])) }
@@ -125,6 +117,26 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
             }
         }
     }
+}
+
+/// The names of the slots by zone: for each zone with a slot length of its own, and under the empty
+/// key for the space.
+fn slot_names(view: &DayView<'_>, hall: &Hall) -> serde_json::Value {
+    let locale = &view.ctx.locale;
+    let grids = &view.day.grids;
+    let slots = &view.day.slots[..view.day.slots_of_date];
+    let zones = hall
+        .zones
+        .iter()
+        .map(|zone| Some(zone.id))
+        .filter(|zone| grids.slot_minutes(*zone) != grids.slot_minutes(None));
+
+    let by_zone = zones.chain([None]).map(|zone| {
+        let names = view.columns(zone).iter().map(|at| locale.minute(slots[*at].local_minute));
+        let key = zone.map(|zone| zone.to_string()).unwrap_or_default();
+        (key, names.collect::<serde_json::Value>())
+    });
+    serde_json::Value::Object(by_zone.collect())
 }
 
 /// How to read the plan.
@@ -153,10 +165,12 @@ fn card(view: &DayView<'_>) -> Markup {
     let Some(chosen) = view.chosen else {
         return html! {};
     };
+
     let (action, verb) = match view.params.moving {
         Some(booking) => (format!("/bookings/{booking}/move"), "move-here"),
         None => ("/bookings".to_owned(), "book"),
     };
+
     html! {
         div #desk-some hidden data-from=(links::instant(chosen.from))
             data-to=(links::instant(chosen.to))
@@ -178,6 +192,7 @@ fn card(view: &DayView<'_>) -> Markup {
                     })
                 {}
             }
+
             @if view.ctx.caller().is_some() {
                 form #desk-form method="post" action=(action) data-send {
                     (view.ctx.hidden_fields())
@@ -188,7 +203,7 @@ fn card(view: &DayView<'_>) -> Markup {
                         input type="hidden" name="version"
                             value=(moving.shown.details.booking.version);
                     }
-                    @if view.moving.is_none_or(|it| it.running.is_none()) {
+                    @if view.moving.is_none_or(|moving| moving.running.is_none()) {
                         (crate::bookings::terms::for_plan(
                             view.ctx,
                             view.desks().map(|(desk, _)| desk),
@@ -199,6 +214,7 @@ fn card(view: &DayView<'_>) -> Markup {
             } @else {
                 p { a.button.main #desk-link href="/sign-in" { (locale.t("sign-in-to-book")) } }
             }
+
             @if view.moving.is_none() {
                 p.links {
                     a #desk-wait href="#" { (locale.t("wait-title")) }
@@ -224,6 +240,7 @@ fn readable_size(drawing: &Drawing<'_>, scale: f64) -> (i32, i32) {
     (pixels(plan.width), pixels(plan.height))
 }
 
+/// Draws a hall with its furniture.
 pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
     draw_with(drawing, |spot, scale| desk(drawing, spot, scale))
 }
@@ -234,10 +251,12 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
         let (left, top, right, bottom) = footprint(spot.desk, scale);
         let width = right - left;
         let height = bottom - top;
+
         // At the size at which the plan is readable, that is at least 11 pixels.
         let size =
             (width / 4.6).min(height / 2.6).min(48.0).max(LABEL_UNITS * scale.max(0.3)).ceil();
         let [x, y] = [f64::midpoint(left, right), f64::midpoint(top, bottom)].map(f64::round);
+
         html! {
             g class={ "box " (spot.state.name()) @if spot.dim { " dim" } } data-desk=(spot.desk.id)
                 transform={ "translate(" (x) " " (y) ")" } font-size=(size)
@@ -253,6 +272,8 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
     })
 }
 
+/// Draws the floor, the zones, the walls and the labels of a hall. `desk` draws each desk, given
+/// the hall's scale.
 fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup) -> Markup {
     let plan = &drawing.hall.plan;
     let width = i32::from(plan.width);
@@ -262,6 +283,7 @@ fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup
     let scale = drawing.scale();
     let least = readable_size(drawing, scale);
     let image = hall_image_url(drawing.hall);
+
     html! {
         svg.hall.with-image[image.is_some()] width=(least.0) height=(least.1)
             viewBox=(format!("{} {} {full_width} {full_height}", -MARGIN, -MARGIN))
@@ -276,6 +298,7 @@ fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup
             } @else {
                 rect.grid x="0" y="0" width=(width) height=(height) rx="10" {}
             }
+
             (zones(drawing, scale))
             @for wall in &plan.walls { (line(wall)) }
             @for label in &plan.labels {
@@ -294,7 +317,7 @@ fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup
 
 /// Words on the plan, kept inside it.
 fn words_at(x: i32, y: i32, width: i32, text: &str, class: &str) -> Markup {
-    // Twelve units a letter, roughly, at the size that the style gives.
+    // Half the text's width, estimated at 16 units a letter.
     let half = i32::try_from(text.chars().count()).unwrap_or(0) * 8;
     let x = x.clamp(half.min(width / 2), (width - half).max(width / 2));
     html! { text class=(class) x=(x) y=(y) { (text) } }
@@ -325,6 +348,7 @@ fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     let plan = &drawing.hall.plan;
     let width = f64::from(plan.width);
     let height = f64::from(plan.height);
+
     let areas = drawing.hall.zones.iter().enumerate().filter_map(|(number, zone)| {
         let own = drawing.spots.iter().filter(|spot| spot.desk.zone == Some(zone.id));
         let mut area: Option<(f64, f64, f64, f64)> = None;
@@ -337,6 +361,7 @@ fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
         }
         area.map(|area| (number, zone, area))
     });
+
     html! {
         @for (number, zone, (left, top, right, bottom)) in areas {
             @let room = 14.0 * scale;
@@ -356,15 +381,18 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let desk = spot.desk;
     let rotation = desk.rotation_degrees;
     let scale = scale_of(desk, scale);
+
     let mut class = format!("desk {}", spot.state.name());
     if let Some(kind) = desk.kind.get() {
         class = format!("{class} {}", kind.name());
     }
-    for (word, holds) in [(" dim", spot.dim), (" chosen", spot.selected)] {
-        if holds {
-            class.push_str(word);
-        }
+    if spot.dim {
+        class.push_str(" dim");
     }
+    if spot.selected {
+        class.push_str(" chosen");
+    }
+
     let place = if (scale - 1.0).abs() < f64::EPSILON {
         format!("translate({} {})", desk.at.x, desk.at.y)
     } else {
@@ -376,10 +404,12 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
         (label(desk))
         @if let Some(person) = &spot.person { text.person { (person) } }
     };
+
     if !drawing.live {
         return html! { g class=(class) transform=(place) { (inner) } };
     }
-    let link = spot.link.as_deref().filter(|_| !spot.dim);
+
+    let link = if spot.dim { None } else { spot.link.as_deref() };
     let role = link.is_none().then_some("img");
     html! {
         a class=(class) transform=(place) id=(desk.id) href=[link] role=[role]

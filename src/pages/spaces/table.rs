@@ -11,6 +11,7 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let caption = view.chosen.map(|chosen| chosen.dated(locale, view.day)).unwrap_or_default();
     let wait = view.params.moving.is_none().then(|| locale.t("wait-join"));
+
     let mut desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();
     desks.sort_by_cached_key(|(desk, cells)| match view.state(desk, cells) {
         DeskState::Mine | DeskState::Present => 0,
@@ -18,6 +19,7 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
         DeskState::Partly => 2,
         _ => 3,
     });
+
     html! {
         div.scroll {
             table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part"))
@@ -34,6 +36,7 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
                         th scope="col" { span.vh { (locale.t("action")) } }
                     }
                 }
+
                 tbody {
                     @for (desk, cells) in desks {
                         @let state = view.state(desk, cells);
@@ -48,7 +51,7 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
                             td { (traits(view.ctx, desk).join(", ")) }
                             td data-times { (view.free_times(cells)) }
-                            td { (way(view, desk, cells)) }
+                            td { (action_link(view, desk, cells)) }
                         }
                     }
                 }
@@ -57,6 +60,7 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
     }
 }
 
+/// The id of the message on a link that takes a desk.
 fn verb(view: &DayView<'_>) -> &'static str {
     match view.params.moving {
         Some(_) => "move-here",
@@ -66,7 +70,7 @@ fn verb(view: &DayView<'_>) -> &'static str {
 
 /// The link that books a desk, books its free part, or joins the waitlist. It is rendered hidden when there is none, so that
 /// the script that keeps the table live can fill it in.
-fn way(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
+fn action_link(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
     let state = view.state(desk, cells);
     let (link, class, word) = match (view.book_link(desk, cells), view.chosen_for(desk)) {
         (Some(link), _) if state == DeskState::Partly => (Some(link), "button small", "book-part"),
@@ -79,6 +83,7 @@ fn way(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
         }
         _ => return html! { a hidden {} },
     };
+
     let word = view.ctx.locale.t(word);
     html! { a class=(class) href=[link] aria-label={ (word) ", " (desk.label) } { (word) } }
 }

@@ -34,17 +34,22 @@ pub(crate) async fn when(
     let service = ctx.service();
     let mut params = DayParams::parse(query);
     let ends = both_ends(query);
+
+    // Two instants name no date, so the space's time zone decides which day to read.
     if let Some(ends) = ends {
         let whole = read(|consistency| service.space(ctx.viewer(), consistency, space)).await?;
         let zone = &whole.indexed.value.space.details.time_zone;
         let at = DayParams::at(ends, zone);
-        (params.date, params.end_day) = (at.date, at.end_day);
+        params.date = at.date;
+        params.end_day = at.end_day;
     }
+
     let which = (params.date.map_or(WhichDay::Next, WhichDay::On), params.nights());
     let read =
         read(|consistency| service.days(ctx.caller(), consistency, space, which, None)).await?;
     let mut day = read.indexed.value;
     super::offer_times(&mut day, &params, None);
+
     let Some(time) = ends.or_else(|| TimeRange::of(&params, &day)) else {
         let plan = format!("/spaces/{}", day.space.details.slug);
         return Err(PageError::Redirect(params.link(&plan)));
@@ -67,11 +72,10 @@ pub(crate) fn another_desk(
     params.link(&format!("/spaces/{}", space.details.slug))
 }
 
+/// The time that a query names as two instants, if it has both and in order.
 fn both_ends(query: &str) -> Option<TimeRange> {
     let instant = |name: &str| -> Option<Instant> {
-        let mut pairs = form_urlencoded::parse(query.as_bytes());
-        let (_, value) = pairs.find(|(own, _)| own == name)?;
-        links::instant_in_query(&value)
+        links::instant_in_query(&links::parameter(query, name)?)
     };
     let (from, to) = instant("starts_at").zip(instant("ends_at"))?;
     (from < to).then_some(TimeRange { from, to })
