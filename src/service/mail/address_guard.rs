@@ -17,22 +17,29 @@ pub(super) async fn resolve(
     allowed: Option<&[IpNetwork]>,
     sends_secret_in_clear: bool,
 ) -> Result<Vec<SocketAddr>, SmtpProblem> {
-    let found = tokio::net::lookup_host((host, port)).await;
+    let mut found: Vec<_> =
+        tokio::net::lookup_host((host, port)).await.map_err(|_| SmtpProblem::Unresolved)?.collect();
+
+    // If no address is left, the last refusal is the one to report.
     let mut problem = SmtpProblem::Unresolved;
-    let mut found: Vec<_> = found.map_err(|_| problem)?.collect();
     if let Some(allowed) = allowed {
-        found.retain(|address| {
-            let verdict = judge(allowed, address.ip(), sends_secret_in_clear);
-            verdict.map_err(|refusal| problem = refusal).is_ok()
-        });
+        let mut permitted = Vec::new();
+        for address in found {
+            match check_address(allowed, address.ip(), sends_secret_in_clear) {
+                Ok(()) => permitted.push(address),
+                Err(refusal) => problem = refusal,
+            }
+        }
+        found = permitted;
     }
+
     if found.is_empty() {
         return Err(problem);
     }
     Ok(found)
 }
 
-fn judge(
+fn check_address(
     allowed: &[IpNetwork],
     address: IpAddr,
     sends_secret_in_clear: bool,
@@ -63,7 +70,7 @@ mod tests {
             ("10.1.0.0/16", "::ffff:127.0.0.1", false, forbidden),
         ] {
             let allowed = [network.parse().expect("a network")];
-            let verdict = judge(&allowed, address.parse().expect("an address"), in_clear);
+            let verdict = check_address(&allowed, address.parse().expect("an address"), in_clear);
             assert_eq!(verdict, expected, "{network}, {address}");
         }
     }

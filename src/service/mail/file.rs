@@ -47,10 +47,12 @@ impl FileTransport {
     pub fn open(path: &Path, kind: FolderKind, from: Sender, capacity: usize) -> io::Result<Self> {
         DirBuilder::new().recursive(true).mode(0o700).create(path)?;
         fs::set_permissions(path, Permissions::from_mode(0o700))?;
+
         let files = list(path)?;
         for file in &files {
             unless_gone(fs::set_permissions(file, Permissions::from_mode(0o600)))?;
         }
+
         let folder =
             Arc::new(Folder { path: path.to_owned(), kind, capacity, files: Mutex::new(files) });
         Ok(Self { from, folder })
@@ -68,12 +70,14 @@ impl Transport for FileTransport {
                 }
                 FolderKind::Bookings => (email.id.clone(), mime::message(email, &self.from)?),
             };
+
             let folder = Arc::clone(&self.folder);
             let write = move || folder.write(&sanitize(&name), &message.formatted());
             match tokio::task::spawn_blocking(write).await {
                 Ok(Ok(())) => Ok(()),
                 Ok(Err(error)) => {
-                    tracing::warn!(%error, folder = %self.folder.path.display(), "cannot write an email");
+                    let folder = self.folder.path.display();
+                    tracing::warn!(%error, %folder, "cannot write an email");
                     Err(SendError::unavailable(OutageCause::Folder))
                 }
                 Err(_) => Err(SendError::unavailable(OutageCause::Folder)),
@@ -88,16 +92,21 @@ impl Folder {
         let draft = self.path.join(format!("{name}.part"));
         let target = draft.with_extension("eml");
         let mut files = self.files.lock();
+
         if self.kind == FolderKind::Tokens {
             *files = list(&self.path)?;
         }
+
+        // Make room. A file of the same name is replaced, so it does not count.
         files.retain(|file| *file != target && *file != draft);
         let excess = (files.len() + 1).saturating_sub(self.capacity).min(files.len());
         for oldest in files.drain(..excess) {
             unless_gone(fs::remove_file(oldest))?;
         }
+
         // A draft that a crash left behind would keep its old mode.
         unless_gone(fs::remove_file(&draft))?;
+
         let write = || {
             let mut file =
                 OpenOptions::new().write(true).create_new(true).mode(0o600).open(&draft)?;
@@ -107,8 +116,10 @@ impl Folder {
             }
             fs::rename(&draft, &target)
         };
+
         // A partial file may hold a token too.
         write().inspect_err(|_| drop(fs::remove_file(&draft)))?;
+
         files.push_back(target);
         Ok(())
     }
@@ -119,8 +130,8 @@ fn list(folder: &Path) -> io::Result<VecDeque<PathBuf>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
-        if path.extension().is_some_and(|it| it == "eml" || it == "part") {
-            let modified = path.metadata().and_then(|it| it.modified());
+        if path.extension().is_some_and(|extension| extension == "eml" || extension == "part") {
+            let modified = path.metadata().and_then(|metadata| metadata.modified());
             files.push((modified.ok(), path));
         }
     }
@@ -138,8 +149,12 @@ fn unless_gone(result: io::Result<()>) -> io::Result<()> {
 
 /// Replaces every character that could mean something to a file system.
 fn sanitize(name: &str) -> String {
-    let harmless = |it: char| it.is_ascii_alphanumeric() || matches!(it, '_' | '-' | '@');
-    name.chars().map(|it| if harmless(it) { it } else { '-' }).take(120).collect()
+    let harmless =
+        |character: char| character.is_ascii_alphanumeric() || matches!(character, '_' | '-' | '@');
+    name.chars()
+        .map(|character| if harmless(character) { character } else { '-' })
+        .take(120)
+        .collect()
 }
 
 #[cfg(test)]

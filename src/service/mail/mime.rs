@@ -25,6 +25,7 @@ const ENCODED_WORD_BYTES: usize = 39;
 /// under a type that keeps it from being shown twice.
 pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendError> {
     let kind = |text: &str| ContentType::parse(text).map_err(|_| MALFORMED);
+
     let text = MultiPart::alternative().singlepart(SinglePart::plain(email.text.clone()));
     let html = SinglePart::html(email.html.clone());
     let mut body = match &email.logo {
@@ -35,6 +36,7 @@ pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendErro
             text.multipart(MultiPart::related().singlepart(html).singlepart(logo))
         }
     };
+
     if let Some((calendar, method)) = &email.calendar {
         let invitation = SinglePart::builder()
             .header(kind(&format!("text/calendar; charset=utf-8; method={method}"))?)
@@ -43,6 +45,7 @@ pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendErro
             .body(calendar.clone(), kind("application/ics")?);
         body = MultiPart::mixed().multipart(body.singlepart(invitation)).singlepart(file);
     }
+
     headers(email, from)?.multipart(body).map_err(|_| MALFORMED)
 }
 
@@ -58,13 +61,15 @@ fn headers(email: &Email, from: &Mailbox) -> Result<MessageBuilder, SendError> {
         let name = HeaderName::new_from_ascii_str(name);
         HeaderValue::new(name, value.to_owned())
     };
+
     let mut builder = Message::builder();
-    if let Some(address) = email.reply_to.as_ref().and_then(|it| it.parse().ok()) {
+    if let Some(address) = email.reply_to.as_ref().and_then(|address| address.parse().ok()) {
         builder = builder.reply_to(address);
     }
     if let Some(url) = &email.unsubscribe {
         builder = builder.raw_header(header("List-Unsubscribe", &format!("<{url}>")));
     }
+
     Ok(builder
         .from(from.clone())
         .to(email.to.parse().map_err(|_| MALFORMED)?)
@@ -83,6 +88,7 @@ fn subject(text: &str) -> HeaderValue {
     if !text.contains("=?") && !text.contains("  ") && !text.contains(char::is_control) {
         return HeaderValue::new(name, text.to_owned());
     }
+
     let mut words = Vec::new();
     let mut rest = text;
     while !rest.is_empty() {
@@ -90,5 +96,6 @@ fn subject(text: &str) -> HeaderValue {
         words.push(format!("=?utf-8?b?{}?=", BASE64_STANDARD.encode(word)));
         rest = after;
     }
+
     HeaderValue::dangerous_new_pre_encoded(name, text.to_owned(), words.join("\r\n "))
 }

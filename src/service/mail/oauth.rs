@@ -28,6 +28,7 @@ pub fn parse_token_url(text: &str) -> Option<Url> {
         Host::Ipv4(address) => address.is_loopback(),
         Host::Ipv6(address) => address.to_canonical().is_loopback(),
     };
+
     let is_secure = url.scheme() == "https" || (url.scheme() == "http" && is_loopback);
     let has_user = !url.username().is_empty() || url.password().is_some();
     (is_secure && !has_user).then_some(url)
@@ -59,6 +60,7 @@ impl TokenSource {
             .append_pair("scope", scope)
             .finish();
         let encoded = form_urlencoded::byte_serialize(client_secret.as_bytes()).collect();
+
         Self {
             url,
             form,
@@ -75,19 +77,20 @@ impl TokenSource {
     ) -> Result<OauthToken, SmtpReport> {
         let mut cached = self.cached.lock().await;
         if let Some((text, _)) = cached.as_ref().filter(|(_, until)| Instant::now() < *until) {
-            let text = text.clone();
-            let is_cached = true;
-            return Ok(OauthToken { text, is_cached });
+            return Ok(OauthToken { text: text.clone(), is_cached: true });
         }
+
         let asked_at = Instant::now();
-        let response = tokio::time::timeout(REQUEST_TIMEOUT, Box::pin(self.request(allowed))).await;
-        let (status, body) = response.map_err(|_| self.report(SmtpProblem::TokenUnreachable))??;
+        let (status, body) = tokio::time::timeout(REQUEST_TIMEOUT, Box::pin(self.request(allowed)))
+            .await
+            .map_err(|_| self.report(SmtpProblem::TokenUnreachable))??;
         let (text, lifetime) = parse(status, &body)
             .map_err(|why| self.report(SmtpProblem::TokenRefused).quoting(&why, &self.secrets))?;
+
+        // A short-lived token is kept for half of its lifetime, even if the margin is longer.
         let until = asked_at + lifetime.saturating_sub(EXPIRY_MARGIN).max(lifetime / 2);
         *cached = Some((text.clone(), until));
-        let is_cached = false;
-        Ok(OauthToken { text, is_cached })
+        Ok(OauthToken { text, is_cached: false })
     }
 
     /// Drops a token that the mail server has refused, unless another session has replaced it already.
@@ -114,14 +117,17 @@ impl TokenSource {
     ) -> Result<(StatusCode, Vec<u8>), SmtpReport> {
         let host = self.host().trim_matches(['[', ']']);
         let in_clear = self.url.scheme() == "http";
-        let addresses = address_guard::resolve(host, self.port(), allowed, in_clear).await;
-        let addresses = addresses.map_err(|problem| self.report(problem))?;
+        let addresses = address_guard::resolve(host, self.port(), allowed, in_clear)
+            .await
+            .map_err(|problem| self.report(problem))?;
+
         let unreachable = |error: reqwest::Error| {
             // The outer errors repeat the URL, and the innermost one says what happened.
             let cause = iter::successors(error.source(), |cause| (*cause).source()).last();
             let cause = cause.map(ToString::to_string).unwrap_or_default();
             self.report(SmtpProblem::TokenUnreachable).quoting(&cause, &self.secrets)
         };
+
         let client = http_client::builder(self.tls.clone())
             .resolve_to_addrs(host, &addresses)
             // It is divided among the addresses, so a silent one leaves time for the next.
@@ -133,6 +139,7 @@ impl TokenSource {
             .header(CONTENT_TYPE, "application/x-www-form-urlencoded")
             .body(self.form.clone());
         let mut response = request.send().await.map_err(unreachable)?;
+
         let mut body = Vec::new();
         // A longer body is cut off, and then fails to parse.
         while body.len() <= MAX_RESPONSE_BYTES
@@ -140,6 +147,7 @@ impl TokenSource {
         {
             body.extend_from_slice(&chunk);
         }
+
         Ok((response.status(), body))
     }
 }
@@ -147,15 +155,19 @@ impl TokenSource {
 /// The token and its lifetime, or the endpoint's error. Only OAuth's own error fields are quoted, never another service's page.
 fn parse(status: StatusCode, body: &[u8]) -> Result<(String, Duration), String> {
     let body: Value = serde_json::from_slice(body).unwrap_or_default();
-    let is_token = |it: &&str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_graphic());
-    let token = body["access_token"].as_str().filter(is_token);
-    if let Some(token) = token.filter(|_| status.is_success()) {
+
+    let is_token =
+        |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
+    if status.is_success()
+        && let Some(token) = body["access_token"].as_str().filter(is_token)
+    {
         // Microsoft's older endpoint writes the number as a string.
         let seconds = &body["expires_in"];
         let seconds = seconds.as_u64().or_else(|| seconds.as_str()?.parse().ok());
         let seconds = seconds.unwrap_or(DEFAULT_LIFETIME_S).min(MAX_LIFETIME_S);
         return Ok((token.to_owned(), Duration::from_secs(seconds)));
     }
+
     let status = status.as_u16();
     Err(match body["error"].as_str() {
         Some(error) => {

@@ -45,24 +45,32 @@ impl SmtpTransport {
     /// Fails if a name or the token URL is invalid. It does not connect.
     pub fn new(options: SmtpOptions, from: Mailbox) -> Result<Self, SmtpReport> {
         let report = |problem| SmtpReport::new(problem, &options.host, options.port);
+
         let (user, tokens) = match &options.login {
             None => ("", None),
             Some(SmtpLogin::Password { user, .. }) => (user.as_str(), None),
             Some(SmtpLogin::OAuth2 { user, token_url, client_id, client_secret, scope }) => {
-                let url = parse_token_url(token_url);
-                let url = url.ok_or_else(|| report(SmtpProblem::InvalidTokenUrl))?;
+                let url = parse_token_url(token_url)
+                    .ok_or_else(|| report(SmtpProblem::InvalidTokenUrl))?;
                 let tokens = TokenSource::new(url, client_id, client_secret, scope);
                 (user.as_str(), Some(tokens))
             }
         };
+
         // A line break would start another command.
         let names = [user, &options.host, &options.helo_name];
         if names.iter().any(|name| name.contains(char::is_control)) {
             return Err(report(SmtpProblem::InvalidName));
         }
-        let tls = (options.tls != SmtpTls::None).then(|| TlsParameters::new(options.host.clone()));
-        let tls = tls.transpose();
-        let tls = tls.map_err(|error| report(SmtpProblem::Tls).quoting(&error.to_string(), &[]))?;
+
+        let tls = if options.tls == SmtpTls::None {
+            None
+        } else {
+            let parameters = TlsParameters::new(options.host.clone())
+                .map_err(|error| report(SmtpProblem::Tls).quoting(&error.to_string(), &[]))?;
+            Some(parameters)
+        };
+
         Ok(Self {
             server: SmtpServer { options, from, tls, tokens },
             permits: Arc::new(Semaphore::new(CONNECTIONS_MAX)),
@@ -85,6 +93,7 @@ impl SmtpTransport {
         let mut session = SmtpSession::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
         let (to, message) =
             self.prepare(email).map_err(|_| session.report(SmtpProblem::Recipient))?;
+
         let mut connection = Box::pin(session.open()).await?;
         let result = session.transfer(&mut connection, to, &message).await;
         match &result {
@@ -94,10 +103,10 @@ impl SmtpTransport {
         result
     }
 
+    /// The recipient's address and the bytes of the message.
     fn prepare(&self, email: &Email) -> Result<(Address, Vec<u8>), SendError> {
         let message = mime::message(email, &self.server.from)?.formatted();
-        let to = email.to.parse();
-        let to = to.map_err(|_| SendError::Rejected(MailFailure::Malformed))?;
+        let to = email.to.parse().map_err(|_| SendError::Rejected(MailFailure::Malformed))?;
         Ok((to, message))
     }
 
@@ -119,9 +128,11 @@ impl SmtpTransport {
     async fn deliver(&self, email: &Email) -> Result<(), SendError> {
         let (to, message) = self.prepare(email)?;
         let permit = Arc::clone(&self.permits).acquire_owned().await.ok();
+
         let mut session = SmtpSession::new(&self.server, None);
-        let begun = Box::pin(self.begin(&mut session)).await;
-        let mut connection = begun.map_err(|report| report.error)?;
+        let mut connection =
+            Box::pin(self.begin(&mut session)).await.map_err(|report| report.error)?;
+
         match session.transfer(&mut connection, to, &message).await {
             Ok(_) => {
                 self.keep(connection, permit);
@@ -140,6 +151,7 @@ impl SmtpTransport {
         if let Some((replaced, _)) = replaced {
             quit(replaced, permit);
         }
+
         let idle = Arc::clone(&self.idle);
         tokio::spawn(async move {
             tokio::time::sleep(IDLE).await;
@@ -165,11 +177,11 @@ impl SmtpTransport {
 
 impl Transport for SmtpTransport {
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
-        async move { self.deliver(email).await.inspect_err(|it| self.advise(it)) }.boxed()
+        async move { self.deliver(email).await.inspect_err(|error| self.advise(error)) }.boxed()
     }
 }
 
-/// The permit is held until the connection has ended.
+/// Says goodbye in the background. The permit is held until the connection has ended.
 fn quit(mut connection: AsyncSmtpConnection, permit: Option<OwnedSemaphorePermit>) {
     tokio::spawn(async move {
         let _ = timeout(IDLE, connection.abort()).await;

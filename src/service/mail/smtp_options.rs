@@ -63,10 +63,12 @@ impl fmt::Debug for SmtpLogin {
 #[must_use]
 pub fn helo_name(public_url: Option<&str>, from: &Mailbox) -> String {
     let url = public_url.and_then(|url| Url::parse(url).ok());
-    let host = url.as_ref().and_then(Url::domain);
-    let host = host.map(|host| host.trim_end_matches('.'));
-    let host = host.filter(|host| host.contains('.'));
-    host.unwrap_or(from.email.domain()).to_owned()
+    url.as_ref()
+        .and_then(Url::domain)
+        .map(|host| host.trim_end_matches('.'))
+        .filter(|host| host.contains('.'))
+        .unwrap_or(from.email.domain())
+        .to_owned()
 }
 
 #[cfg(test)]

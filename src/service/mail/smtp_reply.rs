@@ -23,50 +23,62 @@ const ACCOUNT_WORDS: [&str; 6] = [
     "sending quota",
 ];
 
-/// Microsoft 365's refusals of any password: the code that an outage stores, the reply code, and the advice.
-///
-/// An outage stores one number, and older builds must read it. The reply code would look like a wrong password, so these outages store
-/// the digits of the enhanced code, which no reply code can equal.
-const PASSWORD_RETIRED: [(u16, u16, &str); 2] = [
-    (
-        5_730,
-        550,
-        "Microsoft 365 no longer accepts a password (550 5.7.30, basic authentication is retired); set up XOAUTH2 with \
-         mail.smtp_oauth_token_url, mail.smtp_oauth_client_id and mail.smtp_oauth_client_secret",
-    ),
-    (
-        57_139,
-        535,
-        "Microsoft 365 accepts no password for this mailbox (535 5.7.139, basic authentication or SMTP AUTH is turned off); set up \
-         XOAUTH2 with mail.smtp_oauth_token_url, mail.smtp_oauth_client_id and mail.smtp_oauth_client_secret",
-    ),
+/// One of Microsoft 365's refusals of any password.
+struct PasswordRetired {
+    /// An outage stores one number, and older builds must read it. The reply code would look like a wrong password, so these outages
+    /// store the digits of the enhanced code, which no reply code can equal.
+    stored_code: u16,
+    reply_code: u16,
+    advice: &'static str,
+}
+
+const PASSWORD_RETIRED: [PasswordRetired; 2] = [
+    PasswordRetired {
+        stored_code: 5_730,
+        reply_code: 550,
+        advice: "Microsoft 365 no longer accepts a password (550 5.7.30, basic authentication is \
+                 retired); set up XOAUTH2 with mail.smtp_oauth_token_url, \
+                 mail.smtp_oauth_client_id and mail.smtp_oauth_client_secret",
+    },
+    PasswordRetired {
+        stored_code: 57_139,
+        reply_code: 535,
+        advice: "Microsoft 365 accepts no password for this mailbox (535 5.7.139, basic \
+                 authentication or SMTP AUTH is turned off); set up XOAUTH2 with \
+                 mail.smtp_oauth_token_url, mail.smtp_oauth_client_id and \
+                 mail.smtp_oauth_client_secret",
+    },
 ];
+
+impl PasswordRetired {
+    /// The refusal that an outage stands for, if it is one of these.
+    fn of(reason: OutageReason) -> Option<&'static Self> {
+        PASSWORD_RETIRED.iter().find(|retired| retired.stored_code == reason.code)
+    }
+}
 
 /// The outage, if a reply says that passwords are not accepted at all. `text` is the reply after its code.
 pub(super) fn password_retired(code: u16, text: &str) -> Option<OutageReason> {
-    let (code, ..) = match (code / 100, enhanced_code(code, text)?) {
-        (5, (7, 30)) => PASSWORD_RETIRED[0],
+    let retired = match (code / 100, enhanced_code(code, text)?) {
+        (5, (7, 30)) => &PASSWORD_RETIRED[0],
         // The same code is also returned for a password that is merely wrong.
-        (5, (7, 139)) if !text.contains("credentials were incorrect") => PASSWORD_RETIRED[1],
+        (5, (7, 139)) if !text.contains("credentials were incorrect") => &PASSWORD_RETIRED[1],
         _ => return None,
     };
-    let cause = OutageCause::Login;
-    Some(OutageReason { cause, code })
+    Some(OutageReason { cause: OutageCause::Login, code: retired.stored_code })
 }
 
 /// The mail server's reply code in an outage, if it gave one. Show this, not the stored `code`.
 #[must_use]
 pub fn outage_reply_code(reason: OutageReason) -> Option<u16> {
-    let retired = PASSWORD_RETIRED.iter().find(|it| it.0 == reason.code);
-    let code = retired.map_or(reason.code, |it| it.1);
+    let code = PasswordRetired::of(reason).map_or(reason.code, |retired| retired.reply_code);
     (code != NO_REPLY).then_some(code)
 }
 
 /// An explanation with a remedy, for an outage whose cause and code would mislead: Microsoft 365 takes no password. It may be logged.
 #[must_use]
 pub fn outage_advice(reason: OutageReason) -> Option<&'static str> {
-    let retired = PASSWORD_RETIRED.iter().find(|it| it.0 == reason.code);
-    retired.map(|it| it.2)
+    PasswordRetired::of(reason).map(|retired| retired.advice)
 }
 
 /// The item that the server refused.
@@ -76,17 +88,19 @@ pub(super) enum RefusedItem {
     Message,
 }
 
-/// `text` is the reply after its code.
+/// Decides whom a refusal blames. `text` is the reply after its code.
 pub(super) fn classify(refused: RefusedItem, code: u16, text: &str) -> SendError {
     let enhanced = enhanced_code(code, text);
     let text = text.to_lowercase();
+
     // A reply often repeats the address, which may hold any word or number.
-    let words: Vec<&str> = text.split(' ').filter(|it| !it.contains('@')).collect();
-    let words = words.join(" ");
+    let words = Vec::from_iter(text.split(' ').filter(|word| !word.contains('@'))).join(" ");
     let says = |phrases: &[&str]| phrases.iter().any(|phrase| words.contains(phrase));
+
     let blames_account = matches!(code, 530 | 534 | 535 | 538)
         || enhanced.is_some_and(|enhanced| ACCOUNT_CODES.contains(&enhanced))
         || says(&ACCOUNT_WORDS);
+
     let is_recipient = refused == RefusedItem::Recipient;
     let is_permanent = code >= 500;
     let blames_mailbox = match enhanced {
@@ -97,6 +111,7 @@ pub(super) fn classify(refused: RefusedItem, code: u16, text: &str) -> SendError
         Some(_) => false,
         None => is_recipient && is_permanent && says(&NO_MAILBOX) && !says(&["sender"]),
     };
+
     if blames_account || !blames_mailbox {
         SendError::Inconclusive { code, blames_account }
     } else if is_permanent {

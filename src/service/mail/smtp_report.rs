@@ -73,8 +73,7 @@ impl SmtpProblem {
     /// The problem of a report that an error carries as its text, so that a page can translate it.
     #[must_use]
     pub fn of_report(text: &str) -> Option<Self> {
-        let mut all = Self::ALL.into_iter();
-        all.find(|problem| text.ends_with(problem.words().1))
+        Self::ALL.into_iter().find(|problem| text.ends_with(problem.words().1))
     }
 
     /// The failed step, which the server's name follows, and the likely remedy.
@@ -198,8 +197,9 @@ impl SmtpReport {
         }
     }
 
+    /// Adds a reply, made safe to show by [`quote`].
     pub(super) fn quoting(self, reply: &str, secrets: &[String]) -> Self {
-        let reply = Some(quote(reply, secrets)).filter(|it| !it.is_empty());
+        let reply = Some(quote(reply, secrets)).filter(|quoted| !quoted.is_empty());
         Self { reply, ..self }
     }
 }
@@ -226,25 +226,28 @@ impl std::error::Error for SmtpReport {}
 /// Makes another machine's text safe to show. `secrets` holds each secret in every form in which it was sent.
 pub(super) fn quote(text: &str, secrets: &[String]) -> String {
     let secrets = || secrets.iter().filter(|secret| !secret.is_empty());
-    let text = secrets().fold(text.to_owned(), |text, it| text.replace(it, HIDDEN));
-    let visible = |it: char| match it {
-        _ if it.is_ascii_graphic() || it.is_alphanumeric() => it,
-        _ => ' ',
+    let text = secrets().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN));
+
+    // Shorten the text, and turn control characters and other symbols into spaces.
+    let visible = |character: char| {
+        if character.is_ascii_graphic() || character.is_alphanumeric() { character } else { ' ' }
     };
     let start: String = text.chars().take(QUOTE_CHARS).map(visible).collect();
+
+    // Hide the words that hold a part of a secret.
     let is_secret = |word: &str| {
-        let mut runs = secrets().flat_map(|it| it.as_bytes().windows(SECRET_RUN_BYTES));
+        let mut runs = secrets().flat_map(|secret| secret.as_bytes().windows(SECRET_RUN_BYTES));
         let of_word = word.as_bytes().windows(SECRET_RUN_BYTES);
-        runs.any(|run| of_word.clone().any(|it| it == run))
+        runs.any(|run| of_word.clone().any(|window| window == run))
     };
-    let words = start.split_whitespace();
     let mut words: Vec<&str> =
-        words.map(|word| if is_secret(word) { HIDDEN } else { word }).collect();
+        start.split_whitespace().map(|word| if is_secret(word) { HIDDEN } else { word }).collect();
     if text.chars().count() > QUOTE_CHARS {
         // The last word may be the start of a secret that was cut too short to be recognised.
         words.pop();
         words.push("...");
     }
+
     words.join(" ")
 }
 

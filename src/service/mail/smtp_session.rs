@@ -62,6 +62,7 @@ impl<'a> SmtpSession<'a> {
     pub(super) async fn open(&mut self) -> Result<AsyncSmtpConnection, SmtpReport> {
         let server = self.server;
         let mut connection = self.connect().await?;
+
         match (&server.options.login, &server.tokens) {
             (Some(SmtpLogin::Password { user, password }), _) => {
                 self.log_in(&mut connection, user, password).await?;
@@ -80,6 +81,7 @@ impl<'a> SmtpSession<'a> {
             }
             _ => {}
         }
+
         self.name_sender(&mut connection).await?;
         Ok(connection)
     }
@@ -89,8 +91,7 @@ impl<'a> SmtpSession<'a> {
         connection: &mut AsyncSmtpConnection,
     ) -> Result<(), SmtpReport> {
         let mail = Mail::new(Some(self.server.from.email.clone()), Vec::new());
-        let named = self.step(SmtpProblem::Sender, connection.command(mail));
-        named.await.map(drop)
+        self.step(SmtpProblem::Sender, connection.command(mail)).await.map(drop)
     }
 
     /// Sends the email, and returns the server's final reply.
@@ -102,16 +103,18 @@ impl<'a> SmtpSession<'a> {
     ) -> Result<String, SmtpReport> {
         let recipient = connection.command(Rcpt::new(to, Vec::new()));
         self.email_step(RefusedItem::Recipient, 2, COMMAND_TIMEOUT, recipient).await?;
+
         let data = connection.command(Data);
         self.email_step(RefusedItem::Message, 3, COMMAND_TIMEOUT, data).await?;
+
         let content = connection.message(message);
-        let result = self.email_step(RefusedItem::Message, 2, MESSAGE_TIMEOUT, content);
-        match result.await {
+        match self.email_step(RefusedItem::Message, 2, MESSAGE_TIMEOUT, content).await {
             Ok(reply) => {
                 let text: Vec<&str> = reply.message().collect();
                 let reply = format!("{} {}", reply.code(), text.join(" "));
                 Ok(quote(&reply, &self.secrets))
             }
+            // Without a reply to the final dot, the server may have taken the email.
             Err(report) if report.error.trouble().code().is_none() => Err(SmtpReport {
                 error: SendError::Unconfirmed,
                 ..self.report(SmtpProblem::Unconfirmed)
@@ -127,25 +130,31 @@ impl<'a> SmtpSession<'a> {
 
     async fn connect(&self) -> Result<AsyncSmtpConnection, SmtpReport> {
         let options = &self.server.options;
-        let addresses = address_guard::resolve(
+        let resolving = address_guard::resolve(
             &options.host,
             options.port,
             options.allowed_networks.as_deref(),
             options.tls == SmtpTls::None && options.login.is_some(),
         );
-        let addresses = self.within(COMMAND_TIMEOUT, addresses).await;
-        let addresses = addresses.unwrap_or(Err(SmtpProblem::Unresolved));
-        let addresses = addresses.map_err(|problem| self.report(problem))?;
+        let addresses = self
+            .within(COMMAND_TIMEOUT, resolving)
+            .await
+            .unwrap_or(Err(SmtpProblem::Unresolved))
+            .map_err(|problem| self.report(problem))?;
+
         let name = ClientId::Domain(options.helo_name.clone());
-        let tls_if = |mode| self.server.tls.clone().filter(|_| options.tls == mode);
+        let tls_if = |mode| if options.tls == mode { self.server.tls.clone() } else { None };
+        let connect_timeout =
+            if self.deadline.is_some() { TEST_CONNECT_TIMEOUT } else { CONNECT_TIMEOUT };
         let connecting = AsyncSmtpConnection::connect_tokio1(
             addresses.as_slice(),
-            Some(self.deadline.map_or(CONNECT_TIMEOUT, |_| TEST_CONNECT_TIMEOUT)),
+            Some(connect_timeout),
             &name,
             tls_if(SmtpTls::Tls),
             None,
         );
         let mut connection = self.step(SmtpProblem::Greeting, connecting).await?;
+
         if let Some(tls) = tls_if(SmtpTls::StartTls) {
             self.step(SmtpProblem::Tls, connection.starttls(tls, &name)).await?;
         }
@@ -158,12 +167,15 @@ impl<'a> SmtpSession<'a> {
         user: &str,
         password: &str,
     ) -> Result<(), SmtpReport> {
-        self.require(connection, DEFAULT_MECHANISMS)?;
+        self.require_mechanism(connection, DEFAULT_MECHANISMS)?;
+
+        // The password as PLAIN and as LOGIN send it, and in clear.
         self.secrets.extend([
             BASE64_STANDARD.encode(format!("\0{user}\0{password}")),
             BASE64_STANDARD.encode(password),
             password.to_owned(),
         ]);
+
         let credentials = Credentials::new(user.to_owned(), password.to_owned());
         let login = connection.auth(DEFAULT_MECHANISMS, &credentials);
         self.step(SmtpProblem::Password, login).await.map(drop)
@@ -176,16 +188,21 @@ impl<'a> SmtpSession<'a> {
         user: &str,
         tokens: &TokenSource,
     ) -> Result<(), (SmtpReport, bool)> {
-        let offered = self.require(connection, &[Mechanism::Xoauth2]);
-        offered.map_err(|report| (report, false))?;
+        self.require_mechanism(connection, &[Mechanism::Xoauth2])
+            .map_err(|report| (report, false))?;
+
         let allowed = self.server.options.allowed_networks.as_deref();
-        let token = self.within(COMMAND_TIMEOUT, tokens.token(allowed)).await;
-        let token = token.unwrap_or_else(|| Err(tokens.report(SmtpProblem::TokenUnreachable)));
-        let token = token.map_err(|report| (report, false))?;
-        let response = format!("user={user}\x01auth=Bearer {}\x01\x01", token.text);
-        let response = BASE64_STANDARD.encode(response);
+        let token = self
+            .within(COMMAND_TIMEOUT, tokens.token(allowed))
+            .await
+            .unwrap_or_else(|| Err(tokens.report(SmtpProblem::TokenUnreachable)))
+            .map_err(|report| (report, false))?;
+
+        let response =
+            BASE64_STANDARD.encode(format!("user={user}\x01auth=Bearer {}\x01\x01", token.text));
         let command = format!("AUTH XOAUTH2 {response}\r\n");
         self.secrets.extend([response, token.text.clone()]);
+
         let login = async {
             let reply = connection.command(command).await?;
             // Google and Dovecot send their error as a challenge, and refuse after an empty line. lettre's `auth` loses that reply.
@@ -194,6 +211,7 @@ impl<'a> SmtpSession<'a> {
             }
             Ok(reply)
         };
+
         match self.step(SmtpProblem::TokenRejected, login).await {
             Ok(_) => Ok(()),
             Err(report) if report.problem == SmtpProblem::TokenRejected => {
@@ -204,7 +222,8 @@ impl<'a> SmtpSession<'a> {
         }
     }
 
-    fn require(
+    /// Fails unless the server offers one of these login mechanisms.
+    fn require_mechanism(
         &self,
         connection: &AsyncSmtpConnection,
         mechanisms: &[Mechanism],
@@ -215,7 +234,7 @@ impl<'a> SmtpSession<'a> {
         }
     }
 
-    /// `None` if the limit or the session's deadline passes first.
+    /// Runs a step until the session's deadline, or for `limit` if there is none. `None` if the time runs out.
     async fn within<T>(&self, limit: Duration, step: impl Future<Output = T>) -> Option<T> {
         let end = self.deadline.unwrap_or_else(|| Instant::now() + limit);
         timeout_at(end, Box::pin(step)).await.ok()
@@ -227,8 +246,10 @@ impl<'a> SmtpSession<'a> {
         refused: SmtpProblem,
         step: impl Future<Output = Result<T, Error>>,
     ) -> Result<T, SmtpReport> {
-        let result = self.within(COMMAND_TIMEOUT, step).await;
-        let result = result.ok_or_else(|| self.report(SmtpProblem::Timeout))?;
+        let result = self
+            .within(COMMAND_TIMEOUT, step)
+            .await
+            .ok_or_else(|| self.report(SmtpProblem::Timeout))?;
         result.map_err(|error| {
             let cause = refused.cause();
             self.failure(refused, &error, |code, _| {
@@ -258,21 +279,23 @@ impl<'a> SmtpSession<'a> {
             Some(_) => SmtpProblem::Connection,
             None => SmtpProblem::Timeout,
         };
+
+        // The server gave no usable reply, so nothing shows whose fault it is.
         Err(SmtpReport {
             error: SendError::Inconclusive { code: NO_REPLY, blames_account: false },
             ..self.report(problem)
         })
     }
 
-    /// `classify` gives the meaning of a refusal from its code and text.
+    /// The report for one of lettre's errors. `classify` gives the meaning of a refusal from its code and text.
     fn failure(
         &self,
         refused: SmtpProblem,
         error: &Error,
         classify: impl FnOnce(u16, &str) -> SendError,
     ) -> SmtpReport {
-        let text = causes(error).last().map(ToString::to_string);
-        let text = text.unwrap_or_default();
+        let text = causes(error).last().map(ToString::to_string).unwrap_or_default();
+
         let Some(code) = error.status().map(u16::from) else {
             let problem = match error {
                 // The server does not offer STARTTLS, or its login does not follow the mechanism.
@@ -285,10 +308,12 @@ impl<'a> SmtpSession<'a> {
             };
             return self.report(problem).quoting(&text, &self.secrets);
         };
+
         let has_password = matches!(self.server.options.login, Some(SmtpLogin::Password { .. }));
-        let (problem, error) = match password_retired(code, &text).filter(|_| has_password) {
-            Some(reason) => (SmtpProblem::PasswordRetired, SendError::Unavailable(reason)),
-            None => (refused, classify(code, &text)),
+        let (problem, error) = if has_password && let Some(reason) = password_retired(code, &text) {
+            (SmtpProblem::PasswordRetired, SendError::Unavailable(reason))
+        } else {
+            (refused, classify(code, &text))
         };
         let report = SmtpReport { error, ..self.report(problem) };
         report.quoting(&format!("{code} {text}"), &self.secrets)
@@ -297,7 +322,7 @@ impl<'a> SmtpSession<'a> {
 
 /// lettre reports a failed handshake as a connection error inside another, with the error of rustls at the bottom.
 fn is_from_tls(error: &Error) -> bool {
-    let mut inner = causes(error).filter_map(|it| it.downcast_ref::<io::Error>()?.get_ref());
+    let mut inner = causes(error).filter_map(|cause| cause.downcast_ref::<io::Error>()?.get_ref());
     error.is_tls() || inner.any(<dyn std::error::Error + Send + Sync>::is::<rustls::Error>)
 }
 
