@@ -1,4 +1,4 @@
-//! What the ledger holds after the mail cursor, so that the mailer can merge emails and take turns between accounts.
+//! A summary of the ledger after the mail cursor, so that the mailer can merge emails and take turns between accounts.
 //!
 //! It lives in the leader's memory. Losing it costs at most a few emails that could have been merged.
 
@@ -38,6 +38,7 @@ impl Backlog {
     pub(super) fn push(&mut self, event: &Event) {
         let email = EmailId::assigned(event.index, event.ordinal);
         self.end = email.number() + 1;
+
         match Thread::of(&event.kind) {
             Some(thread) => {
                 let seen_at = Instant::now();
@@ -46,6 +47,9 @@ impl Backlog {
             None if may_cause_email(&event.kind) || SecurityEvent::of(event).is_some() => {}
             None => return,
         }
+
+        // Two different accounts are enough for `has_others_after`: at least one of them is not
+        // the one it asks about.
         let cause = cause_of(event);
         if self.last_causes[0].0 != cause {
             self.last_causes[1] = self.last_causes[0];
@@ -59,7 +63,7 @@ impl Backlog {
             self.latest.clear();
             self.end = position;
         } else if self.latest.len() >= THREADS_MAX {
-            self.latest.retain(|_, it| it.email.number() >= position);
+            self.latest.retain(|_, latest| latest.email.number() >= position);
         }
         self.latest.len() < THREADS_MAX
     }
@@ -75,7 +79,7 @@ impl Backlog {
         Thread::of(&event.kind)
             .filter(|thread| thread.topic == Topic::Changed)
             .and_then(|thread| self.latest.get(&thread))
-            .is_some_and(|it| it.seen_at.elapsed() < MERGE_TIME)
+            .is_some_and(|latest| latest.seen_at.elapsed() < MERGE_TIME)
     }
 
     /// Whether somebody else has caused an email after this event.
@@ -86,6 +90,7 @@ impl Backlog {
     }
 }
 
+/// The account whose action made the event; `None` for the operator and the system.
 pub(super) fn cause_of(event: &Event) -> Option<UserId> {
     match event.actor {
         Actor::Member(user) => Some(user),

@@ -64,17 +64,21 @@ impl Service {
             new: Vec::new(),
             too_old: 0,
         };
+
         let has_read_all = self.look_ahead(backlog, from).await?;
+
         let mut successors = BTreeMap::new();
         for _ in 0..BATCH_PAGES {
-            let read =
-                self.read_local(|view| batch.read_page(view, backlog, &mut successors, of_any_age));
+            let has_read_page = self
+                .read_local(|view| batch.read_page(view, backlog, &mut successors, of_any_age))?
+                .value;
             // An email does not wait for the reading of further pages.
-            if !read?.value || !batch.new.is_empty() {
+            if !has_read_page || !batch.new.is_empty() {
                 break;
             }
             yield_now().await;
         }
+
         batch.more = batch.to < backlog.end || !has_read_all;
         Ok(batch)
     }
@@ -84,16 +88,20 @@ impl Service {
         if !backlog.trim(position) {
             return Ok(false);
         }
+
         for _ in 0..BATCH_PAGES {
             let from = EmailId::from_number(backlog.end).origin();
-            let read = self.read_local(|view| query::ledger(view.store, from, PAGE_RECORDS));
-            let records = read?.value;
-            records.iter().for_each(|it| backlog.push(&it.event));
+            let records =
+                self.read_local(|view| query::ledger(view.store, from, PAGE_RECORDS))?.value;
+            for record in &records {
+                backlog.push(&record.event);
+            }
             if records.len() < PAGE_RECORDS {
                 return Ok(true);
             }
             yield_now().await;
         }
+
         Ok(false)
     }
 
@@ -104,22 +112,25 @@ impl Service {
     ) -> Result<Vec<Retry>, Failure> {
         let mut found = Vec::new();
         let mut after = None;
+
         // One read for each page, so that a long list does not keep `apply` waiting.
         loop {
-            let look =
-                |view: &ReadView<'_>| {
-                    if query::mail_outbox(view.store).waiting == 0 {
-                        return None;
-                    }
-                    let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
-                    let due = page.items.iter().filter(|it| is_due(view, it) && wanted(it));
-                    found.extend(due.map(|failed| Retry {
-                        id: failed.email,
-                        email: planned(view, failed.email),
-                    }));
-                    page.next
+            let read_page = |view: &ReadView<'_>| {
+                if query::mail_outbox(view.store).waiting == 0 {
+                    return (Vec::new(), None);
+                }
+                let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
+                let due = page.items.iter().filter(|failed| is_due(view, failed) && wanted(failed));
+                let retry = |failed: &FailedEmail| Retry {
+                    id: failed.email,
+                    email: planned(view, failed.email),
                 };
-            after = self.read_local(look)?.value;
+                (due.map(retry).collect(), page.next)
+            };
+            let (retries, next) = self.read_local(read_page)?.value;
+            found.extend(retries);
+
+            after = next;
             if after.is_none() {
                 return Ok(found);
             }
@@ -132,7 +143,8 @@ impl Service {
         id: EmailId,
     ) -> Result<Option<(FailedEmail, Option<Delivery>)>, Failure> {
         let look = |view: &ReadView<'_>| {
-            let failed = query::failed_email(view.store, id).filter(|it| is_due(view, it))?;
+            let failed =
+                query::failed_email(view.store, id).filter(|failed| is_due(view, failed))?;
             Some((failed, planned(view, id)))
         };
         Ok(self.read_local(look)?.value)
@@ -140,7 +152,8 @@ impl Service {
 }
 
 impl DueEmails {
-    /// Returns whether it has read a whole page. `successors` remembers which later emails will be sent.
+    /// Adds the emails of the ledger's next page. Returns whether it has read the whole page. `successors` remembers which later
+    /// emails will be sent.
     fn read_page(
         &mut self,
         view: &ReadView<'_>,
@@ -150,15 +163,20 @@ impl DueEmails {
     ) -> bool {
         let from = EmailId::from_number(self.to).origin();
         let records = query::ledger(view.store, from, PAGE_RECORDS);
+
         for event in records.iter().map(|record| &record.event) {
             let number = EmailId::assigned(event.index, event.ordinal).number();
             if number >= backlog.end || self.new.len() == MAX_REPORTED {
                 return false;
             }
+
+            // An email is left out if a later one of its thread will be sent.
             let is_sent = |id| *successors.entry(id).or_insert_with(|| planned(view, id).is_some());
             let is_overtaken = backlog.successor(event).is_some_and(is_sent);
             let is_old = !of_any_age && event.at.plus_ms(MAX_AGE_MS) < view.now;
-            match (!is_overtaken).then(|| plan(view, event)).flatten() {
+            let planned_email = if is_overtaken { None } else { plan(view, event) };
+
+            match planned_email {
                 None => {}
                 Some(Delivery { content: Content::Booking, .. }) if is_old => self.too_old += 1,
                 Some(_) if backlog.is_fresh_change(event) => {
@@ -169,6 +187,7 @@ impl DueEmails {
             }
             self.to = number + 1;
         }
+
         records.len() == PAGE_RECORDS
     }
 }

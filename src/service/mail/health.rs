@@ -67,9 +67,12 @@ impl MailHealth {
     /// outage.
     pub(super) fn note(&mut self, id: &str, to: &str, result: Result<(), SendError>) -> bool {
         self.attempts += 1;
+
+        // Any other result shows that the server can be reached again.
         if self.streak.is_unavailable && !matches!(result, Err(SendError::Unavailable(_))) {
             self.end_streak();
         }
+
         match result {
             Ok(()) => {
                 self.last_success = Some((self.attempts, Instant::now()));
@@ -91,16 +94,22 @@ impl MailHealth {
         }
     }
 
+    /// As [`Self::note`], for a failure that may or may not be the recipient's own.
     fn note_inconclusive(&mut self, id: &str, to: &str, code: u16, blames_account: bool) -> bool {
         if self.failing.len() >= RECIPIENTS_MAX {
             self.failing.clear();
         }
+
         let success = self.last_success;
         let rounds = self.failing.get(to).map_or(0, |before| {
-            before.rounds + usize::from(success.is_some_and(|(it, _)| it > before.last_attempt))
+            let succeeded_between =
+                success.is_some_and(|(attempt, _)| attempt > before.last_attempt);
+            before.rounds + usize::from(succeeded_between)
         });
         let failing = Failing { rounds, last_attempt: self.attempts, last_email: id.to_owned() };
         self.failing.insert(to.to_owned(), failing);
+
+        // The failure is the recipient's own if other emails were accepted between their failures.
         let streak = &mut self.streak;
         insert_bounded(&mut streak.recipients, to);
         let is_everybody = blames_account || streak.recipients.len() >= OUTAGE_RECIPIENTS;
@@ -108,9 +117,12 @@ impl MailHealth {
         if rounds >= needed_rounds && streak.outage.is_none() {
             return true;
         }
+
         streak.failures += 1;
         insert_bounded(&mut streak.emails, id);
         streak.begin_probes();
+
+        // Decide whether the failures in a row amount to an outage.
         let may_work = self.is_rarely_used || success.is_some_and(|(_, at)| at.elapsed() < RECENT);
         if is_everybody
             || streak.emails.len() >= OUTAGE_FAILURES
@@ -122,6 +134,7 @@ impl MailHealth {
             };
             streak.outage = Some(OutageReason { cause, code });
         }
+
         false
     }
 
@@ -173,7 +186,7 @@ impl MailHealth {
     /// The email with the lowest rank is the best probe. Recipients take turns, and so do the emails of each, so that a bad one
     /// cannot hide the end of an outage.
     pub(super) fn probe_rank(&self, id: &str, to: &str) -> (u64, bool) {
-        let rank = |it: &Failing| (it.last_attempt, id <= it.last_email.as_str());
+        let rank = |failing: &Failing| (failing.last_attempt, id <= failing.last_email.as_str());
         self.failing.get(to).map(rank).unwrap_or_default()
     }
 }

@@ -69,7 +69,7 @@ const FULL_WAIT: Duration = Duration::from_secs(30);
 /// How often the log repeats that an outage lasts.
 const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 
-/// The trouble of an email that has not had its turn, or no reply yet.
+/// The failure that is recorded for an email that has not had its turn, or no reply yet.
 const UNSENT: MailFailure = MailFailure::Postponed { code: NO_REPLY };
 
 pub struct Mailer {
@@ -125,6 +125,37 @@ struct Tried {
     is_conclusive: bool,
 }
 
+/// The results of a batch so far.
+#[derive(Default)]
+struct BatchProgress {
+    /// The free places on the waiting list.
+    room: u16,
+    /// How many emails were attempted.
+    sent: usize,
+    /// The emails that were not sent, to be proposed with the cursor.
+    failed: Vec<SendAttempt>,
+    /// How many of those will not be retried.
+    given_up: usize,
+    /// The threads that have a newer email, with its id if that waits too.
+    threads: Vec<(Thread, Option<EmailId>)>,
+    /// The email at which the batch stopped early. The cursor must not pass it.
+    stopped_at: Option<EmailId>,
+}
+
+/// An email of a batch that was not sent.
+struct Unsent {
+    attempt: SendAttempt,
+    /// Whether it may be given up if the waiting list is full.
+    may_give_up: bool,
+}
+
+impl Unsent {
+    /// An email that has not failed, and waits for its turn or for a reply.
+    fn waiting(email: EmailId) -> Self {
+        Self { attempt: failed_attempt(email, UNSENT, 0), may_give_up: false }
+    }
+}
+
 impl Term {
     fn new() -> Self {
         let now = Instant::now();
@@ -161,13 +192,15 @@ impl Term {
     /// account with more than a sixteenth floods, and must leave half of them to the emails of others. All rate limits
     /// together must leave an eighth.
     fn may_wait(&mut self, email: &Delivery, room: u16, limit: u16) -> bool {
-        if Thread::of(&email.event.kind).is_some_and(|it| self.waiting.contains_key(&it)) {
+        if Thread::of(&email.event.kind).is_some_and(|thread| self.waiting.contains_key(&thread)) {
             return true;
         }
+
         let count = self.throttled.entry(cause_of(&email.event)).or_default();
         *count += 1;
         let is_flood = *count > usize::from(limit / 16);
-        room > limit / if is_flood { 2 } else { 8 }
+        let reserved = if is_flood { limit / 2 } else { limit / 8 };
+        room > reserved
     }
 
     fn extend_streak(&mut self, email: &Delivery) {
@@ -178,7 +211,8 @@ impl Term {
 
     /// One recipient has one attempt at a time, so that their emails keep their order and cannot take every connection.
     fn has_connection_for(&self, to: &Recipient) -> bool {
-        self.slow.len() < SLOW_MAX && self.slow.iter().all(|it| it.email.to.address != to.address)
+        self.slow.len() < SLOW_MAX
+            && self.slow.iter().all(|sending| sending.email.to.address != to.address)
     }
 }
 
@@ -188,6 +222,7 @@ impl Mailer {
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();
         let mut term = None::<Term>;
+
         while !*stop.borrow() {
             let mut wait = POLL;
             if self.service.replica().leads() {
@@ -196,12 +231,13 @@ impl Mailer {
                     match Box::pin(self.turn(term)).await {
                         Ok(Some(emails)) => wait = self.pace(emails),
                         Ok(None) => {
-                            let woken = tokio::select! {
+                            // Nothing is due: sleep until more is applied, or until the next poll.
+                            let goes_on = tokio::select! {
                                 changed = applied.changed() => changed.is_ok(),
                                 stopped = stop.changed() => stopped.is_ok(),
                                 () = tokio::time::sleep(POLL) => true,
                             };
-                            if !woken {
+                            if !goes_on {
                                 return;
                             }
                             wait = PAUSE;
@@ -213,12 +249,14 @@ impl Mailer {
             } else if let Some(term) = term.take() {
                 self.end(term).await;
             }
+
             tokio::select! {
                 () = tokio::time::sleep(wait) => {}
                 // The sender of the stop signal was dropped.
                 stopped = stop.changed() => if stopped.is_err() { return },
             }
         }
+
         if let Some(term) = term {
             self.end(term).await;
         }
@@ -228,9 +266,12 @@ impl Mailer {
     async fn end(&self, mut term: Term) {
         self.service.set_local_mail_outage(None);
         let deadline = Instant::now() + BATCH_TIME;
-        while Instant::now() < deadline && term.slow.iter().any(|it| !it.task.is_finished()) {
+        while Instant::now() < deadline
+            && term.slow.iter().any(|sending| !sending.task.is_finished())
+        {
             tokio::time::sleep(PAUSE).await;
         }
+
         if let Err(failure) = self.settle_slow(&mut term).await {
             tracing::debug!(?failure, "cannot record the last emails");
         }
@@ -242,101 +283,52 @@ impl Mailer {
         PAUSE.max(Duration::from_secs(1) * emails / self.emails_per_second.max(1))
     }
 
-    /// Returns how many emails were attempted, or `None` if there is nothing to do for now.
+    /// One pass of the mailer. Returns how many emails were attempted, or `None` if there is nothing to do for now.
     async fn turn(&self, term: &mut Term) -> Result<Option<usize>, Failure> {
         // The read must include the decisions of earlier leaders. A proposal that was just applied has seen to that.
         if !term.is_making_way {
             let deadline = self.service.read_deadline();
             self.service.replica().read_barrier(deadline).await?;
         }
+
         let limit = max_failed_emails(self.service.replica().format());
+
+        // A list that is over half full may have stopped the cursor, under this leader or an
+        // earlier one.
         term.is_catching_up |= self.service.mail_outbox()?.waiting > limit / 2;
+
         self.settle_slow(term).await?;
         let retried =
             if std::mem::take(&mut term.is_making_way) { 0 } else { self.retry(term).await? };
         let (sent, more) = self.send_new(term, limit).await?;
         self.report_outage(term).await?;
+
         Ok((retried + sent > 0 || more).then_some(retried + sent))
     }
 
     /// Sends a batch after the cursor. Returns how many emails were attempted, and whether more may be due.
     async fn send_new(&self, term: &mut Term, limit: u16) -> Result<(usize, bool), Failure> {
         let waiting = self.service.mail_outbox()?.waiting;
-        let mut room = limit.saturating_sub(waiting);
+        let room = limit.saturating_sub(waiting);
         if room == 0 && Instant::now() < term.blocked_until {
             return self.send_ahead(term).await;
         }
+
+        // Reset this leader's notes on the waiting list once they are stale or have grown too large.
         if waiting == 0 || term.waiting.len() > 2 * usize::from(limit) {
             term.waiting.clear();
         }
         if waiting < limit / 32 {
             term.throttled.clear();
         }
+
         let batch =
             self.service.mail_batch(&mut term.backlog, term.looked, term.is_catching_up).await?;
-        let began = Instant::now();
-        let mut sent = 0;
-        let mut failed = Vec::new();
-        let mut to = batch.to;
-        let mut more = batch.more && !batch.is_held;
-        let mut given_up = 0;
-        let mut threads = Vec::new();
-        for email in batch.new {
-            let id = email.id;
-            let thread = Thread::of(&email.event.kind);
-            if began.elapsed() > BATCH_TIME || sent == BATCH_EMAILS {
-                (to, more) = (id.number(), true);
-                break;
-            }
-            if term.sent_ahead.remove(&id) {
-                sent += 1;
-                continue;
-            }
-            // An old backlog goes through the list. That keeps the list full, by which a new leader knows to send old emails.
-            let is_backlog = term.is_catching_up
-                && room > 0
-                && email.event.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
-            // Where there is little room to wait, an email is sent rather than merged.
-            let throttled = self.throttled(&email).filter(|it| !it.only_merges || room > limit / 8);
-            // With each failure comes whether the email may be given up if the list is full.
-            let (attempt, may_give_up) = if let Some(Throttled { wait_ms, .. }) = throttled {
-                let trouble = if term.may_wait(&email, room, limit) {
-                    UNSENT
-                } else {
-                    MailFailure::Refused { code: NO_REPLY }
-                };
-                (failed_attempt(id, trouble, wait_ms), true)
-            } else if is_backlog
-                || term.health.is_unavailable()
-                || !term.has_connection_for(&email.to)
-                || (room > limit / 4 && term.has_had_turn(&email))
-            {
-                (failed_attempt(id, UNSENT, 0), false)
-            } else {
-                sent += 1;
-                term.extend_streak(&email);
-                match self.send(term, email, room > 0).await {
-                    Some(Tried { result: Ok(()), .. }) => {
-                        threads.extend(thread.map(|it| (it, None)));
-                        continue;
-                    }
-                    Some(tried) => (self.attempt(id, tried.result, 0), tried.is_conclusive),
-                    None => (failed_attempt(id, UNSENT, 0), false),
-                }
-            };
-            if room == 0 && !may_give_up {
-                (to, more) = (id.number(), true);
-                term.blocked_until = Instant::now() + FULL_WAIT;
-                break;
-            }
-            if room == 0 || attempt.trouble.is_some_and(MailFailure::is_final) {
-                given_up += 1;
-            } else {
-                room -= 1;
-                threads.extend(thread.map(|it| (it, Some(id))));
-            }
-            failed.push(attempt);
-        }
+        let BatchProgress { sent, failed, given_up, threads, stopped_at, .. } =
+            self.send_batch(term, batch.new, room, limit).await;
+        let to = stopped_at.map_or(batch.to, EmailId::number);
+        let more = stopped_at.is_some() || (batch.more && !batch.is_held);
+
         if given_up > 0 {
             warn_of_giving_up(given_up);
         }
@@ -346,8 +338,11 @@ impl Mailer {
                 "skipped emails about events that are more than 48 hours old"
             );
         }
+
         term.is_making_way =
             more && sent == 0 && failed.len() > given_up && !term.health.is_unavailable();
+
+        // A batch without any email is proposed only once the cursor has fallen far behind.
         let passed = index_of(to).saturating_sub(index_of(batch.from));
         if (sent > 0 && to > batch.from) || !failed.is_empty() || passed >= QUIET_RECORDS {
             let cursor = self.service.advance_mail(&context(), batch.from, to, failed).await?;
@@ -358,10 +353,108 @@ impl Mailer {
                 return Ok((sent, true));
             }
         }
+
         term.looked = to;
         term.is_catching_up &= more || batch.is_held;
         self.drop_overtaken(term, threads).await?;
         Ok((sent, more))
+    }
+
+    /// Sends each email or sets it aside, in order, until the batch is over its limits or the waiting list is full. The list has
+    /// `room` of `limit` places left.
+    async fn send_batch(
+        &self,
+        term: &mut Term,
+        emails: Vec<Delivery>,
+        room: u16,
+        limit: u16,
+    ) -> BatchProgress {
+        let began = Instant::now();
+        let mut progress = BatchProgress { room, ..BatchProgress::default() };
+
+        for email in emails {
+            let id = email.id;
+            let thread = Thread::of(&email.event.kind);
+            if began.elapsed() > BATCH_TIME || progress.sent == BATCH_EMAILS {
+                progress.stopped_at = Some(id);
+                break;
+            }
+            if term.sent_ahead.remove(&id) {
+                progress.sent += 1;
+                continue;
+            }
+
+            let unsent = if let Some(unsent) = self.set_aside(term, &email, progress.room, limit) {
+                unsent
+            } else {
+                progress.sent += 1;
+                term.extend_streak(&email);
+                // A slow attempt can continue in the background only if the list has a place for it.
+                match self.send(term, email, progress.room > 0).await {
+                    Some(Tried { result: Ok(()), .. }) => {
+                        progress.threads.extend(thread.map(|thread| (thread, None)));
+                        continue;
+                    }
+                    Some(tried) => Unsent {
+                        attempt: self.attempt(id, tried.result, 0),
+                        may_give_up: tried.is_conclusive,
+                    },
+                    None => Unsent::waiting(id),
+                }
+            };
+
+            // An email that can neither wait nor be given up stops the cursor.
+            if progress.room == 0 && !unsent.may_give_up {
+                progress.stopped_at = Some(id);
+                term.blocked_until = Instant::now() + FULL_WAIT;
+                break;
+            }
+
+            if progress.room == 0 || unsent.attempt.trouble.is_some_and(MailFailure::is_final) {
+                progress.given_up += 1;
+            } else {
+                progress.room -= 1;
+                progress.threads.extend(thread.map(|thread| (thread, Some(id))));
+            }
+            progress.failed.push(unsent.attempt);
+        }
+
+        progress
+    }
+
+    /// Decides whether a new email is recorded without an attempt; `None` if it is to be sent now.
+    fn set_aside(
+        &self,
+        term: &mut Term,
+        email: &Delivery,
+        room: u16,
+        limit: u16,
+    ) -> Option<Unsent> {
+        // An old backlog goes through the list. That keeps the list full, by which a new leader knows to send old emails.
+        let is_backlog = term.is_catching_up
+            && room > 0
+            && email.event.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
+
+        // Where there is little room to wait, an email is sent rather than merged.
+        if let Some(Throttled { wait_ms, only_merges }) = self.throttled(email)
+            && (!only_merges || room > limit / 8)
+        {
+            let trouble = if term.may_wait(email, room, limit) {
+                UNSENT
+            } else {
+                MailFailure::Refused { code: NO_REPLY }
+            };
+            return Some(Unsent {
+                attempt: failed_attempt(email.id, trouble, wait_ms),
+                may_give_up: true,
+            });
+        }
+
+        let must_wait = is_backlog
+            || term.health.is_unavailable()
+            || !term.has_connection_for(&email.to)
+            || (room > limit / 4 && term.has_had_turn(email));
+        must_wait.then(|| Unsent::waiting(email.id))
     }
 
     /// Takes the earlier emails of these threads off the waiting list. With each comes its new email, if that waits too.
@@ -376,12 +469,13 @@ impl Mailer {
                 Some(email) => term.waiting.insert(thread, email),
                 None => term.waiting.remove(&thread),
             };
-            if let Some(email) = earlier.filter(|it| Some(*it) != waiting)
+            if let Some(email) = earlier.filter(|earlier| Some(*earlier) != waiting)
                 && self.service.failed_email(email)?.is_some()
             {
                 settled.push(self.attempt(email, Ok(()), 0));
             }
         }
+
         self.service.settle_emails(&context(), settled).await
     }
 
@@ -395,6 +489,7 @@ impl Mailer {
         if term.health.is_unavailable() {
             return Ok((0, false));
         }
+
         let batch = self.service.mail_batch(&mut term.backlog, term.looked_ahead, true).await?;
         let other = batch.new.into_iter().find(|email| {
             !term.health.is_failing(email.to.address.as_str())
@@ -405,9 +500,11 @@ impl Mailer {
             term.looked_ahead = batch.to;
             return Ok((0, batch.more && !batch.is_held));
         };
+
         let id = email.id;
         term.looked_ahead = id.number() + 1;
         if let Some(Tried { result: Ok(()), .. }) = self.send(term, email, false).await {
+            // The server accepts email, so the one at the cursor is worth another attempt at once.
             term.sent_ahead.insert(id);
             term.blocked_until = Instant::now();
         }
@@ -416,14 +513,16 @@ impl Mailer {
 
     /// Retries a batch of the failed emails that are due. Returns how many were attempted.
     async fn retry(&self, term: &mut Term) -> Result<usize, Failure> {
-        let mut is_probe = false;
+        // While retries go one at a time, each scan chooses the next probe anew.
         if term.health.next_probe().is_some() {
             term.retries.clear();
         }
+        let mut is_probe = false;
         if term.retries.is_empty() && term.next_retry_scan <= Instant::now() {
             term.next_retry_scan = Instant::now() + POLL;
             is_probe = self.scan_retries(term)?;
         }
+
         let began = Instant::now();
         let mut sent = 0;
         let mut settled = Vec::new();
@@ -431,18 +530,22 @@ impl Mailer {
             let Some(Retry { id, .. }) = term.retries.pop_front() else {
                 break;
             };
+
             // An administrator may have discarded it since the scan.
             let Some((failed, email)) = self.service.retried_email(id)? else {
                 continue;
             };
             let Some(email) = email else {
+                // It is no longer needed, and is recorded as if it had been sent.
                 settled.push(self.attempt(id, Ok(()), failed.attempts));
                 continue;
             };
+
             let is_limited = self.throttled(&email).is_some();
             if is_limited || !term.has_connection_for(&email.to) {
                 continue;
             }
+
             if is_probe {
                 term.health.start_probe();
             }
@@ -454,6 +557,7 @@ impl Mailer {
                 break;
             }
         }
+
         self.service.settle_emails(&context(), settled).await?;
         Ok(sent)
     }
@@ -469,28 +573,32 @@ impl Mailer {
                 term.has_connection_for(&email.to) && self.throttled(email).is_none()
             })
         });
+
         if next_probe.is_some() {
+            // Emails that are no longer needed come first, then the best probe.
             due.sort_by_cached_key(|retry| {
-                let to = retry.email.as_ref().map(|it| it.to.address.as_str());
+                let to = retry.email.as_ref().map(|email| email.to.address.as_str());
                 to.map(|to| term.health.probe_rank(&retry.id.to_string(), to))
             });
         } else {
             // Accounts take turns, and the next scan lets in those whose emails have come to wait since.
             let mut turns = BTreeMap::<_, usize>::new();
             due.sort_by_cached_key(|retry| {
-                let cause = retry.email.as_ref().map(|it| cause_of(&it.event));
-                *turns.entry(cause).and_modify(|it| *it += 1).or_default()
+                let cause = retry.email.as_ref().map(|email| cause_of(&email.event));
+                *turns.entry(cause).and_modify(|turn| *turn += 1).or_default()
             });
             let per_second = usize::try_from(self.emails_per_second).unwrap_or(usize::MAX);
             due.truncate(per_second.saturating_mul(2).max(BATCH_EMAILS));
         }
+
         term.retries = due.into();
         Ok(next_probe.is_some() && !is_early)
     }
 
     /// Records the slow attempts that have ended.
     async fn settle_slow(&self, term: &mut Term) -> Result<(), Failure> {
-        let ended: Vec<_> = term.slow.extract_if(.., |it| it.task.is_finished()).collect();
+        let ended: Vec<_> =
+            term.slow.extract_if(.., |sending| sending.task.is_finished()).collect();
         let mut settled = Vec::new();
         for mut sending in ended {
             let result = sending.result().await;
@@ -499,9 +607,11 @@ impl Mailer {
                 settled.extend(self.settlement(&failed, &tried));
             }
         }
-        for sending in term.slow.iter().filter(|it| it.began.elapsed() > SILENCE) {
+
+        for sending in term.slow.iter().filter(|sending| sending.began.elapsed() > SILENCE) {
             term.health.note_silence(sending.began);
         }
+
         self.service.settle_emails(&context(), settled).await
     }
 
@@ -512,15 +622,21 @@ impl Mailer {
         let is_last = failed.attempts + 1 >= MAX_ATTEMPTS;
         let code = attempt.trouble.and_then(MailFailure::code);
         let is_first_reply = failed.trouble.code().is_none() && code.is_some();
+
         // Probing with an email that may have arrived would send copy after copy.
         if tried.is_conclusive || tried.result == Err(SendError::Unconfirmed) {
-            if attempt.trouble.is_some_and(|it| is_last || it.is_final()) {
+            if attempt.trouble.is_some_and(|trouble| is_last || trouble.is_final()) {
                 warn_of_giving_up(1);
             }
             return Some(attempt);
         }
-        let still_due = SendAttempt { retry_in_ms: 0, ..attempt };
-        (failed.attempts == 0 || (is_first_reply && !is_last)).then_some(still_due)
+
+        // An inconclusive failure is still recorded if it is the first, or brings the first reply code.
+        if failed.attempts == 0 || (is_first_reply && !is_last) {
+            Some(SendAttempt { retry_in_ms: 0, ..attempt })
+        } else {
+            None
+        }
     }
 
     /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is returned.
@@ -529,16 +645,18 @@ impl Mailer {
             Content::Booking | Content::Link(_) => &self.transport,
             Content::Invitation => &self.token_transport,
         });
+
         let service = Arc::clone(&self.service);
         let origin = self.origin.clone();
-        let due = email.clone();
+        let delivery = email.clone();
         let attempt = async move {
-            let rendered = Box::pin(due.render(&service, &origin)).await;
+            let rendered = Box::pin(delivery.render(&service, &origin)).await;
             match rendered.map_err(|_| SendError::Rejected(UNSENT))? {
                 Some(rendered) => transport.send(&rendered).await,
                 None => Ok(()),
             }
         };
+
         let mut sending = Sending { email, began: Instant::now(), task: tokio::spawn(attempt) };
         let result = if may_detach {
             timeout(BATCH_TIME, sending.result()).await
@@ -549,9 +667,12 @@ impl Mailer {
             term.slow.push(sending);
             return None;
         };
+
         Some(self.note(term, &sending.email, result))
     }
 
+    /// Logs the result of an attempt, and counts it towards the rate limits and the detection of
+    /// outages.
     fn note(&self, term: &mut Term, email: &Delivery, result: Result<(), SendError>) -> Tried {
         let id = email.id;
         let user = email.to.user;
@@ -563,6 +684,7 @@ impl Mailer {
             }
             Err(error) => tracing::info!(email = %id, %user, %error, "cannot send an email"),
         }
+
         Tried {
             is_conclusive: term.health.note(&id.to_string(), email.to.address.as_str(), result),
             result,
@@ -587,6 +709,7 @@ impl Mailer {
         }
         let reason = term.health.outage();
         self.service.set_local_mail_outage(reason);
+
         match (reason, term.warned_at) {
             (Some(reason), at) if at.is_none_or(|at| at.elapsed() > WARNING_INTERVAL) => {
                 let cause = reason.cause.name();
@@ -606,6 +729,7 @@ impl Mailer {
             }
             _ => {}
         }
+
         // A new leader keeps its predecessor's report until it knows better.
         let knows = reason.is_some() || term.health.has_succeeded() || outbox.waiting == 0;
         if knows && reason != outbox.outage.map(|outage| outage.reason) {

@@ -1,7 +1,7 @@
 //! The email outbox: its state, the proposals of the [`Mailer`](super::mailer::Mailer), and administrators' actions on failed emails.
 
 use mesto_booking::{
-    Actor, Command, Instant,
+    Actor, Instant,
     format::Since,
     gate,
     ids::EmailId,
@@ -97,15 +97,15 @@ impl Service {
         reason: Option<OutageReason>,
     ) -> Result<(), Failure> {
         if self.is_enabled(gate::HAS_LARGE_OUTBOX) {
-            let since = Since;
-            self.propose_mail(context, MailCommand::ReportOutage { reason, since }).await?;
+            self.propose_mail(context, MailCommand::ReportOutage { reason, since: Since }).await?;
         }
         Ok(())
     }
 
+    /// Sets or clears the outage that this node's mailer sees. One that lasts keeps its start.
     pub(super) fn set_local_mail_outage(&self, reason: Option<OutageReason>) {
         let mut outage = self.mail_outage.lock();
-        let since = outage.map_or_else(|| Instant::from_ms(self.now_ms()), |it| it.since);
+        let since = outage.map_or_else(|| Instant::from_ms(self.now_ms()), |current| current.since);
         *outage = reason.map(|reason| Outage { since, reason });
     }
 
@@ -115,11 +115,10 @@ impl Service {
         let outbox = query::mail_outbox(view.store);
         let queue = self.mail_queue.status();
         let of_bookings = outbox.outage.or(*self.mail_outage.lock());
-        MailStatus {
-            outage: of_bookings.filter(|_| outbox.waiting > 0).or(queue.outage),
-            outbox,
-            queue,
-        }
+
+        // An outage of booking emails counts only while some of them wait.
+        let outage = if outbox.waiting > 0 { of_bookings.or(queue.outage) } else { queue.outage };
+        MailStatus { outbox, queue, outage }
     }
 
     /// The state of the outbox, with a page of failed emails.
@@ -166,8 +165,7 @@ impl Service {
         } else {
             MailCommand::DropEmail { email }
         };
-        let command: Command = command.into();
-        let proposed = self.propose(admin.actor(), write, command).await?;
+        let proposed = self.propose(admin.actor(), write, command.into()).await?;
         Ok(proposed.index)
     }
 
@@ -208,6 +206,7 @@ impl Service {
             (query::preferences(view.store, caller.user), query::settings(view.store).language)
         });
         let (mut preferences, usual) = read?.value;
+
         if preferences.language.is_none() && language != usual {
             preferences.language = Some(language);
             self.set_preferences(caller, write, preferences).await?;
@@ -226,6 +225,7 @@ pub(super) fn retry_in_ms(error: SendError, attempts: u16, chance: u8) -> u64 {
         // The mailer's probes set the pace.
         SendError::Unavailable(_) => 0,
     };
+
     let wait_ms = wait_ms + wait_ms / 4 * u64::from(chance) / 255;
     wait_ms.min(mesto_booking::mail::MAX_RETRY_MS)
 }

@@ -4,7 +4,6 @@
 //! of the node that served the request, and no request waits for a transport. An email is retried until its token expires. Attempts
 //! run side by side, so that one failing or slow email holds up no other.
 
-use super::EmailKind;
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::{
@@ -20,7 +19,7 @@ use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::{sync::Notify, time::Instant};
 
-use super::{Email, SendError, TokenEmail, Transport, health::MailHealth};
+use super::{Email, EmailKind, SendError, TokenEmail, Transport, health::MailHealth};
 
 /// The wait after the first attempt; each next wait is twice as long.
 const FIRST_WAIT: Duration = Duration::from_secs(2);
@@ -115,6 +114,7 @@ impl MailQueue {
             EmailKind::RoomRequest if !self.is_off() => (self.requests.lock(), REQUESTS_MAX),
             _ => (self.emails.lock(), self.capacity()),
         };
+
         if emails.len() >= capacity {
             return Err(QueueFull);
         }
@@ -149,66 +149,99 @@ impl MailQueue {
         let mut sending = FuturesUnordered::new();
         // When each attempt in progress began, and when its email was requested.
         let mut began = BTreeMap::<String, (Instant, mesto_booking::Instant)>::new();
+
         loop {
+            // Start attempts until the connections are used up.
             let now = Instant::now();
             while sending.len() < CONNECTIONS_MAX {
                 // In an outage the queue fills and refuses requests, which is better than pushing out an email.
                 let is_full =
                     health.outage().is_some() && retries.len() + sending.len() >= RETRIES_MAX;
+                let url = public_url();
+
                 // A new email goes before any retry.
-                let url = public_url().filter(|_| !is_full);
-                let next = url
-                    .and_then(|url| Some(Pending::new(&self.take()?, &url)))
-                    .or_else(|| retries.remove(retries.iter().position(|it| it.retry_at <= now)?));
-                let Some(pending) = next else { break };
+                let pending = if !is_full
+                    && let Some(url) = url
+                    && let Some(email) = self.take()
+                {
+                    Pending::new(&email, &url)
+                } else if let Some(retry) = take_due(&mut retries, now) {
+                    retry
+                } else {
+                    break;
+                };
+
                 let transport = &transport;
                 began.insert(pending.email.id.clone(), (now, pending.email.at));
                 sending.push(async move { (transport.send(&pending.email).await, pending) });
             }
+
+            // Publish the state of the queue.
             for (at, _) in began.values().filter(|(at, _)| at.elapsed() > SILENCE) {
                 health.note_silence(*at);
             }
+
             let waiting = retries.len() + sending.len();
             if waiting == 0 {
                 health.end_streak();
             }
-            let requested = retries.iter().map(|it| it.email.at);
+
+            let requested = retries.iter().map(|pending| pending.email.at);
             let oldest = requested.chain(began.values().map(|(_, at)| *at)).min();
             self.publish(waiting, &health, oldest);
+
+            // Wait for an attempt to end, or for a new email. While emails wait, also wake up to
+            // look for due retries.
             let is_idle =
                 waiting == 0 && self.emails.lock().is_empty() && self.requests.lock().is_empty();
-            let (result, mut pending) = tokio::select! {
+            let (result, pending) = tokio::select! {
                 Some(ended) = sending.next() => ended,
                 () = self.pushed.notified() => continue,
                 () = tokio::time::sleep(FIRST_WAIT / 4), if !is_idle => continue,
             };
+
             began.remove(&pending.email.id);
             let is_conclusive = health.note(&pending.email.id, &pending.email.to, result);
-            let Err(error) = result else { continue };
-            pending.retry_at = Instant::now() + pending.wait;
-            let longest = if is_conclusive || error == SendError::Unconfirmed {
-                WAIT_MAX
-            } else {
-                OUTAGE_WAIT_MAX
-            };
-            pending.wait = longest.min(pending.wait * 2);
-            if error.trouble().is_final() {
-                self.give_up(error, "it was refused");
-            } else if pending.is_request && retries.len() >= REQUESTS_MAX {
-                self.give_up(error, "too many wait for a retry");
-            } else if pending.retry_at >= pending.expires_at {
-                self.give_up(error, "its link has expired");
-            } else {
-                tracing::info!(%error, "cannot send an email with a token");
-                retries.push_back(pending);
-                if retries.len() > RETRIES_MAX && health.outage().is_none() {
-                    retries.pop_front();
-                    self.give_up(error, "too many wait for a retry");
-                }
+            if let Err(error) = result {
+                self.retry_later(&mut retries, &health, pending, error, is_conclusive);
             }
         }
     }
 
+    /// Schedules the next attempt of an email that has failed, or gives it up.
+    fn retry_later(
+        &self,
+        retries: &mut VecDeque<Pending>,
+        health: &MailHealth,
+        mut pending: Pending,
+        error: SendError,
+        is_conclusive: bool,
+    ) {
+        let longest_wait = if is_conclusive || error == SendError::Unconfirmed {
+            WAIT_MAX
+        } else {
+            OUTAGE_WAIT_MAX
+        };
+        pending.retry_at = Instant::now() + pending.wait;
+        pending.wait = longest_wait.min(pending.wait * 2);
+
+        if error.trouble().is_final() {
+            self.give_up(error, "it was refused");
+        } else if pending.is_request && retries.len() >= REQUESTS_MAX {
+            self.give_up(error, "too many wait for a retry");
+        } else if pending.retry_at >= pending.expires_at {
+            self.give_up(error, "its link has expired");
+        } else {
+            tracing::info!(%error, "cannot send an email with a token");
+            retries.push_back(pending);
+            if retries.len() > RETRIES_MAX && health.outage().is_none() {
+                retries.pop_front();
+                self.give_up(error, "too many wait for a retry");
+            }
+        }
+    }
+
+    /// Updates the status, and logs the start of an outage. A new outage dates from `since`.
     fn publish(&self, waiting: usize, health: &MailHealth, since: Option<mesto_booking::Instant>) {
         let mut status = self.status.lock();
         if let (None, Some(reason)) = (status.outage, health.outage()) {
@@ -221,6 +254,7 @@ impl MailQueue {
                 "mail outage: password reset and verification emails wait"
             );
         }
+
         let since = status.outage.map(|outage| outage.since).or(since);
         status.waiting = waiting;
         status.outage = health.outage().zip(since).map(|(reason, since)| Outage { since, reason });
@@ -230,6 +264,12 @@ impl MailQueue {
         tracing::warn!(%error, why, "gave up on a password reset or verification email");
         self.status.lock().failed += 1;
     }
+}
+
+/// Removes the first retry that is due.
+fn take_due(retries: &mut VecDeque<Pending>, now: Instant) -> Option<Pending> {
+    let position = retries.iter().position(|pending| pending.retry_at <= now)?;
+    retries.remove(position)
 }
 
 impl Pending {

@@ -35,6 +35,7 @@ impl Throttle {
         let limiter =
             |limit| RateLimiter::new(limit, limits.failed_sign_ins_window_ms, entries_max);
         let unverified = limits.emails_unverified;
+
         Self {
             by_thread: RateLimiter::new(THREAD_EMAILS, THREAD_WINDOW_MS, entries_max),
             to_unverified: limiter(unverified),
@@ -48,13 +49,14 @@ impl Throttle {
         }
     }
 
+    /// `None` if the email may go now.
     pub(super) fn check(&self, email: &Delivery, now_ms: u64) -> Option<Throttled> {
         let mut throttled = None;
         for (limiter, key) in self.counters(email) {
             if let Err(wait_s) = limiter.check(&key, now_ms) {
-                let it = throttled.get_or_insert(Throttled { wait_ms: 0, only_merges: true });
-                it.wait_ms = it.wait_ms.max(wait_s * 1_000);
-                it.only_merges &= std::ptr::eq(limiter, &raw const self.by_thread);
+                let so_far = throttled.get_or_insert(Throttled { wait_ms: 0, only_merges: true });
+                so_far.wait_ms = so_far.wait_ms.max(wait_s * 1_000);
+                so_far.only_merges &= std::ptr::eq(limiter, &raw const self.by_thread);
             }
         }
         throttled
@@ -66,10 +68,13 @@ impl Throttle {
         }
     }
 
+    /// The limits that apply to an email, each with the key that it counts under.
     fn counters(&self, email: &Delivery) -> impl Iterator<Item = (&RateLimiter, String)> {
         let to = &email.to;
         let mailbox = email.to.address.mailbox();
-        let thread = Thread::of(&email.event.kind).map(|it| (&self.by_thread, format!("{it:?}")));
+
+        let thread =
+            Thread::of(&email.event.kind).map(|thread| (&self.by_thread, format!("{thread:?}")));
         let between = email.from.map(|from| {
             let limiter = if from.is_verified && to.is_verified {
                 &self.between_verified
@@ -78,9 +83,12 @@ impl Throttle {
             };
             (limiter, format!("{} {mailbox}", from.user))
         });
-        let daily = between.as_ref().filter(|_| !to.has_account);
-        let daily = daily.map(|(_, key)| (&self.to_outsider, key.clone()));
+        let daily = match &between {
+            Some((_, key)) if !to.has_account => Some((&self.to_outsider, key.clone())),
+            _ => None,
+        };
         let unverified = (!to.is_verified).then_some((&self.to_unverified, mailbox));
+
         [thread, between, daily, unverified].into_iter().flatten()
     }
 }
