@@ -84,7 +84,8 @@ impl TokenEmail {
             EmailKind::RoomRequest => ("room-request", with_token("/requests/confirm")),
             EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
         };
-        let about = self.about.as_ref().map(|it| format!("\n\n{it}")).unwrap_or_default();
+
+        let about = self.about.as_ref().map(|about| format!("\n\n{about}")).unwrap_or_default();
         self.render_link(id, public_url, &path, &[("about", &about)])
     }
 
@@ -93,7 +94,7 @@ impl TokenEmail {
         self.render_link("invitation-sso", public_url, "/sign-in", &[])
     }
 
-    /// `more` has the variables of the text beside `link` and `brand`.
+    /// Renders the Fluent message `id` with a link to `path`. `more` has the variables of the text beside `link` and `brand`.
     pub(super) fn render_link(
         &self,
         id: &str,
@@ -103,21 +104,25 @@ impl TokenEmail {
     ) -> Email {
         let texts = Texts::of(self.language);
         let link = format!("{}{path}", public_url.trim_end_matches('/'));
+
         let brand = || ("brand", self.brand.name().into());
         let more = || more.iter().map(|(name, value)| (*name, (*value).into()));
         let mut text =
             texts.format(id, more().chain([("link", link.as_str().into()), brand()])) + "\n";
         let mut subject = texts.format(&format!("{id}-subject"), more().chain([brand()]));
+
         if matches!(self.purpose, EmailKind::Invitation | EmailKind::Registration) {
             text = format!(
                 "{}\n\n{text}",
                 texts.greeting(self.name.as_ref().map(DisplayName::as_str))
             );
-            // The invited do not know the product's name, so the message has none; they do know this one.
+            // The subject leaves out the product's name, which an invited person does not know. They do know the brand's.
             if let Some(name) = &self.brand.branding.name {
                 subject = format!("{name}: {subject}");
             }
         }
+
+        // The link is a paragraph of its own in the text, and becomes a button in the HTML.
         let body = html! {
             @for paragraph in text.trim_end().split("\n\n") {
                 @if paragraph == link {
@@ -128,6 +133,7 @@ impl TokenEmail {
                 }
             }
         };
+
         Email {
             id: format!("{}@mesto", self.message_id),
             to: self.to.to_string(),

@@ -62,28 +62,36 @@ impl EventRecipient<'_> {
         UserText::new(text, has_proven_authors(self.view, booking)).quote(takes_any_text)
     }
 
+    /// A booking with the details and the calendar event that this recipient may see.
     pub(super) fn date(&self, booking: &Booking, attendee: Option<Attendee>) -> Date {
         let reader = match &attendee {
-            Some(it) if it.state == Attendance::Removed => DetailsReader::Outsider,
+            Some(attendee) if attendee.state == Attendance::Removed => DetailsReader::Outsider,
             Some(_) => DetailsReader::Invitee { is_verified: self.is_verified },
             None if self.addressee == Addressee::Guest => DetailsReader::Guest,
             None => Actor::Member(self.user).into(),
         };
         let details = self.view.details(booking, reader);
-        let title = details.title.clone().and_then(|it| self.quote(booking, it));
-        let description = details.description.clone().and_then(|it| self.quote(booking, it));
+
+        let title = details.title.clone().and_then(|text| self.quote(booking, text));
+        let description = details.description.clone().and_then(|text| self.quote(booking, text));
+
         // A guest's address may be anybody's, so a guest gets no text that the host chose.
-        let guest = details.guest.as_ref().filter(|_| self.addressee == Addressee::User);
-        let guest_name = guest.and_then(|it| self.quote(booking, it.person.name.clone()));
-        let owned = |it: &Quoted| it.as_str().to_owned();
-        let event = event_of(self.view, booking, title.iter().chain(&guest_name).map(owned));
-        let mut event =
-            event.described(description.iter().map(owned).chain(self.footnotes.clone()));
-        let has_accepted = attendee.as_ref().is_none_or(|it| it.accepted.is_some());
+        let guest_name = match &details.guest {
+            Some(guest) if self.addressee == Addressee::User => {
+                self.quote(booking, guest.person.name.clone())
+            }
+            _ => None,
+        };
+
+        let owned = |text: &Quoted| text.as_str().to_owned();
+        let mut event = event_of(self.view, booking, title.iter().chain(&guest_name).map(owned))
+            .described(description.iter().map(owned).chain(self.footnotes.clone()));
+        let has_accepted = attendee.as_ref().is_none_or(|attendee| attendee.accepted.is_some());
         event.parties = Some(ical::Parties { has_accepted, ..self.parties.clone() });
-        if attendee.as_ref().is_some_and(|it| !it.is_invited()) {
+        if attendee.as_ref().is_some_and(|attendee| !attendee.is_invited()) {
             event.status = ical::EventStatus::Cancelled;
         }
+
         Date { details, attendee, title, description, guest_name, event }
     }
 
@@ -91,16 +99,23 @@ impl EventRecipient<'_> {
     pub(super) fn dates_beside(&self, date: &Date) -> Vec<Date> {
         let store = self.view.store;
         let meeting = Meeting::of(&date.details.booking);
-        let listed =
-            date.attendee.as_ref().and_then(|it| Some((it.number, it.person.email.as_ref()?)));
+        let listed = date
+            .attendee
+            .as_ref()
+            .and_then(|attendee| Some((attendee.number, attendee.person.email.as_ref()?)));
+
         let mut dates: Vec<Date> = match listed {
             Some((number, address)) => {
                 let dates = query::dates_with(store, meeting, number, address).into_iter();
-                dates.map(|it| self.date(&it.booking, Some(it.attendee))).collect()
+                dates.map(|invited| self.date(&invited.booking, Some(invited.attendee))).collect()
             }
-            None => query::dates_of(store, meeting).iter().map(|it| self.date(it, None)).collect(),
+            None => query::dates_of(store, meeting)
+                .iter()
+                .map(|booking| self.date(booking, None))
+                .collect(),
         };
-        dates.sort_by_key(|it| it.event.interval);
+
+        dates.sort_by_key(|other| other.event.interval);
         dates
     }
 
@@ -118,12 +133,14 @@ impl EventRecipient<'_> {
             changed_at: date.event.changed_at.max(cause.at),
             ..date.event.clone()
         };
+
         if let Some((series, _)) =
             booking.recurring_event().and_then(|id| query::series(self.view.store, id))
         {
-            let on = dates.iter().filter(|it| it.is_on()).map(|it| it.event.clone());
+            let on = dates.iter().filter(|other| other.is_on()).map(|other| other.event.clone());
             return recurring_event(self.view, &series, on.collect(), current);
         }
+
         if booking.is_active() || is_removal(topic) {
             return vec![current];
         }
@@ -131,15 +148,16 @@ impl EventRecipient<'_> {
     }
 }
 
-/// Whether a booking's texts are by proven authors. Those are its user, and whoever made it for them.
+/// Whether a booking's texts are by proven authors. The authors are its user, and the account that made it.
 pub(super) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
     let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
-    let made = events.find(|it| it.kind.booking() == Some(booking.id));
+    let made = events.find(|event| event.kind.booking() == Some(booking.id));
     let maker = made.as_ref().and_then(cause_of);
     let authors = maker.into_iter().chain([booking.user]);
-    authors.filter_map(|it| query::user(view.store, it)).all(|it| is_proven(&it))
+    authors.filter_map(|id| query::user(view.store, id)).all(|author| is_proven(&author))
 }
 
+/// Whether an email on this topic tells that the booking is gone.
 pub(super) fn is_removal(topic: Topic) -> bool {
     matches!(topic, Topic::Cancelled | Topic::NoShow | Topic::HoldExpired)
 }
@@ -153,13 +171,22 @@ fn before_removal(
     current: ical::IcalEvent,
 ) -> Option<ical::IcalEvent> {
     let removal = query::events_of_entry(view.store, booking.index)
-        .filter(|it| it.kind.booking() == Some(booking.id))
-        .filter_map(|it| notification_of_any_age(view.store, &it, view.now))
-        .find(|it| is_removal(it.topic) && !matches!(it.addressee, Addressee::Attendee(_)))?;
+        .filter(|other| other.kind.booking() == Some(booking.id))
+        .filter_map(|other| notification_of_any_age(view.store, &other, view.now))
+        .find(|notification| {
+            is_removal(notification.topic)
+                && !matches!(notification.addressee, Addressee::Attendee(_))
+        })?;
+
     let is_unsent = removal.email.number() >= query::mail_outbox(view.store).cursor
-        || query::failed_email(view.store, removal.email).is_some_and(|it| it.retry_at.is_some());
-    let is_request = booking.approval.is_some_and(|it| it != Approval::Approved);
-    is_unsent.then(|| ical::IcalEvent {
+        || query::failed_email(view.store, removal.email)
+            .is_some_and(|failed| failed.retry_at.is_some());
+    let is_request = booking.approval.is_some_and(|approval| approval != Approval::Approved);
+    if !is_unsent {
+        return None;
+    }
+
+    Some(ical::IcalEvent {
         status: if is_request {
             ical::EventStatus::Tentative
         } else {

@@ -10,7 +10,7 @@ use crate::{
 
 /// The `Content-ID` of the logo. It is part of the email, because mail programs block remote images and may not reach the cluster.
 pub(super) const LOGO_ID: &str = "logo@mesto";
-/// The most that the logo is shown high, in pixels.
+/// The greatest height at which the logo is shown, in pixels.
 const LOGO_HEIGHT: u32 = 48;
 
 /// The colour of buttons, and of the text on them, where no accent is set.
@@ -43,6 +43,7 @@ impl Brand {
     /// A whole HTML part. Mail programs drop style sheets, and Outlook lays out only tables.
     pub(super) fn document(&self, language: &str, title: &str, body: &Markup) -> Markup {
         let (accent, _) = self.colours();
+
         html! {
             (DOCTYPE)
             html lang=(language) {
@@ -51,6 +52,7 @@ impl Brand {
                     meta name="viewport" content="width=device-width, initial-scale=1";
                     title { (title) }
                 }
+
                 body style="margin:0;padding:16px;background:#f4f5f1" {
                     table role="presentation" align="center" width="100%"
                         style="max-width:560px;background:#ffffff;border-radius:8px"
@@ -100,6 +102,7 @@ impl Brand {
         }
     }
 
+    /// The accent colour, and the colour of text on it.
     fn colours(&self) -> (String, String) {
         match self.branding.accent.map(Palette::light) {
             Some(palette) => (palette.accent.to_string(), palette.on_accent.to_string()),

@@ -14,6 +14,7 @@ mod address_guard;
 mod backlog;
 mod booking_email;
 mod booking_event;
+mod booking_rows;
 mod brand;
 mod due;
 mod file;
@@ -118,8 +119,7 @@ impl SendError {
     /// An outage without a reply of the server.
     #[must_use]
     pub fn unavailable(cause: OutageCause) -> Self {
-        let code = NO_REPLY;
-        Self::Unavailable(OutageReason { cause, code })
+        Self::Unavailable(OutageReason { cause, code: NO_REPLY })
     }
 
     /// The error as the outbox records it.

@@ -61,27 +61,30 @@ pub(super) enum Content {
 
 /// The email that an event calls for in this state.
 pub(super) fn plan(view: &ReadView<'_>, event: &Event) -> Option<Delivery> {
-    let (to, content) = if let Some(it) = notification_of_any_age(view.store, event, view.now) {
-        (Recipient::of(view, &it), Content::Booking)
-    } else if let Some((to, email)) = LinkEmail::of(view, event) {
-        (to, Content::Link(Box::new(email)))
-    } else {
-        let user = invitee(view.store, event)?;
-        let to = Recipient {
-            user: user.id,
-            address: user.email?,
-            has_account: true,
-            is_verified: false,
+    let (to, content) =
+        if let Some(notification) = notification_of_any_age(view.store, event, view.now) {
+            (Recipient::of(view, &notification), Content::Booking)
+        } else if let Some((to, email)) = LinkEmail::of(view, event) {
+            (to, Content::Link(Box::new(email)))
+        } else {
+            let user = invitee(view.store, event)?;
+            let to = Recipient {
+                user: user.id,
+                address: user.email?,
+                has_account: true,
+                is_verified: false,
+            };
+            (to, Content::Invitation)
         };
-        (to, Content::Invitation)
-    };
+
     let from = cause_of(event)
         .and_then(|user| query::user(view.store, user))
-        .filter(|it| it.email.as_ref() != Some(&to.address))
-        .map(|it| Initiator {
-            user: it.id,
-            is_verified: it.email_verified_at.is_some() || it.role != Role::Member,
+        .filter(|account| account.email.as_ref() != Some(&to.address))
+        .map(|account| Initiator {
+            user: account.id,
+            is_verified: account.email_verified_at.is_some() || account.role != Role::Member,
         });
+
     Some(Delivery {
         from,
         id: EmailId::assigned(event.index, event.ordinal),
@@ -96,13 +99,16 @@ impl Recipient {
         view: &ReadView<'_>,
         notification: &mesto_booking::mail::Notification,
     ) -> Self {
-        let account =
-            query::user(view.store, notification.user).filter(|_| notification.has_account);
+        let account = if notification.has_account {
+            query::user(view.store, notification.user)
+        } else {
+            None
+        };
         Self {
             user: notification.user,
             address: notification.address.clone(),
             has_account: notification.has_account,
-            is_verified: account.is_some_and(|it| it.email_verified_at.is_some()),
+            is_verified: account.is_some_and(|account| account.email_verified_at.is_some()),
         }
     }
 }
@@ -114,7 +120,7 @@ pub(crate) fn language_of(view: &ReadView<'_>, user: Option<UserId>) -> Language
 }
 
 impl Delivery {
-    /// `None` if the email is no longer needed.
+    /// Renders the email; `None` if the email is no longer needed.
     pub(super) async fn render(
         self,
         service: &Service,
@@ -124,13 +130,20 @@ impl Delivery {
         if let Content::Booking = self.content {
             let read =
                 service.read_local(|view| BookingEmail::of(view, &self.event, origin, &cluster));
-            return Ok(read?.value.map(|it| it.render(&service.brand())));
+            return Ok(read?.value.map(|email| email.render(&service.brand())));
         }
+
         let read = service.read_local(|view| {
             let account = query::user_by_email(view.store, &self.to.address);
-            (language_of(view, account.map(|it| it.id)), query::allows_passwords(view.store))
+            (
+                language_of(view, account.map(|account| account.id)),
+                query::allows_passwords(view.store),
+            )
         });
         let (language, has_passwords) = read?.value;
+
+        // The other emails share the frame of an email about an account. Only an invitation fills
+        // in its name and token.
         let mut content = TokenEmail {
             to: self.to.address,
             language,
@@ -142,21 +155,25 @@ impl Delivery {
             token: Secret::new(String::new()),
             brand: service.brand(),
         };
-        if let Content::Link(it) = &self.content {
-            return Ok(Some(it.render(&content, &origin.public_url)));
+
+        if let Content::Link(email) = &self.content {
+            return Ok(Some(email.render(&content, &origin.public_url)));
         }
+
         let invitee = || service.read_local(|view| query::user(view.store, self.to.user));
         content.name = invitee()?.value.and_then(|user| user.display_name);
         if !has_passwords {
             return Ok(Some(content.render_sso_invitation(&origin.public_url)));
         }
+
         let context = Context::new("mailer");
-        let token = service.invitation_token(Actor::System, &context, self.to.user);
-        content.token = token.await?;
+        content.token = service.invitation_token(Actor::System, &context, self.to.user).await?;
+
         // A mistyped address may have been corrected just before the token was stored.
         if let Some(present) = invitee()?.value.and_then(|user| user.email) {
             content.to = present;
         }
+
         Ok(Some(content.render(&origin.public_url)))
     }
 }

@@ -56,9 +56,14 @@ pub(super) fn name_of(organiser: User, is_colleague: bool, takes_any_text: bool)
     let is_proven = is_proven(&organiser);
     let is_known = is_colleague || takes_any_text;
     let address = organiser.email?;
-    let name = organiser.display_name.filter(|_| is_known);
-    let name = name.and_then(|it| UserText::new(it, is_proven).quote(takes_any_text));
-    name.or((is_known || is_proven).then(|| Quoted::trusted(address)))
+
+    if is_known
+        && let Some(name) = organiser.display_name
+        && let Some(quoted) = UserText::new(name, is_proven).quote(takes_any_text)
+    {
+        return Some(quoted);
+    }
+    (is_known || is_proven).then(|| Quoted::trusted(address))
 }
 
 /// The host of a meeting, as an attendee is told.
@@ -68,9 +73,10 @@ pub(crate) fn host_name(
     to_verified: bool,
 ) -> Option<String> {
     let takes_any_text = to_verified || query::is_trusted_host(view.store, booking.user);
-    name_of(query::user(view.store, booking.user)?, false, takes_any_text).map(|it| it.0)
+    name_of(query::user(view.store, booking.user)?, false, takes_any_text).map(|name| name.0)
 }
 
+/// Whether a text may hold a domain name, an email address or a phone number.
 fn has_contact(text: &str) -> bool {
     let mut after_dots = text.split(['.', '。', '．']).skip(1);
     after_dots.any(|rest| rest.starts_with(char::is_alphabetic))

@@ -22,63 +22,126 @@ use crate::{
 impl BookingEmail {
     pub(super) fn render(&self, brand: &Brand) -> Email {
         let texts = Texts::of(self.language);
-        let About { wording, approval, place, .. } = &self.about;
-        let (topic, variant) = self.fluent_id();
+        let About { wording, place, .. } = &self.about;
         let of_kind = |id: &str| texts.format(id, [("kind", place.kind.name().into())]);
+
+        let (topic, variant) = self.fluent_id();
         let title = of_kind(&format!("{topic}-subject"));
         let summary = of_kind(&format!("{topic}{variant}"));
-        let unsubscribe = self.link.clone().filter(|_| !self.has_account);
-        let footer = match wording {
-            Wording::ToAttendee if unsubscribe.is_some() => "footer-to-outsider",
-            Wording::ToAttendee => "footer-to-attendee",
-            Wording::ToGuest if approval.is_some() => "footer-to-requester",
-            Wording::ToGuest => "footer-to-guest",
-            _ => "footer",
-        };
-        let footer = texts.format(footer, [("brand", brand.name().into())]);
         let greeting = texts.greeting(self.name.as_ref().map(Quoted::as_str));
+
+        // A recipient without an account opts out on the page of their link.
+        let unsubscribe = if self.has_account { None } else { self.link.clone() };
+        let footer =
+            texts.format(self.footer_id(unsubscribe.is_some()), [("brand", brand.name().into())]);
+
         let desk = format!("{}, {}", place.desk, place.space);
         let when = when_in(self.language, place.interval, &place.time_zone);
-        let count = |id, count: usize| texts.format(id, [("count", count.into())]);
-        let in_zone = |interval| when_in(self.language, interval, &place.time_zone);
+        let subject = self.subject(texts, &title, &desk, &when);
+        let rows = Vec::from_iter(self.about.rows.iter().map(|row| {
+            let (label_id, value) = self.row(texts, row, &desk, &when);
+            (of_kind(label_id), value)
+        }));
+        let open = texts.get(if *wording == Wording::ToAttendee {
+            "open-invitation"
+        } else {
+            "open-booking"
+        });
+
+        // The plain text.
+        let listed: String =
+            rows.iter().map(|(name, value)| format!("{name}: {value}\n")).collect();
+        let link = self.link.as_ref().map(|link| format!("{open}: {link}\n\n")).unwrap_or_default();
+        let text = format!("{greeting}\n\n{summary}\n\n{listed}\n{link}{footer}\n");
+
+        // The same as HTML.
+        let body = html! {
+            p { (greeting) }
+            p { (summary) }
+
+            table role="presentation" {
+                @for (name, value) in &rows {
+                    tr {
+                        td style="padding:2px 16px 2px 0;color:#52605a;vertical-align:top" {
+                            (name)
+                        }
+                        td style="white-space:pre-line" { strong { (value) } }
+                    }
+                }
+            }
+
+            @if let Some(link) = &self.link { (brand.button(link, &open)) }
+            p style="color:#52605a" { small { (footer) } }
+        };
+        let html = brand.document(texts.tag, &title, &body);
+
+        Email {
+            id: self.id.clone(),
+            to: self.to.clone(),
+            language: texts.tag,
+            subject,
+            text,
+            html: html.into_string(),
+            calendar: attachment(&self.about.events),
+            reply_to: self.reply_to.clone(),
+            unsubscribe,
+            logo: brand.logo.clone(),
+            at: self.at,
+        }
+    }
+
+    /// The subject line. It names the meeting to an attendee, and counts the dates if it is about several.
+    fn subject(&self, texts: &Texts, title: &str, desk: &str, when: &str) -> String {
         let mut meeting = String::new();
         let mut dates = String::new();
         for row in &self.about.rows {
             match row {
-                EmailDetail::Title(text) if *wording == Wording::ToAttendee => {
+                EmailDetail::Title(text) if self.about.wording == Wording::ToAttendee => {
                     meeting = format!("{} · ", text.as_str());
                 }
-                EmailDetail::Affected(all @ 2..) => {
-                    dates = format!(" · {}", count("series-dates", *all))
+                EmailDetail::Affected(count @ 2..) => {
+                    dates = format!(" · {}", counted(texts, "series-dates", *count));
                 }
                 _ => {}
             }
         }
-        let subject = format!("{title}: {meeting}{desk}, {when}{dates}");
-        let rows = self.about.rows.iter().map(|row| match row {
+
+        format!("{title}: {meeting}{desk}, {when}{dates}")
+    }
+
+    /// The Fluent id of a row's label, and its value. `desk` and `when` are those of the booking.
+    fn row(
+        &self,
+        texts: &Texts,
+        row: &EmailDetail,
+        desk: &str,
+        when: &str,
+    ) -> (&'static str, String) {
+        let place = &self.about.place;
+        let in_zone = |interval| when_in(self.language, interval, &place.time_zone);
+
+        match row {
             EmailDetail::Title(text) => ("row-title", text.as_str().to_owned()),
             EmailDetail::Description(text) => ("row-description", text.as_str().to_owned()),
             EmailDetail::Address(text) => ("row-address", text.clone()),
-            EmailDetail::AttendeesNotEmailed(all) => {
-                ("row-note", count("attendees-not-emailed", *all))
+            EmailDetail::AttendeesNotEmailed(count) => {
+                ("row-note", counted(texts, "attendees-not-emailed", *count))
             }
-            EmailDetail::ApprovedAs(desk, at) => {
-                ("row-approved-as", format!("{desk}, {}", in_zone(*at)))
+            EmailDetail::ApprovedAs(label, at) => {
+                ("row-approved-as", format!("{label}, {}", in_zone(*at)))
             }
             EmailDetail::Affected(1) => ("row-affected", texts.get("series-this-date")),
-            EmailDetail::Affected(all) => ("row-affected", count("series-from-this-date", *all)),
-            EmailDetail::Dates(all, last) => {
-                let last = texts.date(LocalTime::of(*last, &place.time_zone).date);
-                (
-                    "row-series",
-                    texts.format(
-                        "series-until",
-                        [("dates", count("series-dates", *all).into()), ("date", last.into())],
-                    ),
-                )
+            EmailDetail::Affected(count) => {
+                ("row-affected", counted(texts, "series-from-this-date", *count))
             }
-            EmailDetail::OtherDate(desk, at) => {
-                ("row-other-date", format!("{desk}, {}", in_zone(*at)))
+            EmailDetail::Dates(count, last) => {
+                let last = texts.date(LocalTime::of(*last, &place.time_zone).date);
+                let dates = counted(texts, "series-dates", *count);
+                let args = [("dates", dates.into()), ("date", last.into())];
+                ("row-series", texts.format("series-until", args))
+            }
+            EmailDetail::OtherDate(label, at) => {
+                ("row-other-date", format!("{label}, {}", in_zone(*at)))
             }
             EmailDetail::CancelledDate(at) => ("row-cancelled-date", in_zone(*at)),
             EmailDetail::Guest(text) => ("row-guest", text.as_str().to_owned()),
@@ -91,9 +154,9 @@ impl BookingEmail {
                 ("row-note", texts.get("note-closed"))
             }
             EmailDetail::Organiser(text) => ("row-organiser", text.as_str().to_owned()),
-            EmailDetail::Desk => ("row-desk", desk.clone()),
+            EmailDetail::Desk => ("row-desk", desk.to_owned()),
             EmailDetail::Hall => ("row-hall", place.hall.clone()),
-            EmailDetail::Time => ("row-time", when.clone()),
+            EmailDetail::Time => ("row-time", when.to_owned()),
             EmailDetail::HeldUntil(at) => ("row-held-until", moment(self, *at)),
             EmailDetail::CheckInBy(at) => (
                 "row-check-in",
@@ -101,46 +164,16 @@ impl BookingEmail {
             ),
             EmailDetail::Overage => ("row-overage", texts.get("booking-overage")),
             EmailDetail::Reason(text) => ("row-reason", text.as_str().to_owned()),
-        });
-        let rows = Vec::from_iter(rows.map(|(id, value)| (of_kind(id), value)));
-        let listed: String =
-            rows.iter().map(|(name, value)| format!("{name}: {value}\n")).collect();
-        let open = texts.get(if *wording == Wording::ToAttendee {
-            "open-invitation"
-        } else {
-            "open-booking"
-        });
-        let link = self.link.as_ref().map(|link| format!("{open}: {link}\n\n"));
-        let link = link.unwrap_or_default();
-        let body = html! {
-            p { (greeting) }
-            p { (summary) }
-            table role="presentation" {
-                @for (name, value) in &rows {
-                    tr {
-                        td style="padding:2px 16px 2px 0;color:#52605a;vertical-align:top" {
-                            (name)
-                        }
-                        td style="white-space:pre-line" { strong { (value) } }
-                    }
-                }
-            }
-            @if let Some(link) = &self.link { (brand.button(link, &open)) }
-            p style="color:#52605a" { small { (footer) } }
-        };
-        let html = brand.document(texts.tag, &title, &body);
-        Email {
-            id: self.id.clone(),
-            to: self.to.clone(),
-            language: texts.tag,
-            subject,
-            text: format!("{greeting}\n\n{summary}\n\n{listed}\n{link}{footer}\n"),
-            html: html.into_string(),
-            calendar: attachment(&self.about.events),
-            reply_to: self.reply_to.clone(),
-            unsubscribe,
-            logo: brand.logo.clone(),
-            at: self.at,
+        }
+    }
+
+    fn footer_id(&self, can_unsubscribe: bool) -> &'static str {
+        match self.about.wording {
+            Wording::ToAttendee if can_unsubscribe => "footer-to-outsider",
+            Wording::ToAttendee => "footer-to-attendee",
+            Wording::ToGuest if self.about.approval.is_some() => "footer-to-requester",
+            Wording::ToGuest => "footer-to-guest",
+            _ => "footer",
         }
     }
 
@@ -153,9 +186,10 @@ impl BookingEmail {
             Wording::ByAnother => "-by-another",
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
         };
-        let is_request = approval.is_some_and(|it| it != Approval::Approved);
+        let is_request = approval.is_some_and(|state| state != Approval::Approved);
         let is_unavailable =
-            self.about.rows.iter().any(|it| matches!(it, EmailDetail::Unavailable(_)));
+            self.about.rows.iter().any(|row| matches!(row, EmailDetail::Unavailable(_)));
+
         match self.topic {
             Topic::Changed if cause == Some(ChangeReason::Place) && is_unavailable => {
                 ("unavailable", "")
@@ -200,6 +234,11 @@ impl Texts {
             None => self.get("greeting"),
         }
     }
+}
+
+/// A message whose only variable is `count`.
+fn counted(texts: &Texts, id: &str, count: usize) -> String {
+    texts.format(id, [("count", count.into())])
 }
 
 /// The iCalendar attachment and its method.

@@ -18,27 +18,33 @@ use crate::ReadView;
 #[derive(Debug, Clone)]
 pub(super) struct SecurityEmail {
     event: SecurityEvent,
-    /// The ids of the messages that name what has ended.
+    /// The ids of the messages that name the credentials that have ended.
     ended: BTreeSet<&'static str>,
 }
 
 impl SecurityEmail {
+    /// The email that a record calls for, and the member who gets it.
     pub(super) fn of(view: &ReadView<'_>, record: &Event) -> Option<(UserId, Self)> {
         use SecurityEvent::{AddressChanged, PasswordRemoved, PasswordReset, Suspended};
+
         let (event, user) =
-            SecurityEvent::of(record).filter(|(it, _)| it.effects().told == Told::Member)?;
+            SecurityEvent::of(record).filter(|(event, _)| event.effects().told == Told::Member)?;
+
+        // The member's later records in the same log entry are the credentials that ended with
+        // this change.
         let mut ended = BTreeSet::new();
         for other in query::events_of_entry(view.store, record.index) {
             if other.kind.account() != Some(user) {
                 continue;
             }
-            let cause = SecurityEvent::of(&other).map(|(it, _)| it);
+            let cause = SecurityEvent::of(&other).map(|(event, _)| event);
             if other.ordinal < record.ordinal
                 && matches!(cause, Some(PasswordReset | PasswordRemoved | AddressChanged))
             {
-                // It follows from that one, whose email tells it.
+                // This record follows from an earlier one, whose email covers it.
                 return None;
             }
+
             ended.extend(match other.kind {
                 _ if other.ordinal <= record.ordinal => None,
                 EventKind::FeedClosed { .. } => Some("security-ended-feed"),
@@ -54,8 +60,12 @@ impl SecurityEmail {
                 _ => None,
             });
         }
-        let is_first_password =
-            || query::credential(view.store, user).is_some_and(|it| it.version == 1);
+
+        // Setting a first password is no news if it ended nothing, and neither is a suspension
+        // that has been lifted.
+        let is_first_password = || {
+            query::credential(view.store, user).is_some_and(|credential| credential.version == 1)
+        };
         let is_needless = match event {
             PasswordReset => ended.is_empty() && is_first_password(),
             Suspended => query::user(view.store, user)?.is_active(),
@@ -82,6 +92,7 @@ impl SecurityEmail {
             | SecurityEvent::RoleChanged
             | SecurityEvent::Readmitted => "security-changed",
         };
+
         let texts = Texts::of(frame.language);
         let ended: String = self.ended.iter().map(|id| format!(" {}", texts.get(id))).collect();
         frame.render_link(

@@ -1,0 +1,197 @@
+//! Chooses the rows of an email about a booking: the details that its recipient is told, in order.
+
+use mesto_booking::{
+    Actor, Instant,
+    bookings::booking::Booking,
+    ledger::{Event, EventKind},
+    mail::{Addressee, Topic},
+    memberships::balance,
+    query,
+    spaces::calendar::LocalDate,
+};
+
+use super::{
+    booking_email::{ChangeReason, EmailDetail},
+    booking_event::{Date, EventRecipient, is_removal},
+    quoting::{Quoted, name_of},
+};
+
+/// The most dates of a series that an email lists as different, and as cancelled.
+const LISTED_DATES_MAX: usize = 10;
+
+/// The rows about one date.
+pub(super) fn rows(
+    viewer: &EventRecipient<'_>,
+    event: &Event,
+    topic: Topic,
+    cause: Option<ChangeReason>,
+    date: &Date,
+) -> Vec<EmailDetail> {
+    let store = viewer.view.store;
+    let details = &date.details;
+    let booking = &details.booking;
+    let to_user = viewer.addressee == Addressee::User;
+    let to_attendee = matches!(viewer.addressee, Addressee::Attendee(_));
+    let is_removal = is_removal(topic);
+    let mut rows = Vec::new();
+
+    // What the booking is for, and who takes part.
+    rows.extend(date.title.clone().map(EmailDetail::Title));
+    rows.extend(date.guest_name.clone().map(EmailDetail::Guest));
+    if to_user && matches!(topic, Topic::Booked | Topic::Changed) {
+        push_not_emailed(&mut rows, date);
+    }
+    if to_attendee && booking.is_pending() {
+        rows.push(EmailDetail::Pending);
+    }
+    rows.extend(booking.unavailable.map(EmailDetail::Unavailable));
+    rows.extend(organiser(viewer, topic, booking).map(EmailDetail::Organiser));
+
+    // Where and when.
+    let address =
+        query::space(store, booking.space).and_then(|space| space.details.address.into_inner());
+    rows.extend([EmailDetail::Desk, EmailDetail::Hall]);
+    rows.extend(address.map(|address| EmailDetail::Address(address.into())));
+    rows.push(EmailDetail::Time);
+    if to_user
+        && let Some(label) = &details.approved_label
+        && let Some(approved) = booking.approved_as.as_ref()
+    {
+        rows.push(EmailDetail::ApprovedAs(label.to_string(), approved.interval));
+    }
+
+    // Deadlines and charges.
+    if topic == Topic::Held
+        && let Some(hold) = booking.hold
+    {
+        rows.push(EmailDetail::HeldUntil(hold.until));
+    }
+    if awaits_check_in(booking)
+        && !is_removal
+        && !to_attendee
+        && let Some(window) = booking.check_in
+    {
+        rows.push(EmailDetail::CheckInBy(window.ends()));
+    }
+    if to_user && !is_removal && balance::has_overage(store, booking) {
+        rows.push(EmailDetail::Overage);
+    }
+
+    // The reason belongs to the cancellation or the decision that is in force, and to no earlier event.
+    let owns_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
+        || cause == Some(ChangeReason::NotApproved);
+    if owns_reason && !to_attendee {
+        rows.extend(reason(viewer, event, date).map(EmailDetail::Reason));
+    }
+    if !is_removal {
+        rows.extend(date.description.clone().map(EmailDetail::Description));
+    }
+
+    rows
+}
+
+/// Adds the notes for a host whose guest or attendees have an address, but were not emailed.
+fn push_not_emailed(rows: &mut Vec<EmailDetail>, date: &Date) {
+    if let Some(guest) = &date.details.guest
+        && guest.person.email.is_some()
+        && !guest.is_informed()
+    {
+        rows.push(EmailDetail::GuestNotEmailed);
+    }
+
+    let not_emailed = date
+        .details
+        .attendees
+        .iter()
+        .filter(|attendee| {
+            attendee.is_invited() && attendee.person.email.is_some() && !attendee.emailed
+        })
+        .count();
+    if not_emailed > 0 {
+        rows.push(EmailDetail::AttendeesNotEmailed(not_emailed));
+    }
+}
+
+/// The host of an attendee's meeting, or the organiser of a group who has just booked this seat for somebody else.
+fn organiser(viewer: &EventRecipient<'_>, topic: Topic, booking: &Booking) -> Option<Quoted> {
+    if let Some(host) = &viewer.parties.host {
+        return Some(Quoted::trusted(host));
+    }
+    if topic != Topic::Booked || matches!(viewer.addressee, Addressee::Attendee(_)) {
+        return None;
+    }
+
+    let (group, _) = query::group(viewer.view.store, booking.group?)?;
+    if group.organiser == booking.user {
+        return None;
+    }
+
+    let organiser = query::user(viewer.view.store, group.organiser)?;
+    name_of(organiser, viewer.addressee == Addressee::User, viewer.is_verified)
+}
+
+fn awaits_check_in(booking: &Booking) -> bool {
+    booking.is_active()
+        && booking.checked_in_at.is_none()
+        && booking.hold.is_none()
+        && !booking.is_pending()
+}
+
+/// The reason that was given for a cancellation or a decline, if it may be quoted.
+fn reason(viewer: &EventRecipient<'_>, event: &Event, date: &Date) -> Option<Quoted> {
+    let booking = &date.details.booking;
+    let notice = date.details.notice.clone()?;
+    if event.actor == Actor::Member(booking.user) {
+        viewer.quote(booking, notice)
+    } else {
+        Some(Quoted::trusted(notice))
+    }
+}
+
+/// The rows about a series: how many dates the log entry has changed, and every date that is unusual now, because this email may
+/// have taken the place of earlier ones.
+pub(super) fn series_rows(
+    now: Instant,
+    entry_events: &[EventKind],
+    dates: &[Date],
+    rule_dates: &[LocalDate],
+) -> Vec<EmailDetail> {
+    let is_affected = |date: &&Date| {
+        entry_events.iter().any(|kind| kind.booking() == Some(date.details.booking.id))
+    };
+    let mut rows = vec![EmailDetail::Affected(dates.iter().filter(is_affected).count())];
+
+    let upcoming = || dates.iter().filter(|date| date.event.interval.ends() > now);
+    let booked = Vec::from_iter(upcoming().filter(|date| date.is_on()));
+    let last_start = booked.last().map(|date| date.event.interval.starts());
+    rows.extend(last_start.map(|start| EmailDetail::Dates(booked.len(), start)));
+
+    // A date is unusual if it is off the rule, or lacks the most common desk, time of day and length.
+    let shape = |date: &Date| {
+        let booking = &date.details.booking;
+        (booking.desk, booking.local.minute, date.event.interval.length_ms())
+    };
+    let usual = booked
+        .iter()
+        .map(|date| shape(date))
+        .max_by_key(|candidate| booked.iter().filter(|date| shape(date) == *candidate).count());
+    let is_off_rule = |date: &Date| !rule_dates.contains(&date.details.booking.local.date);
+    let unusual = booked.iter().filter(|date| Some(shape(date)) != usual || is_off_rule(date));
+    rows.extend(unusual.take(LISTED_DATES_MAX).map(|date| {
+        EmailDetail::OtherDate(date.details.desk_label.to_string(), date.event.interval)
+    }));
+
+    // Cancelled dates after the last booked one are not listed: the `Dates` row says where the series ends.
+    let is_booked = |day| booked.iter().any(|date| date.details.booking.local.date == day);
+    let cancelled = upcoming().filter(|date| {
+        !is_booked(date.details.booking.local.date)
+            && Some(date.event.interval.starts()) < last_start
+    });
+    rows.extend(
+        cancelled
+            .take(LISTED_DATES_MAX)
+            .map(|date| EmailDetail::CancelledDate(date.event.interval)),
+    );
+
+    rows
+}
