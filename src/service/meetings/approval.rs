@@ -64,10 +64,13 @@ impl Service {
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             let space = query::series(view.store, series)
-                .and_then(|(it, _)| query::space(view.store, it.space));
-            let zone = space.ok_or(Failure::NotFound("series"))?.details.time_zone;
-            let first = range[0].map_or(Instant::EPOCH, |it| it.first(&zone));
-            let dates = Dates::Between(first, range[1].map_or(Instant::MAX, |it| it.last(&zone)));
+                .and_then(|(stored, _)| query::space(view.store, stored.space))
+                .ok_or(Failure::NotFound("series"))?;
+            let zone = space.details.time_zone;
+
+            let first = range[0].map_or(Instant::EPOCH, |bound| bound.first(&zone));
+            let last = range[1].map_or(Instant::MAX, |bound| bound.last(&zone));
+            let dates = Dates::Between(first, last);
             Ok(MeetingCommand::DecideSeries {
                 since: Since,
                 series,
@@ -76,6 +79,7 @@ impl Service {
             }
             .into())
         });
+
         let proposed = self.propose_or_replay(staff.actor(), write, read.await?.value).await?;
         match staff.caller() {
             Some(caller) => self.show_series(caller, proposed).await,
@@ -101,6 +105,8 @@ impl Service {
         };
         let proposed = self.propose(staff.actor(), write, command.into()).await?;
         let Indexed { value, index } = outcome!(proposed, Series { bookings, .. } => bookings)?;
-        Ok(value.iter().filter(|it| it.index == index).count())
+
+        // The bookings that this command has changed carry its log index.
+        Ok(value.iter().filter(|booking| booking.index == index).count())
     }
 }

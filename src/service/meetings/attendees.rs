@@ -36,12 +36,12 @@ impl Service {
         listing: Listing,
     ) -> Result<Indexed<(Vec<Invitation>, Option<Next>)>, Failure> {
         self.read_own(caller, consistency, |view| {
-            // They were meant for the owner of an address that is not proven.
-            if view.caller.is_none_or(|it| it.is_stranger) {
+            // Invitations are for the owner of the address, and a stranger has not proven to be that.
+            if view.caller.is_none_or(|reader| reader.is_stranger) {
                 return (Vec::new(), None);
             }
             let (items, next) = attended(view, caller, listing);
-            (items.iter().map(|it| invitation(view, caller, it)).collect(), next)
+            (items.iter().map(|booking| invitation(view, caller, booking)).collect(), next)
         })
         .await
     }
@@ -89,7 +89,8 @@ fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invita
     Invitation {
         shown: view.show(booking, caller.actor()),
         has_accepted: query::has_accepted(view.store, booking, caller.user),
-        organiser: query::user(view.store, booking.user).map(|it| it.name().to_owned()),
+        organiser: query::user(view.store, booking.user)
+            .map(|organiser| organiser.name().to_owned()),
     }
 }
 
@@ -100,29 +101,36 @@ fn attended(
     listing: Listing,
 ) -> (Vec<Booking>, Option<Next>) {
     let page = |before, limit| query::attended_by(view.store, caller.user, before, limit);
-    let is_wanted = |it: &Booking| listing.filter().takes(it, view.now);
-    let past = match listing.order {
+    let is_wanted = |booking: &Booking| listing.filter().takes(booking, view.now);
+
+    let cursor = match listing.order {
         ListOrder::Newest(before) => {
             let mut page = page(before, listing.limit);
             page.items.retain(is_wanted);
             return (page.items, page.next.map(Next::Newest));
         }
-        ListOrder::Start(past) | ListOrder::LatestStart(past) => past,
+        ListOrder::Start(cursor) | ListOrder::LatestStart(cursor) => cursor,
     };
+
+    // For an order by start, read them all, sort them, and cut out the page.
     let first = page(None, query::MAX_ATTENDED);
-    let pages =
-        std::iter::successors(Some(first), |it| Some(page(Some(it.next?), query::MAX_ATTENDED)));
-    let mut all = Vec::from_iter(pages.flat_map(|it| it.items).filter(is_wanted));
-    let place = |it: &Booking| (it.interval.starts(), it.id);
-    all.sort_by_key(place);
+    let pages = std::iter::successors(Some(first), |previous| {
+        Some(page(Some(previous.next?), query::MAX_ATTENDED))
+    });
+    let mut all = Vec::from_iter(pages.flat_map(|listed| listed.items).filter(is_wanted));
+    let position = |booking: &Booking| (booking.interval.starts(), booking.id);
+    all.sort_by_key(position);
     if let ListOrder::LatestStart(_) = listing.order {
         all.reverse();
-        all.retain(|it| past.is_none_or(|past| place(it) < past));
+        all.retain(|booking| cursor.is_none_or(|cursor| position(booking) < cursor));
     } else {
-        all.retain(|it| past < Some(place(it)));
+        all.retain(|booking| cursor < Some(position(booking)));
     }
-    let has_more = all.len() > listing.limit;
+
+    if all.len() <= listing.limit {
+        return (all, None);
+    }
     all.truncate(listing.limit);
-    let next = all.last().filter(|_| has_more).map(|it| Next::Start(place(it)));
+    let next = all.last().map(|last| Next::Start(position(last)));
     (all, next)
 }

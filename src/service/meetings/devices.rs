@@ -23,7 +23,7 @@ use crate::{
     write::outcome,
 };
 
-/// Separate the derived secrets of these calls from others.
+/// Labels that keep the secrets derived for devices apart from other derived secrets.
 const TOKEN_LABEL: &str = "device";
 const CODE_LABEL: &str = "pairing code";
 /// Crockford's base 32, which has no letters that are mistaken for digits.
@@ -75,6 +75,7 @@ impl Service {
             .read_as_admin(admin, |view| query::space_id(view.store, &wanted.space))
             .await?
             .value;
+
         let issued = self.propose_with_secret(
             write.secret_request(self, admin.actor()),
             TOKEN_LABEL,
@@ -90,8 +91,9 @@ impl Service {
                 Ok(MeetingCommand::CreateDevice { settings, token: hash_of(drawn) }.into())
             },
         );
+
         let WithSecret { proposed, secret, .. } = issued.await?;
-        Ok(self.show_device(proposed).await?.map(|it| (it, reveal(secret))))
+        Ok(self.show_device(proposed).await?.map(|device| (device, reveal(secret))))
     }
 
     /// Every device, oldest first.
@@ -102,7 +104,7 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<Vec<ShownDevice>>, Failure> {
         self.read_as_admin_at(admin, consistency, |view| {
-            query::devices(view.store).into_iter().map(|it| shown(view, it)).collect()
+            query::devices(view.store).into_iter().map(|device| shown(view, device)).collect()
         })
         .await
     }
@@ -126,7 +128,9 @@ impl Service {
                 };
                 MeetingCommand::ChangeDevice { device, settings }.into()
             });
-        self.show_device(self.propose_or_replay(admin.actor(), write, command).await?).await
+
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+        self.show_device(proposed).await
     }
 
     /// Deletes a device, whose token stops working at once.
@@ -137,10 +141,8 @@ impl Service {
         write: &Write,
         device: DeviceId,
     ) -> Result<u64, Failure> {
-        Ok(self
-            .propose(admin.actor(), write, MeetingCommand::DeleteDevice { device }.into())
-            .await?
-            .index)
+        let command = MeetingCommand::DeleteDevice { device };
+        Ok(self.propose(admin.actor(), write, command.into()).await?.index)
     }
 
     /// Issues the code that pairs one tablet as a display, in place of an earlier code.
@@ -154,6 +156,7 @@ impl Service {
         let code_of = |drawn: &[u8; CODE_LENGTH]| {
             String::from_iter(drawn.map(|byte| char::from(CODE_ALPHABET[usize::from(byte % 32)])))
         };
+
         let issued = self.propose_with_secret(
             write.secret_request(self, admin.actor()),
             CODE_LABEL,
@@ -162,15 +165,16 @@ impl Service {
                     .into())
             },
         );
+
         let WithSecret { proposed, secret, .. } = issued.await?;
         let mut code = code_of(&secret);
         code.insert(CODE_LENGTH / 2, '-');
-        Ok(self.show_device(proposed).await?.map(|it| PairingCode {
-            code: Secret::new(code),
-            expires_at: it
+        Ok(self.show_device(proposed).await?.map(|shown| {
+            let expires_at = shown
                 .device
                 .pairing
-                .map_or(Instant::EPOCH, |it| it.offered_at.plus_ms(PAIRING_TTL_MS)),
+                .map_or(Instant::EPOCH, |pairing| pairing.offered_at.plus_ms(PAIRING_TTL_MS));
+            PairingCode { code: Secret::new(code), expires_at }
         }))
     }
 
@@ -187,14 +191,18 @@ impl Service {
     ) -> Result<Secret, Failure> {
         let client = format!("address {client}");
         self.failures_by_address.check(&client, self.now_ms()).map_err(too_many)?;
+
+        // A display's own token may be typed instead of a code.
         let as_token = crate::text::token(typed);
         if self
             .authenticate_device(&as_token)
             .await
-            .is_ok_and(|it| it.settings.kind == DeviceKind::Display)
+            .is_ok_and(|device| device.settings.kind == DeviceKind::Display)
         {
             return Ok(Secret::new(as_token));
         }
+
+        // The tablet has no account, so its idempotency key is scoped by the code.
         let code = hash_of_code(typed);
         let scope = format!("pairing {}", blake3::hash(code.expose()));
         let request = SecretRequest {
@@ -204,11 +212,16 @@ impl Service {
             ),
             ..write.secret_request(self, Actor::System)
         };
-        let issued = self.propose_with_secret(request, TOKEN_LABEL, |drawn| {
-            Ok(MeetingCommand::PairDevice { code, token: hash_of(drawn) }.into())
-        });
-        let issued = issued.await;
-        if matches!(&issued, Err(Failure::Refused(refused)) if refused.refusal == Refusal::TokenInvalid)
+
+        let issued = self
+            .propose_with_secret(request, TOKEN_LABEL, |drawn| {
+                Ok(MeetingCommand::PairDevice { code, token: hash_of(drawn) }.into())
+            })
+            .await;
+
+        // Only a wrong code counts towards the rate limit.
+        if let Err(Failure::Refused(refused)) = &issued
+            && refused.refusal == Refusal::TokenInvalid
         {
             self.failures_by_address.failed(&client, self.now_ms());
         }
@@ -226,12 +239,16 @@ impl Service {
         read.await?.value.ok_or(Failure::Unauthenticated)
     }
 
+    /// The device of a proposal's outcome, once this node has applied it.
     async fn show_device(&self, proposed: Proposed) -> Result<Indexed<ShownDevice>, Failure> {
         let Indexed { value: id, index } = outcome!(proposed, Device)?;
-        let reached = self.replica.wait_applied(index, self.read_deadline()).await;
-        reached.map_err(|late| Failure::from(late).after())?;
-        let found =
-            self.read_local(|view| query::device(view.store, id).map(|it| shown(view, it)))?;
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await
+            .map_err(|late| Failure::from(late).after())?;
+
+        let found = self
+            .read_local(|view| query::device(view.store, id).map(|device| shown(view, device)))?;
         found.found_or(Failure::NotFound("device"))
     }
 }
@@ -248,13 +265,13 @@ fn reveal(token: [u8; 32]) -> Secret {
     Secret::new(SecretToken::from_bytes(token).reveal())
 }
 
-/// Case, separators and the letters that look like digits make no difference.
+/// The hash of a pairing code. Case, separators and the letters that look like digits make no difference.
 fn hash_of_code(typed: &str) -> TokenHash {
     let code: String = crate::text::clean(typed)
         .to_uppercase()
         .chars()
-        .filter(|it| it.is_alphanumeric())
+        .filter(|character| character.is_alphanumeric())
         .collect();
-    let code = code.replace('O', "0").replace(['I', 'L'], "1");
-    TokenHash::new(Sha256::digest(format!("{CODE_LABEL} {code}")).into())
+    let normalised = code.replace('O', "0").replace(['I', 'L'], "1");
+    TokenHash::new(Sha256::digest(format!("{CODE_LABEL} {normalised}")).into())
 }

@@ -11,7 +11,10 @@ use mesto_booking::{
         device::{Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, max_booked_at_display_ms},
     },
     query::{self, DetailsReader},
-    spaces::layout::{Desk, DeskKind},
+    spaces::{
+        layout::{Desk, DeskKind},
+        rules::Rules,
+    },
     text::{Name, TimeZoneName, Title},
 };
 
@@ -23,7 +26,8 @@ use crate::{
     },
     collation::sort_by_name,
     spaces::{
-        occupancy::{Obstacle, Occupancy},
+        availability::span,
+        occupancy::{DeskOccupancy, Obstacle, Occupancy},
         schedule::Schedule,
     },
 };
@@ -89,21 +93,24 @@ impl Service {
         if display.settings.kind != DeviceKind::Display {
             return Err(Failure::Unauthenticated);
         }
+
         let read = self.read_local(|view| {
             let whole =
                 self.whole_space(view, display.settings.space).ok_or(Failure::NotFound("space"))?;
-            let is_shown = |it: &&Desk| {
-                display.settings.desks.contains(&it.id)
-                    || display.covers(it.id) && it.kind() == DeskKind::Room
+
+            let is_shown = |desk: &&Desk| {
+                display.settings.desks.contains(&desk.id)
+                    || display.covers(desk.id) && desk.kind() == DeskKind::Room
             };
             let mut desks =
                 Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(is_shown));
-            sort_by_name(&mut desks, |it| it.label.as_str());
+            sort_by_name(&mut desks, |desk| desk.label.as_str());
             let rooms = desks
                 .into_iter()
                 .take(ROOMS_MAX)
-                .map(|it| room(view, display, it))
+                .map(|desk| room(view, display, desk))
                 .collect::<Result<_, _>>()?;
+
             let details = &whole.space.details;
             Ok(Screen {
                 space: details.name.clone(),
@@ -124,28 +131,32 @@ impl Service {
         action: DisplayAction,
     ) -> Result<u64, Failure> {
         let prepare = || async {
-            let action = self.read_local(|view| command(view, display, action))?.value?;
+            let action = self.read_local(|view| device_action(view, display, action))?.value?;
             Ok((MeetingCommand::AtDevice { token: display.token, action }.into(), ()))
         };
         Ok(self.propose_by_schedule(Actor::System, write, prepare).await.decided?.index)
     }
 }
 
+/// The state, the meetings and the buttons of one room, for the rest of today.
 fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, Failure> {
     let space = space_at(view, desk.id)?;
     let schedule = Schedule::of(&space)?;
-    let rules = space.details.rules;
-    let midnight = schedule
-        .date_of(view.now)
-        .and_then(|it| schedule.day(it))
-        .map_or(view.now.plus_ms(DAY_MS), Interval::ends);
-    let rest = Interval::new(view.now, midnight).map_err(|_| Failure::NotFound("day"))?;
+    let today = schedule.date_of(view.now);
+    let midnight =
+        today.and_then(|date| schedule.day(date)).map_or(view.now.plus_ms(DAY_MS), Interval::ends);
+    let rest_of_day = Interval::new(view.now, midnight).map_err(|_| Failure::NotFound("day"))?;
+
     // A meeting can go on after midnight.
-    let occupancy = Occupancy::of_desk(view, desk, rest.widened(DAY_MS));
-    let occupancy = occupancy.at(desk);
-    let taken = occupancy.bookings.iter().filter(|it| it.interval.overlaps(rest));
-    let bookings =
-        Vec::from_iter(taken.filter_map(|it| query::booking_on_timetable(view.store, desk.id, it)));
+    let surroundings = Occupancy::of_desk(view, desk, rest_of_day.widened(DAY_MS));
+    let occupancy = surroundings.at(desk);
+    let bookings: Vec<Booking> = occupancy
+        .bookings
+        .iter()
+        .filter(|taken| taken.interval.overlaps(rest_of_day))
+        .filter_map(|taken| query::booking_on_timetable(view.store, desk.id, taken))
+        .collect();
+
     let slot = schedule.slot_at(view.now);
     let is_open = space.details.open && desk.active && slot.is_some();
     let state = match (occupancy.taken_until(), occupancy.obstacle_at(view.now)) {
@@ -154,78 +165,125 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         (None, _) if !is_open => RoomState::Unavailable,
         (None, _) => RoomState::Free { until: occupancy.free_until().filter(|at| *at < midnight) },
     };
-    let may_add = |slot: &Interval, buffer_minutes| {
-        rules.approval.is_none() && occupancy.obstacle(*slot, buffer_minutes, None).is_none()
-    };
 
+    // A display has buttons only for the desks that it lists, so a lobby's has none.
     let mut actions = Vec::new();
-    let is_due = |it: &&Booking| {
-        let opens =
-            it.check_in.map_or(it.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
-        it.checked_in_at.is_none() && !it.is_pending() && it.hold.is_none() && opens <= view.now
-    };
-    actions.extend(bookings.iter().find(is_due).map(|it| DisplayAction::CheckIn(it.id)));
-    if let Some(booking) = bookings.first().filter(|it| it.is_running(view.now)) {
-        let later = schedule
-            .slot_at(booking.interval.ends())
-            .filter(|it| may_add(it, 0))
-            .filter(|_| booking.approval.is_none());
-        let is_allowed = |it: &DisplayAction| match command(view, display, *it) {
-            Ok(DeviceAction::Extend { placement, .. }) => {
-                query::check_extension(view.judged(), booking, &placement).is_ok()
-            }
-            _ => false,
-        };
-        actions.extend(
-            later.map(|it| DisplayAction::Extend(booking.id, it.ends())).filter(is_allowed),
-        );
-        actions.extend(
-            Running::of(view, booking)
-                .and_then(|it| it.early_end)
-                .map(|at| DisplayAction::End(booking.id, at)),
-        );
-        if undo::is_open_at_display(view.judged(), display.id, booking) {
-            actions.push(DisplayAction::Undo(booking.id));
+    if display.settings.desks.contains(&desk.id) {
+        let buttons =
+            Buttons { view, display, schedule: &schedule, rules: &space.details.rules, occupancy };
+        let due = bookings.iter().find(|booking| can_check_in(booking, view.now));
+        actions.extend(due.map(|booking| DisplayAction::CheckIn(booking.id)));
+        if let Some(running) = bookings.first().filter(|first| first.is_running(view.now)) {
+            actions.extend(buttons.of_running(running));
+        } else if is_open && !query::is_kept_for_teams(view.store, desk) {
+            actions.extend(buttons.to_book(desk.id, slot));
         }
-    } else if is_open && !query::is_kept_for_teams(view.store, desk) {
-        let slots = std::iter::successors(slot, |it| schedule.slot_at(it.ends()));
-        let slots = slots.take_while(|it| may_add(it, rules.buffer_minutes)).zip(1u16..);
-        let fits = |(it, count): &(Interval, u16)| {
-            (*count == 1 || it.ends().ms_since(view.now) <= max_booked_at_display_ms(view.format))
-                && rules.longest_slots.is_none_or(|max| *count <= max)
-        };
-        let ends = slots.take_while(fits).filter(|(_, count)| Some(*count) >= rules.shortest_slots);
-        actions.extend(ends.map(|(it, _)| DisplayAction::Book(desk.id, it.ends())));
     }
-    actions.retain(|_| display.settings.desks.contains(&desk.id));
+
     let shows_titles = display.settings.shows_titles;
-    let meeting = |it: &Booking| DisplayedMeeting {
-        id: it.id,
-        interval: it.interval,
-        title: view.details(it, DetailsReader::Display { shows_titles }).title,
-        is_checked_in: it.checked_in_at.is_some(),
+    let meeting = |booking: &Booking| DisplayedMeeting {
+        id: booking.id,
+        interval: booking.interval,
+        title: view.details(booking, DetailsReader::Display { shows_titles }).title,
+        is_checked_in: booking.checked_in_at.is_some(),
     };
     Ok(RoomNow {
         desk: desk.clone(),
-        open: schedule
-            .date_of(view.now)
-            .and_then(|it| crate::spaces::availability::span(&schedule.slots(it))),
+        open: today.and_then(|date| span(&schedule.slots(date))),
         state,
         meetings: bookings.iter().map(meeting).collect(),
         actions,
     })
 }
 
-fn command(
+/// Whether a display offers to check in to a booking. Without a check-in window, it does so from shortly before the start.
+fn can_check_in(booking: &Booking, now: Instant) -> bool {
+    let opens = booking
+        .check_in
+        .map_or(booking.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
+    booking.checked_in_at.is_none()
+        && !booking.is_pending()
+        && booking.hold.is_none()
+        && opens <= now
+}
+
+/// Chooses the buttons of one room.
+struct Buttons<'a> {
+    view: &'a ReadView<'a>,
+    display: &'a Device,
+    schedule: &'a Schedule<'a>,
+    rules: &'a Rules,
+    occupancy: DeskOccupancy<'a>,
+}
+
+impl Buttons<'_> {
+    /// The buttons that extend, end and undo a running meeting, as far as each is possible.
+    fn of_running(&self, booking: &Booking) -> impl Iterator<Item = DisplayAction> {
+        let extend = self.extension(booking);
+        let end = Running::of(self.view, booking)
+            .and_then(|running| running.early_end)
+            .map(|at| DisplayAction::End(booking.id, at));
+        let undo = undo::is_open_at_display(self.view.judged(), self.display.id, booking)
+            .then_some(DisplayAction::Undo(booking.id));
+        [extend, end, undo].into_iter().flatten()
+    }
+
+    /// The button that extends a meeting by the next slot, if the rules would accept its command.
+    fn extension(&self, booking: &Booking) -> Option<DisplayAction> {
+        let next = self.schedule.slot_at(booking.interval.ends())?;
+        if !self.may_add(next, 0) || booking.approval.is_some() {
+            return None;
+        }
+
+        let action = DisplayAction::Extend(booking.id, next.ends());
+        let Ok(DeviceAction::Extend { placement, .. }) =
+            device_action(self.view, self.display, action)
+        else {
+            return None;
+        };
+        query::check_extension(self.view.judged(), booking, &placement).is_ok().then_some(action)
+    }
+
+    /// One button for each end that a meeting can have if it begins with the `current` slot.
+    fn to_book(
+        &self,
+        desk: DeskId,
+        current: Option<Interval>,
+    ) -> impl Iterator<Item = DisplayAction> {
+        // The first slot is offered even if it is longer than a display may book.
+        let fits = |(slot, count): &(Interval, u16)| {
+            let length_ms = slot.ends().ms_since(self.view.now);
+            (*count == 1 || length_ms <= max_booked_at_display_ms(self.view.format))
+                && self.rules.longest_slots.is_none_or(|max| *count <= max)
+        };
+
+        std::iter::successors(current, |slot| self.schedule.slot_at(slot.ends()))
+            .take_while(|slot| self.may_add(*slot, self.rules.buffer_minutes))
+            .zip(1u16..)
+            .take_while(fits)
+            .filter(|(_, count)| Some(*count) >= self.rules.shortest_slots)
+            .map(move |(slot, _)| DisplayAction::Book(desk, slot.ends()))
+    }
+
+    /// Whether a slot is free, and can be had without approval.
+    fn may_add(&self, slot: Interval, buffer_minutes: u16) -> bool {
+        self.rules.approval.is_none()
+            && self.occupancy.obstacle(slot, buffer_minutes, None).is_none()
+    }
+}
+
+/// Turns a button into the action of a command, with its times placed on the desk's schedule.
+fn device_action(
     view: &ReadView<'_>,
     display: &Device,
     action: DisplayAction,
 ) -> Result<DeviceAction, Failure> {
     let own = |id| {
         query::booking(view.store, id)
-            .filter(|it| display.settings.desks.contains(&it.desk))
+            .filter(|booking| display.settings.desks.contains(&booking.desk))
             .ok_or(Failure::NotFound("booking"))
     };
+
     Ok(match action {
         DisplayAction::CheckIn(booking) => DeviceAction::CheckIn { booking },
         DisplayAction::Undo(booking) => DeviceAction::Undo { since: Since, booking },
@@ -233,8 +291,8 @@ fn command(
             return Err(Failure::NotFound("desk"));
         }
         DisplayAction::Book(desk, ends_at) => {
-            let placement = place_on(view, desk, |it| {
-                (it.slot_at(view.now).map_or(view.now, Interval::starts), ends_at)
+            let placement = place_on(view, desk, |schedule| {
+                (schedule.slot_at(view.now).map_or(view.now, Interval::starts), ends_at)
             })?;
             DeviceAction::BookNow { desk, placement }
         }
@@ -249,8 +307,9 @@ fn command(
         }
         DisplayAction::End(booking, _) => {
             let old = own(booking)?;
-            let ends_at =
-                Running::of(view, &old).and_then(|it| it.early_end).unwrap_or(old.interval.ends());
+            let ends_at = Running::of(view, &old)
+                .and_then(|running| running.early_end)
+                .unwrap_or(old.interval.ends());
             DeviceAction::End { booking, ends_at }
         }
     })

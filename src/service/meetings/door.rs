@@ -36,16 +36,20 @@ impl Service {
             {
                 return Err(Failure::Forbidden);
             }
+
             let rights = query::entry(view.store, view.now, door, email);
             let is_allowed = !rights.bookings.is_empty()
                 || !rights.attended.is_empty()
-                || rights.assigned.iter().any(|it| is_open(view, it));
-            let is_awaited = rights.bookings.iter().any(|it| it.checked_in_at.is_none())
+                || rights.assigned.iter().any(|desk| is_open(view, desk));
+            let is_awaited = rights.bookings.iter().any(|booking| booking.checked_in_at.is_none())
                 || rights.arrivals().next().is_some()
                 || !rights.undoable(view.judged()).is_empty();
             Ok((is_allowed, is_awaited))
         });
         let Indexed { value: (is_allowed, is_awaited), mut index } = read?.transpose()?;
+
+        // Only an entry that changes something is proposed: a check-in, an arrival, or the end of
+        // an Undo.
         if is_awaited {
             let command = MeetingCommand::AtDevice {
                 token: door.token,
@@ -60,10 +64,12 @@ impl Service {
 
 /// Whether a desk's zone is open now.
 fn is_open(view: &ReadView<'_>, desk: &Desk) -> bool {
-    let (Ok(space), Ok(now)) =
-        (space_at(view, desk.id), Interval::new(view.now, view.now.plus_ms(1)))
-    else {
+    let Ok(space) = space_at(view, desk.id) else {
         return false;
     };
-    space.details.open && Schedule::of(&space).is_ok_and(|it| it.is_open_throughout(now))
+    let Ok(now) = Interval::new(view.now, view.now.plus_ms(1)) else {
+        return false;
+    };
+    space.details.open
+        && Schedule::of(&space).is_ok_and(|schedule| schedule.is_open_throughout(now))
 }

@@ -52,7 +52,7 @@ fn invalid() -> Failure {
 pub struct ShownInvitation {
     /// The dates that are still to come and list them, in order of start.
     pub dates: Vec<(InvitedDate, BookingDetails)>,
-    /// The reason why there is none.
+    /// Why `dates` is empty, if it is.
     pub ending: Option<Ending>,
     pub host: Option<String>,
     /// The space of the first date.
@@ -70,7 +70,7 @@ pub enum Ending {
 }
 
 impl Service {
-    /// It changes nothing, because mail scanners follow links.
+    /// The meeting of a link. This changes nothing, because mail scanners follow links.
     ///
     /// # Errors
     /// Fails if the link is forged, or its attendee is erased.
@@ -81,7 +81,7 @@ impl Service {
         read.await?.found_or(invalid())
     }
 
-    /// Returns the invitation as it is afterwards.
+    /// Replies, checks in or opts out by a link. Returns the invitation as it is afterwards.
     ///
     /// # Errors
     /// Fails if the link is not valid, or the meeting is over or cancelled.
@@ -92,13 +92,16 @@ impl Service {
         text: &str,
         action: LinkAction,
     ) -> Result<Indexed<ShownInvitation>, Failure> {
-        // A link that is not valid fills no log.
+        // An invalid link is refused by a read, so that it adds nothing to the log.
         self.invitation(text).await?;
         let token = parse(text)?;
+
+        // Every use counts towards the rate limit, whether or not it succeeds.
         let now_ms = self.now_ms();
         let key = format!("{:?} {}", token.meeting, token.number);
         self.invitation_links.check(&key, now_ms).map_err(too_many)?;
         self.invitation_links.failed(&key, now_ms);
+
         let command = MeetingCommand::UseInvitation { since: Since, token, action };
         self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
         self.invitation(text).await
@@ -107,31 +110,40 @@ impl Service {
 
 fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> {
     let mut dates = query::invitation(view.store, token);
-    dates.sort_by_key(|it| it.booking.interval.starts());
+    dates.sort_by_key(|date| date.booking.interval.starts());
     let attendee = dates.last()?.attendee.clone();
-    let account = attendee.user.and_then(|it| query::user(view.store, it));
+
+    let account = attendee.user.and_then(|id| query::user(view.store, id));
     // The link went to the listed address, which the account may have left since.
-    let is_verified = account
-        .is_some_and(|it| it.email_verified_at.is_some() && it.email == attendee.person.email);
-    dates.retain(|it| it.attendee.state != Attendance::Removed);
+    let is_verified = account.is_some_and(|user| {
+        user.email_verified_at.is_some() && user.email == attendee.person.email
+    });
+
+    // The ending is shown only if no date is to come, so it is taken from the last date before the
+    // past ones are dropped.
+    dates.retain(|date| date.attendee.state != Attendance::Removed);
     let ending = match dates.last() {
         None => Ending::Uninvited,
         Some(last) if last.booking.is_active() => Ending::Over,
         Some(_) => Ending::Cancelled,
     };
-    dates.retain(|it| it.is_to_come(view.now));
-    let next = dates.first().map(|it| it.booking.clone());
-    let outside = attendee.person.email.filter(|_| attendee.user.is_none());
-    let with_details = |it: InvitedDate| {
-        let details = view.details(&it.booking, DetailsReader::Invitee { is_verified });
-        (it, details)
+
+    dates.retain(|date| date.is_to_come(view.now));
+    let next = dates.first().map(|date| date.booking.clone());
+    let outside_address = if attendee.user.is_none() { attendee.person.email } else { None };
+    let with_details = |date: InvitedDate| {
+        let details = view.details(&date.booking, DetailsReader::Invitee { is_verified });
+        (date, details)
     };
+
     Some(ShownInvitation {
         ending: next.is_none().then_some(ending),
-        host: next.as_ref().and_then(|it| host_name(view, it, is_verified)),
-        space: next.and_then(|it| query::space(view.store, it.space)).map(|it| it.details),
+        host: next.as_ref().and_then(|booking| host_name(view, booking, is_verified)),
+        space: next
+            .and_then(|booking| query::space(view.store, booking.space))
+            .map(|space| space.details),
         dates: dates.into_iter().map(with_details).collect(),
-        gets_emails: outside.map(|it| !query::has_opted_out(view.store, &it)),
+        gets_emails: outside_address.map(|address| !query::has_opted_out(view.store, &address)),
         now: view.now,
     })
 }

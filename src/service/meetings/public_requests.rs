@@ -49,6 +49,7 @@ const PER_ADDRESS: u32 = 3;
 const PER_CLIENT: u32 = 20;
 const PER_NODE: u32 = 120;
 
+/// The rate limits of requests: by address, by client, and for the whole node.
 #[derive(Debug)]
 pub(crate) struct RequestLimits([RateLimiter; 3]);
 
@@ -60,18 +61,24 @@ impl RequestLimits {
         )
     }
 
-    /// Checks the limits, and with `counts` counts one request towards them.
-    fn take(
-        &self,
-        address: &Email,
-        client: IpAddr,
-        now_ms: u64,
-        counts: bool,
-    ) -> Result<(), Failure> {
-        let keys = [address.mailbox(), client.to_string(), String::new()];
-        let limits = || self.0.iter().zip(&keys);
-        limits().try_for_each(|(limiter, key)| limiter.check(key, now_ms)).map_err(too_many)?;
-        limits().filter(|_| counts).for_each(|(limiter, key)| limiter.failed(key, now_ms));
+    /// The key of a request for each limit.
+    fn keys(address: &Email, client: IpAddr) -> [String; 3] {
+        [address.mailbox(), client.to_string(), String::new()]
+    }
+
+    fn check(&self, keys: &[String; 3], now_ms: u64) -> Result<(), Failure> {
+        for (limiter, key) in self.0.iter().zip(keys) {
+            limiter.check(key, now_ms).map_err(too_many)?;
+        }
+        Ok(())
+    }
+
+    /// Checks the limits, and counts one request towards them.
+    fn take(&self, keys: &[String; 3], now_ms: u64) -> Result<(), Failure> {
+        self.check(keys, now_ms)?;
+        for (limiter, key) in self.0.iter().zip(keys) {
+            limiter.failed(key, now_ms);
+        }
         Ok(())
     }
 }
@@ -115,10 +122,10 @@ pub enum RequestState {
 }
 
 impl Service {
-    /// By default for today.
+    /// The public rooms of a space with their slots on a date, by default today.
     ///
     /// # Errors
-    /// Fails alike if there is no such space and if it has no room for the public.
+    /// Fails in the same way for an unknown space and for one without a room for the public.
     #[crate::boxed]
     pub async fn public_rooms(
         &self,
@@ -130,9 +137,10 @@ impl Service {
             let (space, rooms) = self.open_rooms(view, space)?;
             let today = Schedule::of(&space)?.date_of(view.now).ok_or(Failure::NotFound("day"))?;
             let date = date.unwrap_or(today);
+
             let rooms = rooms
                 .into_iter()
-                .map(|it| public_room(view, it, date))
+                .map(|room| public_room(view, room, date))
                 .collect::<Result<_, _>>()?;
             Ok(PublicRooms {
                 name: space.details.name,
@@ -150,21 +158,27 @@ impl Service {
     pub fn spaces_with_public_rooms(&self) -> Vec<Space> {
         let read = self.read_local(|view| {
             let spaces = query::spaces(view.store, None, query::MAX_PAGE_ITEMS).items.into_iter();
-            spaces.filter(|it| self.open_rooms(view, &it.id.to_string()).is_ok()).collect()
+            spaces.filter(|space| self.open_rooms(view, &space.id.to_string()).is_ok()).collect()
         });
-        read.map(|it| it.value).unwrap_or_default()
+        read.map(|indexed| indexed.value).unwrap_or_default()
     }
 
+    /// A space and its rooms that the public may ask for, by name. A space without any is not
+    /// found.
     fn open_rooms(&self, view: &ReadView<'_>, space: &str) -> Result<(Space, Vec<Desk>), Failure> {
-        let whole = query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
-        let whole = whole.ok_or(Failure::NotFound("space"))?;
+        let whole = query::space_id(view.store, space)
+            .and_then(|id| self.whole_space(view, id))
+            .ok_or(Failure::NotFound("space"))?;
+
         let desks = whole.halls.iter().flat_map(|(_, desks)| desks);
-        let mut rooms =
-            Vec::from_iter(desks.filter(|it| query::is_open_to_requests(view.store, it)).cloned());
+        let mut rooms = Vec::from_iter(
+            desks.filter(|desk| query::is_open_to_requests(view.store, desk)).cloned(),
+        );
         if rooms.is_empty() {
             return Err(Failure::NotFound("space"));
         }
-        sort_by_name(&mut rooms, |it| it.label.as_str());
+
+        sort_by_name(&mut rooms, |room| room.label.as_str());
         Ok((whole.space.clone(), rooms))
     }
 
@@ -182,49 +196,28 @@ impl Service {
         wanted: &NewRequest,
     ) -> Result<u64, Failure> {
         // A flood is refused before it costs a read.
-        self.public_requests.take(&wanted.email, client, self.now_ms(), false)?;
+        let limit_keys = RequestLimits::keys(&wanted.email, client);
+        self.public_requests.check(&limit_keys, self.now_ms())?;
+
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             let (_, rooms) = self.open_rooms(view, space)?;
-            rooms.iter().find(|it| it.id == wanted.desk).ok_or(Failure::NotFound("desk"))?;
-            let placement = place_on(view, wanted.desk, |it| {
-                (wanted.starts_at, wanted.ends_at.unwrap_or_else(|| it.slot_end(wanted.starts_at)))
-            })?;
-            let answers = resolve(
-                space_at(view, wanted.desk)?.details.questions(),
-                &wanted.answers,
-                Asking { channel, is_strict: Origin::Public.policy().must_answer },
-            )?;
-            let answers = serde_json::Map::from_iter(
-                answers.iter().map(|it| (it.key.to_string(), to_json(&it.value))),
-            );
-            let checked = query::check_request(view.judged(), wanted.desk, &placement, None);
-            checked.map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
-            let language = wanted.language.unwrap_or_else(|| language_of(view, None));
-            let room = query::desk(view.store, wanted.desk);
-            let space = space_at(view, wanted.desk)?.details.clone();
-            let when = when_in(language, placement.interval, &space.time_zone);
-            let is_current = gate::HAS_PUBLIC_REQUEST_DETAILS.is_enabled(view.format);
-            let about = room
-                .filter(|_| is_current)
-                .map(|it| format!("{}, {}: {when}", it.label, space.name));
-            let request = SealedRequest {
-                language: Added(wanted.language.filter(|_| is_current)),
-                desk: wanted.desk,
-                interval: placement.interval,
-                guest: Guest { name: wanted.name.clone(), email: Some(wanted.email.clone()) },
-                answers: serde_json::Value::Object(answers).to_string(),
-                expires_at: view.now.plus_ms(CONFIRM_WITHIN_MS),
-            };
-            Ok((request, language, about))
+            if !rooms.iter().any(|room| room.id == wanted.desk) {
+                return Err(Failure::NotFound("desk"));
+            }
+            check_request(view, channel, wanted)
         });
-        let Indexed { value: (request, language, about), index } = read.await?.transpose()?;
+        let Indexed { value: CheckedRequest { request, language, about }, index } =
+            read.await?.transpose()?;
+
+        // A request counts towards the limits only if the queue has room for its email.
         if self.mail_queue.is_off() {
             return Err(Failure::MailOff);
         }
         if !self.mail_queue.has_room_for_request() {
             return Err(Failure::Busy);
         }
-        self.public_requests.take(&wanted.email, client, self.now_ms(), true)?;
+        self.public_requests.take(&limit_keys, self.now_ms())?;
+
         let token = self.seal_request(context, &request).await?;
         let id = blake3::hash(token.as_bytes()).to_hex()[..32].to_owned();
         let email = self.token_email(&wanted.email, None, EmailKind::RoomRequest, (id, token));
@@ -246,6 +239,7 @@ impl Service {
         if let Some(booking) = self.booking_of_request(token).await? {
             return Ok(booking);
         }
+
         let request = self.unseal_request(token).await?.ok_or_else(invalid_token)?;
         let prepare = || async {
             Ok((self.read_local(|view| confirmation(view, hash, &request))?.value?, ()))
@@ -254,6 +248,7 @@ impl Service {
             .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
             .await
             .decided;
+
         self.show_to(DetailsReader::Guest, decided.map_err(discreet)?).await
     }
 
@@ -268,6 +263,7 @@ impl Service {
         if booking.value.details.booking.cancelled_at.is_some() {
             return Ok(booking);
         }
+
         let command = MeetingCommand::WithdrawRequest { token: request_token::hash(token) };
         let proposed =
             self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
@@ -282,10 +278,13 @@ impl Service {
         token: &str,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let booking = self.booking_of_request(token).await?.ok_or_else(invalid_token)?;
+
+        // Every check-in counts towards the rate limit of links, whether or not it succeeds.
         let key = booking.value.details.booking.id.to_string();
         let now_ms = self.now_ms();
         self.invitation_links.check(&key, now_ms).map_err(too_many)?;
         self.invitation_links.failed(&key, now_ms);
+
         let command =
             MeetingCommand::CheckInRequest { since: Since, token: request_token::hash(token) };
         let proposed =
@@ -299,6 +298,7 @@ impl Service {
         if let Some(booking) = self.booking_of_request(token).await? {
             return Ok(RequestState::Confirmed(Box::new(booking.value)));
         }
+
         let SealedRequest { desk, interval, .. } =
             self.unseal_request(token).await?.ok_or_else(invalid_token)?;
         let state = self.read_local(|view| {
@@ -315,11 +315,59 @@ impl Service {
     ) -> Result<Option<Indexed<ShownBooking>>, Failure> {
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             query::booking_of_request(view.store, request_token::hash(token))
-                .map(|it| view.show(&it, DetailsReader::Guest))
+                .map(|booking| view.show(&booking, DetailsReader::Guest))
         });
         let Indexed { value, index } = read.await?;
         Ok(value.map(|value| Indexed { value, index }))
     }
+}
+
+/// A request that can be granted now, with the parts of its email.
+struct CheckedRequest {
+    request: SealedRequest,
+    language: Language,
+    /// The room and the time, as the email states them.
+    about: Option<String>,
+}
+
+/// Checks a request against the room's schedule, questions and rules, in that order.
+fn check_request(
+    view: &ReadView<'_>,
+    channel: Channel,
+    wanted: &NewRequest,
+) -> Result<CheckedRequest, Failure> {
+    let placement = place_on(view, wanted.desk, |schedule| {
+        let ends_at = wanted.ends_at.unwrap_or_else(|| schedule.slot_end(wanted.starts_at));
+        (wanted.starts_at, ends_at)
+    })?;
+    let space = space_at(view, wanted.desk)?;
+    let asking = Asking { channel, is_strict: Origin::Public.policy().must_answer };
+    let answers = resolve(space.details.questions(), &wanted.answers, asking)?;
+    query::check_request(view.judged(), wanted.desk, &placement, None)
+        .map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
+
+    // The token's language and the email's line about the room came with format 9, and other nodes may have to read both.
+    let has_details = gate::HAS_PUBLIC_REQUEST_DETAILS.is_enabled(view.format);
+    let language = wanted.language.unwrap_or_else(|| language_of(view, None));
+    let about = if has_details && let Some(room) = query::desk(view.store, wanted.desk) {
+        let when = when_in(language, placement.interval, &space.details.time_zone);
+        Some(format!("{}, {}: {when}", room.label, space.details.name))
+    } else {
+        None
+    };
+
+    let answers_by_key = serde_json::Map::from_iter(
+        answers.iter().map(|answer| (answer.key.to_string(), to_json(&answer.value))),
+    );
+    let request = SealedRequest {
+        language: Added(if has_details { wanted.language } else { None }),
+        desk: wanted.desk,
+        interval: placement.interval,
+        guest: Guest { name: wanted.name.clone(), email: Some(wanted.email.clone()) },
+        answers: serde_json::Value::Object(answers_by_key).to_string(),
+        expires_at: view.now.plus_ms(CONFIRM_WITHIN_MS),
+    };
+    Ok(CheckedRequest { request, language, about })
 }
 
 /// The command that confirms a request. A link that cannot succeed can be sent again and again, so it is refused here and fills no log.
@@ -332,9 +380,10 @@ fn confirmation(
     let guest = request.guest.clone();
     let placement = place_on(view, desk, |_| (request.interval.starts(), request.interval.ends()))?;
     if query::booking_of_request(view.store, token).is_none() {
-        let checked = query::check_request(view.judged(), desk, &placement, guest.email.as_ref());
-        checked.map_err(|refusal| Failure::refused(refusal, view.index))?;
+        query::check_request(view.judged(), desk, &placement, guest.email.as_ref())
+            .map_err(|refusal| Failure::refused(refusal, view.index))?;
     }
+
     let given: GivenAnswers = serde_json::from_str(&request.answers).unwrap_or_default();
     let space = space_at(view, desk)?;
     // An answer is kept if its question still takes it.
@@ -350,6 +399,7 @@ fn confirmation(
         .unwrap_or_default()
     };
     let answers = space.details.questions().iter().flat_map(answer).collect();
+
     Ok(MeetingCommand::ConfirmRequest {
         token,
         desk,
@@ -378,20 +428,21 @@ fn discreet(mut failure: Failure) -> Failure {
 fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<PublicRoom, Failure> {
     let space = space_at(view, desk.id)?;
     let schedule = Schedule::of(&space)?;
+
     let rules = space.details.rules;
     let earliest = view.now.plus_ms(1.max(u64::from(rules.minimum_notice_minutes) * MINUTE_MS));
     let is_offered =
-        space.details.open && schedule.bookable_from(date).is_some_and(|it| it <= view.now);
+        space.details.open && schedule.bookable_from(date).is_some_and(|from| from <= view.now);
+
     let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
     let occupancy = Occupancy::of_desk(view, &desk, day);
-    let slots = schedule.slots(date).into_iter().map(|it| it.interval);
-    let slots = slots.map(|slot| {
-        (
-            slot,
-            is_offered
-                && slot.starts() >= earliest
-                && occupancy.at(&desk).obstacle(slot, rules.buffer_minutes, None).is_none(),
-        )
-    });
-    Ok(PublicRoom { slots: slots.collect(), questions: space.details.questions().to_vec(), desk })
+    let intervals = schedule.slots(date).into_iter().map(|slot| slot.interval);
+    let is_free = |slot: Interval| {
+        is_offered
+            && slot.starts() >= earliest
+            && occupancy.at(&desk).obstacle(slot, rules.buffer_minutes, None).is_none()
+    };
+    let slots = intervals.map(|slot| (slot, is_free(slot))).collect();
+
+    Ok(PublicRoom { slots, questions: space.details.questions().to_vec(), desk })
 }

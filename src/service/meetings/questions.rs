@@ -65,7 +65,7 @@ impl Asking {
         Self { channel, is_strict: origin.policy().must_answer }
     }
 
-    /// For a kind of request that programs have always been able to send without answers.
+    /// Requires answers only from a form, for a kind of request that API clients may send without them.
     pub(crate) fn only_on_pages(self, format: u32) -> Self {
         let is_asked =
             self.channel != Channel::Api && gate::TAKES_ANSWERS_EVERYWHERE.is_enabled(format);
@@ -78,7 +78,7 @@ impl Asking {
         questions: &[Question],
         given: &GivenAnswers,
     ) -> Result<Added<FORMAT, Vec<Answer>>, Failure> {
-        Ok(Added(Some(resolve(questions, given, self)?).filter(|it| !it.is_empty())))
+        Ok(Added(Some(resolve(questions, given, self)?).filter(|answers| !answers.is_empty())))
     }
 
     /// As [`Self::stored`], for the questions of all these desks.
@@ -88,28 +88,34 @@ impl Asking {
         desks: impl IntoIterator<Item = &'a Desk>,
         given: &GivenAnswers,
     ) -> Result<Added<9, Vec<Answer>>, Failure> {
-        let mut zones = BTreeSet::new();
-        let mut all = Vec::<Question>::new();
+        // `questions` has each question once, and `asked` has the same ones under distinct keys.
+        let mut questions = Vec::<Question>::new();
         let mut asked = Vec::new();
-        let desks = desks.into_iter().filter(|it| zones.insert((it.space, it.zone)));
-        for question in desks.flat_map(|desk| query::questions_at(view.store, desk)) {
-            if all.iter().any(|it| it.is(&question.key, &question.label)) {
+        let mut zones = BTreeSet::new();
+        let one_per_zone = desks.into_iter().filter(|desk| zones.insert((desk.space, desk.zone)));
+        for question in one_per_zone.flat_map(|desk| query::questions_at(view.store, desk)) {
+            if questions.iter().any(|other| other.is(&question.key, &question.label)) {
                 continue;
             }
+
             // Two zones can have the same numbered key for different questions. The second is asked as `question_1_2`.
-            let before = all.iter().filter(|it| it.key == question.key).count();
-            let own =
-                format!("{}_{}", question.key, before + 1).parse().ok().filter(|_| before > 0);
-            asked.push(Question {
-                key: own.unwrap_or_else(|| question.key.clone()),
-                ..question.clone()
-            });
-            all.push(question);
+            let before = questions.iter().filter(|other| other.key == question.key).count();
+            let key = if before > 0
+                && let Ok(numbered) = format!("{}_{}", question.key, before + 1).parse()
+            {
+                numbered
+            } else {
+                question.key.clone()
+            };
+            asked.push(Question { key, ..question.clone() });
+            questions.push(question);
         }
+
+        // The answers are stored under the questions' own keys.
         let mut answers = self.stored(&asked, given)?;
         for answer in answers.iter_mut().flatten() {
-            if let Some(at) = asked.iter().position(|it| it.key == answer.key) {
-                answer.key = all[at].key.clone();
+            if let Some(at) = asked.iter().position(|question| question.key == answer.key) {
+                answer.key = questions[at].key.clone();
             }
         }
         Ok(answers)
@@ -124,6 +130,7 @@ impl Asking {
     ) -> Result<(), Failure> {
         match resolve(&new_questions(view, booking, desk)?, &GivenAnswers::new(), self) {
             Err(Failure::Questions(mut open)) => {
+                // The form asks all questions of the new desk, filled in with the answers so far.
                 open.questions = space_at(view, desk)?.details.questions().to_vec();
                 open.given = as_given(&open.questions, &booking.answers);
                 Err(Failure::Questions(open))
@@ -141,9 +148,9 @@ pub(crate) fn new_questions(
 ) -> Result<Vec<Question>, Failure> {
     let from = space_at(view, booking.booking.desk)?;
     let mut new = space_at(view, desk)?.details.questions().to_vec();
-    new.retain(|it| {
-        !from.details.questions().contains(it)
-            && !booking.answers.iter().any(|answer| it.is_answered_by(answer))
+    new.retain(|question| {
+        !from.details.questions().contains(question)
+            && !booking.answers.iter().any(|answer| question.is_answered_by(answer))
     });
     Ok(new)
 }
@@ -151,12 +158,13 @@ pub(crate) fn new_questions(
 /// The stored answers to these questions, as a request would send them.
 #[must_use]
 pub fn as_given(questions: &[Question], answers: &[Answer]) -> GivenAnswers {
-    let is_asked = |answer: &&Answer| questions.iter().any(|it| it.is_answered_by(answer));
+    let is_asked =
+        |answer: &&Answer| questions.iter().any(|question| question.is_answered_by(answer));
     let asked = answers.iter().filter(is_asked);
-    asked.map(|it| (it.key.to_string(), to_json(&it.value))).collect()
+    asked.map(|answer| (answer.key.to_string(), to_json(&answer.value))).collect()
 }
 
-/// The answers to store, in the order of the questions. A form may hold answers for a desk that was chosen before.
+/// Checks the given answers, and returns those to store, in the order of the questions.
 pub(crate) fn resolve(
     questions: &[Question],
     given: &GivenAnswers,
@@ -164,9 +172,13 @@ pub(crate) fn resolve(
 ) -> Result<Vec<Answer>, Failure> {
     let mut answers = Vec::new();
     let mut errors = Vec::new();
-    let is_unknown = |key: &String| questions.iter().all(|it| it.key.as_str() != key);
+
+    // Only the API refuses an unknown key: a form may still hold answers for a desk that was
+    // chosen before.
+    let is_unknown = |key: &String| questions.iter().all(|question| question.key.as_str() != key);
     if channel == Channel::Api && given.keys().any(is_unknown) {
-        let keys = Vec::from_iter(questions.iter().map(|it| it.key.as_str())).join(", ");
+        let keys =
+            Vec::from_iter(questions.iter().map(|question| question.key.as_str())).join(", ");
         let why = if keys.is_empty() {
             "this desk has no questions".to_owned()
         } else {
@@ -174,11 +186,13 @@ pub(crate) fn resolve(
         };
         errors.push(FieldError::new("/answers", "unknown_field", why));
     }
+
     for question in questions {
         let pointer = format!("/answers/{}", question.key);
-        let value =
-            given.get(question.key.as_str()).map_or(Ok(None), |it| value(question, it, channel));
-        match value {
+        let parsed = given
+            .get(question.key.as_str())
+            .map_or(Ok(None), |value| parse_answer(question, value, channel));
+        match parsed {
             Ok(None | Some(AnswerValue::Checkbox(false))) if question.is_required && is_strict => {
                 errors.push(FieldError::new(&pointer, "missing", "this question must be answered"));
             }
@@ -190,6 +204,7 @@ pub(crate) fn resolve(
             Err(error) => errors.push(error.at(&pointer)),
         }
     }
+
     match channel {
         _ if errors.is_empty() => Ok(answers),
         Channel::Api => Err(Failure::Fields(errors)),
@@ -201,8 +216,8 @@ pub(crate) fn resolve(
     }
 }
 
-/// `None` for a blank.
-fn value(
+/// Reads one answer by the kind of its question; `None` for a blank.
+fn parse_answer(
     question: &Question,
     given: &Value,
     channel: Channel,
@@ -217,31 +232,37 @@ fn value(
         (QuestionKind::Checkbox, _) if channel != Channel::Api => AnswerValue::Checkbox(true),
         (QuestionKind::Checkbox, _) => return Err(wrong("malformed", "it is true or false")),
         (QuestionKind::Number, _) => {
-            let number = given.as_number().cloned().or_else(|| {
-                let typed = text::clean(given.as_str()?);
-                match channel {
-                    Channel::Api => typed.parse::<Number>().ok(),
-                    Channel::Form { decimal_mark, .. } => typed_number(&typed, decimal_mark),
-                }
-            });
-            AnswerValue::Number(
-                number
-                    .and_then(|it| it.to_string().parse().ok())
-                    .ok_or_else(|| wrong("not_a_number", "it is a number"))?,
-            )
+            let number =
+                read_number(given, channel).and_then(|number| number.to_string().parse().ok());
+            AnswerValue::Number(number.ok_or_else(|| wrong("not_a_number", "it is a number"))?)
         }
         (QuestionKind::Choice, _) => {
-            let options = question.options.iter().map(|it| (it.as_str(), it.as_str()));
-            let exact = options.clone().find(|(name, _)| given == name).map(|(name, _)| name);
-            let chosen = exact.or_else(|| text::named(given.as_str()?, options).pop());
-            let chosen = chosen.and_then(|it| it.parse::<Title>().ok());
-            AnswerValue::Text(
-                chosen
-                    .ok_or_else(|| wrong("not_an_option", "it is one of the question's options"))?,
-            )
+            let not_an_option = || wrong("not_an_option", "it is one of the question's options");
+            AnswerValue::Text(chosen_option(question, given).ok_or_else(not_an_option)?)
         }
     };
     Ok(Some(value))
+}
+
+/// A JSON number, or a text that holds one. A form writes it with its own decimal mark.
+fn read_number(given: &Value, channel: Channel) -> Option<Number> {
+    if let Some(number) = given.as_number() {
+        return Some(number.clone());
+    }
+
+    let typed = text::clean(given.as_str()?);
+    match channel {
+        Channel::Api => typed.parse().ok(),
+        Channel::Form { decimal_mark, .. } => typed_number(&typed, decimal_mark),
+    }
+}
+
+/// The option that an answer names. An exact match wins over one by [`text::named`].
+fn chosen_option(question: &Question, given: &Value) -> Option<Title> {
+    let options = question.options.iter().map(|option| (option.as_str(), option.as_str()));
+    let exact = options.clone().find(|(name, _)| given == name).map(|(name, _)| name);
+    let chosen = exact.or_else(|| text::named(given.as_str()?, options).pop())?;
+    chosen.parse().ok()
 }
 
 /// An answer as JSON. A request can send it back.

@@ -45,6 +45,7 @@ fn cipher(secret: &KeySecret) -> Result<LessSafeKey, Failure> {
 }
 
 impl Service {
+    /// Encrypts a request with a key derived from the newest signing key, and returns its token.
     pub(super) async fn seal_request(
         &self,
         context: &Context,
@@ -52,13 +53,16 @@ impl Service {
     ) -> Result<String, Failure> {
         let key = self.newest_key(context).await?;
         let nonce = random::<NONCE_LEN>(self.entropy());
+
         let mut sealed = codec::encode(request);
-        let done = cipher(&key.secret)?.seal_in_place_append_tag(
-            Nonce::assume_unique_for_key(nonce),
-            Aad::empty(),
-            &mut sealed,
-        );
-        done.map_err(|_| unexpected())?;
+        cipher(&key.secret)?
+            .seal_in_place_append_tag(
+                Nonce::assume_unique_for_key(nonce),
+                Aad::empty(),
+                &mut sealed,
+            )
+            .map_err(|_| unexpected())?;
+
         Ok(BASE64_URL_SAFE_NO_PAD
             .encode([&key.id.number().to_be_bytes()[..], &nonce, &sealed].concat()))
     }
@@ -74,19 +78,21 @@ impl Service {
         let Some((id, (nonce, sealed))) = parts else {
             return Ok(None);
         };
+
         let id = KeyId::from_number(u64::from_be_bytes(*id));
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             (query::signing_key(view.store, id), view.now)
         });
         let (key, now) = read.await?.value;
-        let Some(key) = key.filter(|it| !it.is_revoked()) else {
+        let Some(key) = key.filter(|key| !key.is_revoked()) else {
             return Ok(None);
         };
+
         let cipher = cipher(&self.data_keys.open(&key.secret)?)?;
         let mut sealed = sealed.to_vec();
         let plain =
             cipher.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), &mut sealed);
-        let request = plain.ok().and_then(|it| codec::decode::<SealedRequest>(it).ok());
-        Ok(request.filter(|it| now < it.expires_at))
+        let request = plain.ok().and_then(|encoded| codec::decode::<SealedRequest>(encoded).ok());
+        Ok(request.filter(|request| now < request.expires_at))
     }
 }

@@ -46,20 +46,22 @@ impl Service {
     ) -> Result<Indexed<ShownVisitor>, Failure> {
         let command = self.read(Some(caller), Consistency::Linearizable, |view| {
             let space = query::space_id(view.store, space).ok_or(Failure::NotFound("space"))?;
-            let is_staff = view.caller.is_some_and(|it| it.manages(space));
+
+            // Staff may name any host, and a member only themselves.
+            let is_staff = view.caller.is_some_and(|reader| reader.manages(space));
             let host = match wanted.host.as_deref().map(|name| known_host(view, space, name)) {
                 None => (!is_staff).then_some(caller.user),
                 Some(host) if is_staff => Some(host.ok_or(Failure::NotFound("user"))?),
-                Some(host) => Some(host.filter(|it| *it == caller.user).ok_or(Failure::Forbidden)?),
+                Some(host) => Some(host.filter(|id| *id == caller.user).ok_or(Failure::Forbidden)?),
             };
+
             let person = wanted.person.clone();
             let expected_at = wanted.expected_at;
             Ok(MeetingCommand::ExpectVisitor { space, person, host, expected_at }.into())
         });
-        self.show_visitor(
-            self.propose_or_replay(caller.actor(), write, command.await?.value).await?,
-        )
-        .await
+
+        let proposed = self.propose_or_replay(caller.actor(), write, command.await?.value).await?;
+        self.show_visitor(proposed).await
     }
 
     /// The visitors of a space on a date, or from today on, in order of time. Staff get all of them, and a member their own.
@@ -75,19 +77,26 @@ impl Service {
             let space =
                 query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
             let schedule = Schedule::of(&space)?;
-            let day =
-                date.or_else(|| schedule.date_of(view.now)).and_then(|date| schedule.day(date));
-            let day = day.ok_or(Failure::NotFound("day"))?;
-            let ahead =
-                Interval::new(day.starts(), day.ends().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS));
-            let within = ahead.ok().filter(|_| date.is_none()).unwrap_or(day);
-            let mut found = if view.caller.is_some_and(|it| it.manages(space.id)) {
+            let day = date
+                .or_else(|| schedule.date_of(view.now))
+                .and_then(|date| schedule.day(date))
+                .ok_or(Failure::NotFound("day"))?;
+            let within = if date.is_some() {
+                day
+            } else {
+                let horizon = day.ends().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS);
+                Interval::new(day.starts(), horizon).unwrap_or(day)
+            };
+
+            let mut found = if view.caller.is_some_and(|reader| reader.manages(space.id)) {
                 query::visitors_within(view.store, space.id, within)
             } else {
                 query::visitors_of(view.store, caller.user)
             };
-            found.retain(|it| it.space == space.id && within.contains(it.expected_at));
-            Ok(found.into_iter().filter_map(|it| shown(view, it)).collect())
+            found.retain(|visitor| {
+                visitor.space == space.id && within.contains(visitor.expected_at)
+            });
+            Ok(found.into_iter().filter_map(|visitor| shown(view, visitor)).collect())
         });
         read.await?.transpose()
     }
@@ -115,10 +124,14 @@ impl Service {
         Ok(self.propose(caller.actor(), write, command.into()).await?.index)
     }
 
+    /// The visitor of a proposal's outcome, once this node has applied it.
     async fn show_visitor(&self, proposed: Proposed) -> Result<Indexed<ShownVisitor>, Failure> {
         let Indexed { value: id, index } = outcome!(proposed, Visitor)?;
-        let reached = self.replica.wait_applied(index, self.read_deadline()).await;
-        reached.map_err(|late| Failure::from(late).after())?;
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await
+            .map_err(|late| Failure::from(late).after())?;
+
         let found = self.read_local(|view| shown(view, query::visitor(view.store, id)?))?;
         found.found_or(Failure::NotFound("visitor"))
     }
@@ -131,10 +144,11 @@ fn known_host(view: &ReadView<'_>, space: SpaceId, name: &str) -> Option<UserId>
     let has_booked = || {
         let page =
             query::bookings_of_user(view.store, user, None, None, query::MAX_PAGE_ITEMS, view.now);
-        page.items.iter().any(|it| it.space == space)
+        page.items.iter().any(|booking| booking.space == space)
     };
+
     let is_known = name.trim().parse::<UserId>().is_err()
-        || view.caller.is_some_and(|it| it.user == user)
+        || view.caller.is_some_and(|reader| reader.user == user)
         || sees_members(view)
         || has_booked();
     is_known.then_some(user)
