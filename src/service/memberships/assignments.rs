@@ -65,16 +65,21 @@ impl Service {
         let found = self.read_as_admin(admin, |view| {
             let why = "no account has this id or email address; send null for nobody";
             let find = |name| {
-                let user = user_named(view, name).filter(|it| it.status != UserStatus::Erased);
                 let unknown = || Failure::field("/assigned_to", "unknown_value", why);
-                let user = user.ok_or_else(unknown)?;
-                if query::desk(view.store, desk).and_then(|it| it.owner()) != Some(user.id) {
+                let user = user_named(view, name)
+                    .filter(|user| user.status != UserStatus::Erased)
+                    .ok_or_else(unknown)?;
+
+                // The present owner is not checked again.
+                if query::desk(view.store, desk).and_then(|stored| stored.owner()) != Some(user.id)
+                {
                     check_recipient(view, name, &user)?;
                 }
                 Ok(user.id)
             };
             owner.map(find).transpose()
         });
+
         let assign = |owner| MembershipCommand::AssignDesk { desk, owner, active };
         let command = found.await?.value.map(assign).map(command);
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
@@ -126,19 +131,22 @@ impl Service {
         absence: Absence,
     ) -> Result<Indexed<AssignedDesk>, Failure> {
         let shown = |view: &ReadView<'_>| assigned(view, query::desk(view.store, desk)?);
-        let found = self.read_own(caller, Consistency::Linearizable, shown);
-        let found = found.await?.value.ok_or(Failure::NotFound("desk"));
-        let interval = found.and_then(|found| absence.in_space(&found.space));
+        let found = self.read_own(caller, Consistency::Linearizable, shown).await?.value;
+
+        let interval =
+            found.ok_or(Failure::NotFound("desk")).and_then(|found| absence.in_space(&found.space));
         let change = interval.map(|interval| match action {
             ReleaseAction::Release => MembershipCommand::ReleaseDesk { desk, interval },
             ReleaseAction::TakeBack => MembershipCommand::TakeBackDesk { desk, interval },
         });
-        let proposed = self.propose_or_replay(caller.actor(), write, change.map(command));
-        self.after(&proposed.await?, shown).await
+
+        let proposed = self.propose_or_replay(caller.actor(), write, change.map(command)).await?;
+        self.after(&proposed, shown).await
     }
 }
 
 impl Absence {
+    /// The absence as an interval, with its days taken in the space's time zone.
     fn in_space(self, space: &Space) -> Result<Interval, Failure> {
         let schedule = Schedule::of(space)?;
         let instant = |edge, of_day: fn(Interval) -> Instant, pointer| {
@@ -149,6 +157,7 @@ impl Absence {
             };
             instant.ok_or_else(|| Failure::field(pointer, "out_of_range", why))
         };
+
         let starts = instant(self.from, Interval::starts, "/from")?;
         let ends = instant(self.until, Interval::ends, "/until")?;
         let why = "it must be the day of `from` or a later one, or a time after `from`";
@@ -162,9 +171,9 @@ pub(crate) fn desks_of(view: &ReadView<'_>, user: UserId) -> Vec<AssignedDesk> {
 }
 
 fn assigned(view: &ReadView<'_>, desk: Desk) -> Option<AssignedDesk> {
-    let releases = desk.assignment.iter().flat_map(|it| &it.releases);
+    let releases = desk.assignment.iter().flat_map(|assignment| &assignment.releases);
     Some(AssignedDesk {
-        releases: releases.filter(|it| it.ends() > view.now).copied().collect(),
+        releases: releases.filter(|release| release.ends() > view.now).copied().collect(),
         space: query::space(view.store, desk.space)?,
         desk,
     })

@@ -61,24 +61,29 @@ impl Service {
 pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>) -> MemberMonth {
     let current = Month::of(today_for(view, id));
     let month = month.unwrap_or(current);
-    let plan = settlement::terms(view.store, id, month).plan;
-    let plan = plan.and_then(|it| plan_as_of(view.store, it, month));
+    let plan = settlement::terms(view.store, id, month)
+        .plan
+        .and_then(|plan_id| plan_as_of(view.store, plan_id, month));
     let user = query::user(view.store, id);
-    let team = user.as_ref().and_then(|it| query::team(view.store, it.team()?));
-    let named = |next: NextPlan| {
-        (next.from, query::plan_in_month(view.store, id, next.from, view.format).map(|it| it.name))
+    let team = user.as_ref().and_then(|user| query::team(view.store, user.team()?));
+
+    let with_plan_name = |next: NextPlan| {
+        let plan = query::plan_in_month(view.store, id, next.from, view.format);
+        (next.from, plan.map(|plan| plan.name))
     };
-    let with_team = |next: NextTeam| {
-        (next.from, next.team.and_then(|it| query::team(view.store, it)).map(|it| it.name))
+    let with_team_name = |next: NextTeam| {
+        let team = next.team.and_then(|team_id| query::team(view.store, team_id));
+        (next.from, team.map(|team| team.name))
     };
+
     MemberMonth {
         plan,
         month,
         booked_ms: query::booked_in_month_ms(view.store, id, month),
         balances: balance::of_member(view.store, id, month),
-        team: team.map(|it| it.name),
-        next_plan: user.as_ref().and_then(|it| it.next_plan.get()).map(named),
-        next_team: user.and_then(|it| it.next_team.get()).map(with_team),
+        team: team.map(|team| team.name),
+        next_plan: user.as_ref().and_then(|user| user.next_plan.get()).map(with_plan_name),
+        next_team: user.and_then(|user| user.next_team.get()).map(with_team_name),
     }
 }
 
@@ -91,11 +96,13 @@ pub(crate) fn time_that_fits_ms(
 ) -> Option<u64> {
     let month = Month::of(date);
     let capped = query::plan_in_month(view.store, user, month, view.format)
-        .filter(|it| it.hours_per_month.is_some());
+        .filter(|plan| plan.hours_per_month.is_some());
     let under_cap =
         capped.and_then(|plan| plan.left_ms(query::booked_in_month_ms(view.store, user, month)));
-    let minutes = balance::minutes_that_fit(view.store, user, kind, date);
-    under_cap.into_iter().chain(minutes.map(|it| u64::from(it) * MINUTE_MS)).min()
+
+    let under_allowances = balance::minutes_that_fit(view.store, user, kind, date)
+        .map(|minutes| u64::from(minutes) * MINUTE_MS);
+    under_cap.into_iter().chain(under_allowances).min()
 }
 
 /// The time zone of the space where a member books.
@@ -110,9 +117,11 @@ pub(crate) fn today_for(view: &ReadView<'_>, user: UserId) -> LocalDate {
 /// The space where a member books: that of their latest booking, of their own desk, or the first of their plan.
 fn home_space(view: &ReadView<'_>, user: UserId, plan: Option<&MembershipPlan>) -> Option<Space> {
     let in_use = |id: SpaceId| {
-        let is_in_plan = plan.is_none_or(|it| it.spaces.is_empty() || it.spaces.contains(&id));
+        let is_in_plan =
+            plan.is_none_or(|plan| plan.spaces.is_empty() || plan.spaces.contains(&id));
         query::space(view.store, id).filter(|space| is_in_plan && !space.is_archived())
     };
+
     let latest = query::bookings_of_user(view.store, user, None, None, 1, view.now).items;
     let booked = latest.first().and_then(|booking| in_use(booking.space));
     booked.or_else(|| {

@@ -20,13 +20,13 @@ use mesto_booking::{
 use crate::{ReadView, spaces::local_time::LocalTime};
 
 fn command(command: MembershipCommand) -> Command {
-    let since = Since;
-    Command::Membership { since, command }
+    Command::Membership { since: Since, command }
 }
 
 /// All spaces, oldest first, with the archived ones.
 pub(crate) fn all_spaces(view: &ReadView<'_>) -> Vec<Space> {
-    let (mut all, mut after): (_, Option<SpaceId>) = (Vec::new(), None);
+    let mut all = Vec::new();
+    let mut after: Option<SpaceId> = None;
     loop {
         let page = query::spaces(view.store, after, query::MAX_PAGE_ITEMS);
         all.extend(page.items);
@@ -43,6 +43,6 @@ pub(crate) fn local_dates(view: &ReadView<'_>) -> impl Iterator<Item = LocalDate
 }
 
 fn local_dates_at(view: &ReadView<'_>, at: Instant) -> impl Iterator<Item = LocalDate> {
-    let in_use = all_spaces(view).into_iter().filter(|it| !it.is_archived());
-    in_use.map(move |it| LocalTime::of(at, &it.details.time_zone).date)
+    let in_use = all_spaces(view).into_iter().filter(|space| !space.is_archived());
+    in_use.map(move |space| LocalTime::of(at, &space.details.time_zone).date)
 }

@@ -55,7 +55,7 @@ impl Service {
     #[must_use]
     pub fn manages_team(&self, caller: &Caller) -> bool {
         let read = self.read_local(|view| query::managed_team(view.store, caller.actor()));
-        read.is_ok_and(|it| it.value.is_some())
+        read.is_ok_and(|managed| managed.value.is_some())
     }
 
     /// The caller's team in a month, by default the current one; `None` without a team.
@@ -71,24 +71,29 @@ impl Service {
             let month = month.unwrap_or_else(|| Month::of(today_for(view, caller.user)));
             let is_manager = query::managed_team(view.store, caller.actor()).is_some();
             let allowances = team_grant(view.store, team.id, month)?.allowances;
+
             let mut users = Vec::new();
             let mut invitations = Vec::new();
             if is_manager {
                 users = members_in(view, team.id, month);
                 invitations = query::invitations_of_team(view.store, team.id);
-                invitations.retain(|it| it.is_open(view.store, view.now));
+                invitations.retain(|invitation| invitation.is_open(view.store, view.now));
             }
+
             let balances = balance::of_team(view.store, team.id, &allowances, month);
             let members = Vec::new();
             Some((MyTeam { team, month, balances, is_manager, members, invitations }, users))
         });
+
         let Indexed { value, index } = first.await?;
         let Some((mut mine, mut users)) = value else {
             return Ok(Indexed { value: None, index });
         };
-        sort_by_name(&mut users, |it| it.user.name());
+
+        // One read for each member, so that a large team does not keep `apply` waiting.
+        sort_by_name(&mut users, |member| member.user.name());
         for member in users {
-            let member = self.read_local(|view| {
+            let shown = self.read_local(|view| {
                 let parts = parts(member.bookings(view, mine.month), mine.month, view.format);
                 let user = member.user;
                 let charges = balance::charges(view.store, user.id, mine.month);
@@ -99,9 +104,10 @@ impl Service {
                     user,
                 }
             });
-            mine.members.push(member?.value);
+            mine.members.push(shown?.value);
             tokio::task::yield_now().await;
         }
+
         Ok(Indexed { value: Some(mine), index })
     }
 
@@ -119,17 +125,21 @@ impl Service {
             Some((members_in(view, team, month), month))
         });
         let Indexed { value: (users, month), index } = first.await?.found_or(Failure::Forbidden)?;
+
+        // One read for each member, as in `my_team`.
         let mut value = Vec::new();
         for member in users {
             self.read_local(|view| {
                 let bookings = member.bookings(view, month).into_iter();
-                for booking in bookings.filter_map(|it| query::booking(view.store, it.id)) {
+                for booking in bookings.filter_map(|counted| query::booking(view.store, counted.id))
+                {
                     value.push((member.user.clone(), view.show(&booking, caller.actor())));
                 }
             })?;
             tokio::task::yield_now().await;
         }
-        value.sort_by_key(|(_, it)| (it.details.booking.interval, it.details.booking.id));
+
+        value.sort_by_key(|(_, shown)| (shown.details.booking.interval, shown.details.booking.id));
         Ok(Indexed { value, index })
     }
 
@@ -141,13 +151,22 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<Vec<(TeamInvitation, Name)>>, Failure> {
         self.read_own(caller, consistency, |view| {
-            let is_stranger = view.caller.is_some_and(|it| it.is_stranger);
-            let email = query::user(view.store, caller.user).and_then(|it| it.email);
-            let all = email
-                .filter(|_| !is_stranger)
-                .map(|it| query::team_invitations_to(view.store, &it));
-            let open = all.into_iter().flatten().filter(|it| it.is_open(view.store, view.now));
-            open.filter_map(|it| query::team(view.store, it.team).map(|team| (it, team.name)))
+            // Invitations are for the owner of the address, and a stranger has not proven to be that.
+            if view.caller.is_some_and(|reader| reader.is_stranger) {
+                return Vec::new();
+            }
+            let Some(email) = query::user(view.store, caller.user).and_then(|user| user.email)
+            else {
+                return Vec::new();
+            };
+
+            query::team_invitations_to(view.store, &email)
+                .into_iter()
+                .filter(|invitation| invitation.is_open(view.store, view.now))
+                .filter_map(|invitation| {
+                    let team = query::team(view.store, invitation.team)?;
+                    Some((invitation, team.name))
+                })
                 .collect()
         })
         .await
@@ -169,6 +188,8 @@ impl Service {
         let command =
             allowed.map(|()| command(MembershipCommand::InviteToTeam { since: Since, email }));
         let proposed = self.propose_or_replay(caller.actor(), write, command).await?;
+
+        // An invitation that was made counts towards the rate limit.
         self.team_invitations.failed(&key, self.now_ms());
         outcome!(proposed, TeamInvitation)
     }
@@ -206,8 +227,9 @@ impl Service {
         name: &str,
     ) -> Result<u64, Failure> {
         // An unknown address gets the same refusal as an account outside the team.
-        let user = |view: &ReadView<'_>| user_named(view, name).map_or(UserId::NOBODY, |it| it.id);
-        let user = self.read_own(caller, Consistency::Linearizable, user).await?.value;
+        let find =
+            |view: &ReadView<'_>| user_named(view, name).map_or(UserId::NOBODY, |user| user.id);
+        let user = self.read_own(caller, Consistency::Linearizable, find).await?.value;
         let command = command(MembershipCommand::RemoveFromTeam { since: Since, user });
         Ok(self.propose(caller.actor(), write, command).await?.index)
     }
@@ -224,7 +246,7 @@ impl Teammate {
     /// A manager sees no booking from before or after the membership.
     fn bookings(&self, view: &ReadView<'_>, month: Month) -> Vec<CountedBooking> {
         let mut all = month::bookings(view.store, self.user.id, month);
-        all.retain(|it| self.during.is_some_and(|during| during.overlaps(it.interval)));
+        all.retain(|booking| self.during.is_some_and(|during| during.overlaps(booking.interval)));
         all
     }
 }
@@ -232,18 +254,23 @@ impl Teammate {
 /// The present members, and the former ones who belong to a month.
 fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Teammate> {
     let present = query::members_of_team(view.store, team).into_iter().map(|user| Teammate {
-        during: user.team.and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
+        during: user
+            .team
+            .and_then(|membership| Interval::new(membership.joined_at, Instant::MAX).ok()),
         user,
     });
+
     let former = query::former_members(view.store, team).into_iter().filter_map(|former| {
-        let user = query::user(view.store, former.user).filter(|it| it.team() != Some(team))?;
+        let user = query::user(view.store, former.user).filter(|user| user.team() != Some(team))?;
         let is_charged =
             !Line::of_share(&balance::charges(view.store, user.id, month), team).is_empty();
         let was_in_team = user.first_month() <= month
             && settlement::terms(view.store, user.id, month).team == Some(team);
-        let during =
-            former.ended.and_then(|(it, left_at)| Interval::new(it.joined_at, left_at).ok());
+        let during = former
+            .ended
+            .and_then(|(membership, left_at)| Interval::new(membership.joined_at, left_at).ok());
         (is_charged || was_in_team).then_some(Teammate { user, during })
     });
+
     present.chain(former).collect()
 }

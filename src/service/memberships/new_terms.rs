@@ -24,8 +24,9 @@ use mesto_booking::{
 use super::{local_dates, local_dates_at, plans::plan_named, teams::first_moment};
 use crate::{Admin, Failure, ReadView, Service};
 
-/// The most members that a warning lists, and the most that it looks at.
+/// The most members that a warning lists.
 const MAX_LISTED: usize = 20;
+/// The search for affected members stops once it has this many with charges.
 const MAX_LOOKED_AT: usize = 3_000;
 
 /// When the new terms of a write begin.
@@ -69,14 +70,14 @@ impl Past {
     fn of(view: View<'_>, user: UserId, today: LocalDate) -> Self {
         let mut past = Self::default();
         let days = charged_days(view.store, user, Month::of(today));
-        for ((key, cover), quantity) in quantities(days.iter().filter(|it| it.date < today)) {
+        for ((key, cover), quantity) in quantities(days.iter().filter(|day| day.date < today)) {
             *past.charges.entry((key, cover != Cover::Included)).or_default() += quantity;
         }
         past
     }
 }
 
-/// Whose allowances are meant.
+/// The plan or the team that has allowances.
 #[derive(Debug, Clone, Copy)]
 pub enum Owner {
     Plan(MembershipPlanId),
@@ -90,13 +91,14 @@ impl Service {
         owner: Owner,
     ) -> Result<Option<(Month, Vec<Allowance>)>, Failure> {
         let read = self.read_local(|view| {
-            let month = Month::of(timing(view)?.today);
+            let month = Month::of(proposer_calendar(view)?.today);
             let grant = |month| match owner {
                 Owner::Plan(id) => {
                     Some(Grant::of_plan(&plan_as_of(view.store, id, month)?, view.format))
                 }
                 Owner::Team(id) => team_grant(view.store, id, month),
             };
+
             let now = grant(month)?;
             (now != grant(month.next())?).then_some((month, now.allowances))
         });
@@ -120,16 +122,20 @@ impl Service {
         if !command.needs_date() || !gate::HAS_ALLOWANCES.is_enabled(format) {
             return Ok(Default::default());
         }
+
         let read = self.read_local(|view| {
-            let Some(mut timing) = timing(view) else {
+            let Some(mut timing) = proposer_calendar(view) else {
                 return Ok(Default::default());
             };
+
+            // An Undo just after the end of its month acts as of that month's last day.
             if let TermsStart::Undo(month) = start
                 && month.next() == Month::of(timing.today)
                 && Some(month) == month_at(view, view.now.minus_ms(UNDO_TERMS_WITHIN_MS))
             {
                 timing.today = month.dates().last().unwrap_or(timing.today);
             }
+
             let month = Month::of(timing.today);
             let changes_terms = command.changes_terms();
             if changes_terms && start == TermsStart::AskFirst {
@@ -139,6 +145,7 @@ impl Service {
                 let user = member_of(actor, command).unwrap_or(UserId::NOBODY);
                 timing.postponed_until = first_moment(view, user, month.next());
             }
+
             // A format that cannot postpone refuses the command.
             let is_sent =
                 gate::KEEPS_TERMS_BY_MONTH.is_enabled(format) || timing.postponed_until.is_some();
@@ -159,28 +166,31 @@ impl Service {
             let plan = plan
                 .map(|name| plan_named(view, name).ok_or(Failure::NotFound("plan")))
                 .transpose()?;
+
             let command = |user: &UserId| Command::ChangeUser {
                 user: *user,
                 role: None,
                 disabled: None,
-                plan: Added(Some(plan.as_ref().map(|it| it.id))),
+                plan: Added(Some(plan.as_ref().map(|plan| plan.id))),
                 details: Added(None),
                 expected_version: None,
             };
-            timing(view).map_or(Ok(()), |it| {
-                check_effects(view, admin.actor(), it, users.iter().map(command).collect())
-            })
+            let Some(timing) = proposer_calendar(view) else {
+                return Ok(());
+            };
+            check_effects(view, admin.actor(), timing, users.iter().map(command).collect())
         });
         checked.await?.value
     }
 }
 
+/// The month in the space whose date is furthest ahead; `None` without a space.
 fn month_at(view: &ReadView<'_>, at: Instant) -> Option<Month> {
     local_dates_at(view, at).max().map(Month::of)
 }
 
-/// `None` without a space.
-fn timing(view: &ReadView<'_>) -> Option<ProposerCalendar> {
+/// Today's date in the space that is furthest ahead; `None` without a space.
+fn proposer_calendar(view: &ReadView<'_>) -> Option<ProposerCalendar> {
     local_dates(view).max().map(|today| ProposerCalendar { today, postponed_until: None })
 }
 
@@ -200,83 +210,95 @@ fn member_of(actor: Actor, command: &Command) -> Option<UserId> {
     }
 }
 
+/// Previews the commands, and fails with [`Failure::NewTerms`] if they change days that are over,
+/// or may.
 fn check_effects(
     view: &ReadView<'_>,
     actor: Actor,
     timing: ProposerCalendar,
     commands: Vec<Command>,
 ) -> Result<(), Failure> {
-    let named: Option<Vec<_>> = commands.iter().map(|it| member_of(actor, it)).collect();
+    // `None` unless every command is about one member. A change of a plan or a team may affect anybody.
+    let named: Option<Vec<_>> = commands.iter().map(|command| member_of(actor, command)).collect();
     let before = view.judged();
     let today = timing.today;
-    let effects = mesto_booking::preview_terms(
-        before,
-        view.index,
-        actor,
-        timing,
-        commands,
-        |after, is_complete| {
-            let (users, is_all) = match &named {
-                Some(ids) => {
-                    (ids.iter().filter_map(|id| query::user(view.store, *id)).collect(), true)
-                }
-                None => charged_users(before, after, today),
-            };
-            let effect = |user: User| {
-                let [mut old, mut new] = [before, after].map(|it| Past::of(it, user.id, today));
-                if named.is_some()
-                    && query::user(after.store, user.id).is_some_and(|it| it.plan != user.plan)
-                {
-                    old.plan = plan_before(before, &user, today);
-                    new.plan = old
-                        .plan
-                        .as_ref()
-                        .and_then(|_| {
-                            query::plan_in_month(
-                                after.store,
-                                user.id,
-                                Month::of(today),
-                                after.format,
-                            )
-                        })
-                        .map(|it| it.name.into());
-                }
-                (old != new).then_some(Effect { user, before: old, after: new })
-            };
-            let mut members =
-                Vec::from_iter(users.into_iter().filter_map(effect).take(MAX_LISTED + 1));
-            let has_more = members.len() > MAX_LISTED || !is_complete || !is_all;
-            members.truncate(MAX_LISTED);
-            Effects { month: Month::of(today), members, has_more }
-        },
-    );
+
+    let compare = |after: View<'_>, is_complete: bool| {
+        let (users, is_all) = match &named {
+            Some(ids) => (ids.iter().filter_map(|id| query::user(view.store, *id)).collect(), true),
+            None => charged_users(before, after, today),
+        };
+
+        // One more than is listed shows whether there are more.
+        let effects = users
+            .into_iter()
+            .filter_map(|user| effect_on(user, before, after, today, named.is_some()));
+        let mut members = Vec::from_iter(effects.take(MAX_LISTED + 1));
+        let has_more = members.len() > MAX_LISTED || !is_complete || !is_all;
+        members.truncate(MAX_LISTED);
+        Effects { month: Month::of(today), members, has_more }
+    };
+    let effects =
+        mesto_booking::preview_terms(before, view.index, actor, timing, commands, compare);
+
     if effects.members.is_empty() && !effects.has_more {
         return Ok(());
     }
     Err(Failure::NewTerms(Box::new(effects)))
 }
 
+/// How a member's month so far differs between two states; `None` if it does not. A change of plan is looked for only if the
+/// member `is_named` by a command.
+fn effect_on(
+    user: User,
+    before: View<'_>,
+    after: View<'_>,
+    today: LocalDate,
+    is_named: bool,
+) -> Option<Effect> {
+    let mut old = Past::of(before, user.id, today);
+    let mut new = Past::of(after, user.id, today);
+
+    if is_named
+        && query::user(after.store, user.id).is_some_and(|changed| changed.plan != user.plan)
+    {
+        old.plan = plan_before(before, &user, today);
+        // A first plan, or one that began today, takes the place of nothing in the past.
+        if old.plan.is_some() {
+            new.plan = query::plan_in_month(after.store, user.id, Month::of(today), after.format)
+                .map(|plan| plan.name.into());
+        }
+    }
+
+    (old != new).then_some(Effect { user, before: old, after: new })
+}
+
 /// All that the charges of a month depend on, other than each user's own plan and team.
 fn allowances(view: View<'_>, month: Month) -> impl PartialEq + use<> {
     let plans = query::membership_plans(view.store)
         .into_iter()
-        .filter_map(|it| plan_grant(view.store, it.id, month));
-    let teams =
-        query::teams(view.store).into_iter().filter_map(|it| team_grant(view.store, it.id, month));
-    let grants = plans.chain(teams).map(|it| (it.allowances, it.charges_guests));
+        .filter_map(|plan| plan_grant(view.store, plan.id, month));
+    let teams = query::teams(view.store)
+        .into_iter()
+        .filter_map(|team| team_grant(view.store, team.id, month));
+    let grants = plans.chain(teams).map(|grant| (grant.allowances, grant.charges_guests));
     (default_plan(view.store, month), Vec::from_iter(grants))
 }
 
 /// The users who have charges before or after a change of allowances, and whether those are all.
 fn charged_users(before: View<'_>, after: View<'_>, today: LocalDate) -> (Vec<User>, bool) {
     let month = Month::of(today);
+
+    if allowances(before, month) == allowances(after, month) {
+        return (Vec::new(), true);
+    }
+
     let mut users = Vec::new();
     let mut cursor = None;
-    let has_changed = allowances(before, month) != allowances(after, month);
-    while has_changed && users.len() < MAX_LOOKED_AT {
+    while users.len() < MAX_LOOKED_AT {
         let page = query::users(before.store, cursor, query::MAX_PAGE_ITEMS);
-        let is_charged = |it: &User| {
-            [before, after].iter().any(|view| query::has_charges(view.store, it.id, month))
+        let is_charged = |user: &User| {
+            [before, after].iter().any(|view| query::has_charges(view.store, user.id, month))
         };
         users.extend(page.items.into_iter().filter(is_charged));
         cursor = page.next;
@@ -284,13 +306,19 @@ fn charged_users(before: View<'_>, after: View<'_>, today: LocalDate) -> (Vec<Us
             break;
         }
     }
+
     (users, cursor.is_none())
 }
 
 /// The name of the user's own plan, if they have had it on an earlier date of this month.
 fn plan_before(view: View<'_>, user: &User, today: LocalDate) -> Option<String> {
+    if user.plan.is_none() {
+        return None;
+    }
+
     let month = Month::of(today);
-    let lines = member::lines_now(view, user, month, &[]).filter(|_| user.plan.is_some())?.lines;
-    let line = lines.into_iter().rfind(|it| it.item == Item::Plan)?;
-    line.note.filter(|_| line.from.or(month.dates().next()) < Some(today))
+    let lines = member::lines_now(view, user, month, &[])?.lines;
+    let line = lines.into_iter().rfind(|line| line.item == Item::Plan)?;
+    let first_day = line.from.or(month.dates().next());
+    if first_day < Some(today) { line.note } else { None }
 }

@@ -63,16 +63,20 @@ impl Service {
             if expires_on.is_some_and(|last| last < today_for(view, user.id)) {
                 return Err(Failure::field("/expires_on", "out_of_range", "that date has passed"));
             }
-            // A front desk sells where it stands.
-            let given_on = match view.caller.map(|it| it.role) {
+
+            // A pass from a front desk is dated in the time zone of that desk's space.
+            let given_on = match view.caller.map(|reader| reader.role) {
                 Some(Role::FrontDesk(space)) => query::space(view.store, space)
-                    .map(|it| LocalTime::of(view.now, &it.details.time_zone).date),
+                    .map(|space| LocalTime::of(view.now, &space.details.time_zone).date),
                 _ => None,
             };
             let details = PassDetails {
                 name: pass_name.clone(),
                 given_on: given_on.unwrap_or_else(|| today_for(view, user.id)),
             };
+
+            // The details are left out for a cluster that cannot store them, unless the pass has a
+            // name, which must not be lost.
             let has_details = pass_name.is_some() || gate::STORES_SALES.is_enabled(view.format);
             Ok(command(MembershipCommand::GivePass {
                 since: Since,
@@ -82,6 +86,7 @@ impl Service {
                 details: Added(has_details.then_some(details)),
             }))
         });
+
         let command = prepared.await?.value;
         let proposed = self.propose_or_replay(staff.actor(), write, command).await?;
         outcome!(proposed, Pass)

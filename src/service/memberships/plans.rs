@@ -81,14 +81,14 @@ impl Service {
         expected_version: Option<u32>,
     ) -> Result<Indexed<MembershipPlan>, Failure> {
         let prepared = self.read_as_admin(admin, |view| {
-            let old = name.map(|name| plan_named(view, name).ok_or(NO_PLAN));
-            let old = old.transpose()?;
+            let old = name.map(|name| plan_named(view, name).ok_or(NO_PLAN)).transpose()?;
             Ok(command(MembershipCommand::SavePlan {
                 plan: old.as_ref().map(|old| old.id),
                 change: resolve(view, request, old.as_ref())?,
                 expected_version,
             }))
         });
+
         let command = prepared.await?.value;
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         outcome!(proposed, MembershipPlan)
@@ -106,9 +106,9 @@ impl Service {
         name: &str,
     ) -> Result<u64, Failure> {
         let plan = self.plan(admin, Consistency::Linearizable, name).await;
-        let command = plan.map(|it| command(MembershipCommand::DeletePlan { plan: it.value.id }));
-        let proposed = self.propose_or_replay(admin.actor(), write, command);
-        Ok(proposed.await?.index)
+        let command =
+            plan.map(|found| command(MembershipCommand::DeletePlan { plan: found.value.id }));
+        Ok(self.propose_or_replay(admin.actor(), write, command).await?.index)
     }
 
     /// The id of the plan that a field of a request names.
@@ -127,6 +127,7 @@ impl Service {
 
 const NO_PLAN: Failure = Failure::NotFound("membership plan");
 
+/// The plan with this id or name.
 pub(crate) fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPlan> {
     let by_id = name.trim().parse().ok();
     by_id.and_then(|id| query::membership_plan(view.store, id)).or_else(|| {
@@ -136,6 +137,7 @@ pub(crate) fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPl
     })
 }
 
+/// The spaces and their halls, without the archived ones.
 pub(super) fn places(view: &ReadView<'_>) -> Vec<SpaceWithHalls> {
     let with_halls = |space: Space| {
         let mut halls = query::halls(view.store, space.id);
@@ -153,11 +155,13 @@ fn resolve(
     old: Option<&MembershipPlan>,
 ) -> Result<PlanChange, Failure> {
     let mut change = request.change.clone();
+
     // A client that sends a whole plan back needs no upgrade for the fields that it leaves off.
     if !gate::HAS_ALLOWANCES.is_enabled(view.format) {
         change.allowances.take_if(|all| all.is_empty());
         change.charges_guests.take_if(|on| !*on);
     }
+
     if let Some(name) = &mut change.name {
         // `apply` compares bytes, so a name that equals another plan's gets that spelling.
         let mut others = query::membership_plans(view.store);
@@ -167,6 +171,7 @@ fn resolve(
             name.clone_from(taken);
         }
     }
+
     if let Some(names) = &request.spaces {
         let find = |name: &str| {
             let is_listed = |id: &SpaceId| old.is_some_and(|old| old.spaces.contains(id));
@@ -175,12 +180,13 @@ fn resolve(
         };
         change.spaces = Some(ids(names, "/spaces", "no space has this id or slug", find)?);
     }
+
     if let Some(names) = &request.zones {
         let spaces = change.spaces.as_ref().or(old.map(|old| &old.spaces));
         let is_included = |id| spaces.is_none_or(|all| all.is_empty() || all.contains(&id));
-        let places = places(view).into_iter();
-        let included = places.filter(|(space, _)| is_included(space.id));
+        let included = places(view).into_iter().filter(|(space, _)| is_included(space.id));
         let halls: Vec<Hall> = included.flat_map(|(_, halls)| halls).collect();
+
         let find = |name: &str| {
             let is_listed = |id: &ZoneId| old.is_some_and(|old| old.zones.contains(id));
             let listed = name.parse().ok().filter(is_listed);
@@ -189,9 +195,12 @@ fn resolve(
         let why = "no zone in the plan's spaces has this id, name or kind";
         change.zones = Some(ids(names, "/zones", why, find)?);
     }
+
     Ok(change)
 }
 
+/// The ids that `find` gives for a list of names. A name without any fails with `why`, at its
+/// position under `pointer`.
 pub(super) fn ids<T: Ord>(
     names: &[String],
     pointer: &str,

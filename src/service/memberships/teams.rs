@@ -91,6 +91,7 @@ impl Service {
                 expected_version,
             }))
         });
+
         let command = prepared.await?.value;
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         outcome!(proposed, Team)
@@ -108,12 +109,14 @@ impl Service {
         name: &str,
     ) -> Result<u64, Failure> {
         let team = self.team(admin, Consistency::Linearizable, name).await;
-        let command = team
-            .map(|it| command(MembershipCommand::DeleteTeam { since: Since, team: it.value.id }));
+        let command = team.map(|found| {
+            command(MembershipCommand::DeleteTeam { since: Since, team: found.value.id })
+        });
         Ok(self.propose_or_replay(admin.actor(), write, command).await?.index)
     }
 }
 
+/// The team with this id or name.
 pub(crate) fn team_named(view: &ReadView<'_>, name: &str) -> Option<Team> {
     let by_id = name.trim().parse().ok();
     by_id.and_then(|id| query::team(view.store, id)).or_else(|| {
@@ -130,11 +133,13 @@ fn resolve(
     old: Option<&Team>,
 ) -> Result<TeamChange, Failure> {
     let mut change = request.change.clone();
+
     // `apply` compares bytes, so a name that equals another team's gets that spelling.
     let same = change.name.as_ref().and_then(|name| team_named(view, name.as_str()));
-    if let Some(other) = same.filter(|it| Some(it.id) != old.map(|old| old.id)) {
+    if let Some(other) = same.filter(|team| Some(team.id) != old.map(|old| old.id)) {
         change.name = Some(other.name);
     }
+
     if let Some(names) = &request.zones {
         let halls: Vec<Hall> = places(view).into_iter().flat_map(|(_, halls)| halls).collect();
         let find = |name: &str| {
@@ -144,10 +149,12 @@ fn resolve(
         };
         change.zones = Some(ids(names, "/zones", "no zone has this id, name or kind", find)?);
     }
+
     Ok(change)
 }
 
 impl MembershipRequest {
+    /// Turns names into ids, and first months into the moments at which they begin for `user`.
     pub(crate) fn resolve(
         &self,
         view: &ReadView<'_>,
@@ -168,36 +175,41 @@ impl MembershipRequest {
             let starts_at = first_moment(view, user, from).filter(|at| *at > view.now);
             starts_at.ok_or_else(|| Failure::field(pointer, "out_of_range", why))
         };
+
         let next_plan = |(name, from): &(Option<String>, Month)| {
-            Ok::<_, Failure>(NextPlan {
+            Ok(NextPlan {
                 plan: name.as_ref().map(plan).transpose()?,
                 from: *from,
                 starts_at: start("/next_plan/from", *from)?,
             })
         };
         let next_team = |(name, is_manager, from): &(Option<String>, bool, Month)| {
-            Ok::<_, Failure>(NextTeam {
-                team: name.as_ref().map(|it| team("/next_team/team", it)).transpose()?,
+            Ok(NextTeam {
+                team: name.as_ref().map(|name| team("/next_team/team", name)).transpose()?,
                 is_manager: *is_manager,
                 from: *from,
                 starts_at: start("/next_team/from", *from)?,
             })
         };
-        let next_team = self.next_team.as_ref().map(|it| it.as_ref().map(next_team).transpose());
+
         Ok(MembershipChange {
-            team: self
-                .team
-                .as_ref()
-                .map(|it| it.as_ref().map(|it| team("/team", it)).transpose())
-                .transpose()?,
-            next_team: Added(next_team.transpose()?),
+            team: resolve_field(&self.team, |name| team("/team", name))?,
+            next_team: Added(resolve_field(&self.next_team, next_team)?),
             manages_team: self.manages_team,
-            next_plan: self
-                .next_plan
-                .as_ref()
-                .map(|it| it.as_ref().map(next_plan).transpose())
-                .transpose()?,
+            next_plan: resolve_field(&self.next_plan, next_plan)?,
         })
+    }
+}
+
+/// Resolves the value of a field that may also be left unchanged (`None`) or cleared (`Some(None)`).
+fn resolve_field<T, U>(
+    field: &Option<Option<T>>,
+    resolve: impl FnOnce(&T) -> Result<U, Failure>,
+) -> Result<Option<Option<U>>, Failure> {
+    match field {
+        None => Ok(None),
+        Some(None) => Ok(Some(None)),
+        Some(Some(value)) => Ok(Some(Some(resolve(value)?))),
     }
 }
 
@@ -207,9 +219,11 @@ pub(super) fn first_moment(
     user: UserId,
     month: Month,
 ) -> Option<mesto_booking::Instant> {
-    let in_utc =
-        jiff::Timestamp::from_millisecond(in_utc(month)?.starts().as_ms().try_into().ok()?).ok()?;
-    let midnight = jiff::tz::TimeZone::UTC.to_datetime(in_utc);
+    // Take the month's first midnight from UTC as a date and a time, and place that in the user's time zone.
+    let utc_start_ms = in_utc(month)?.starts().as_ms().try_into().ok()?;
+    let utc_start = jiff::Timestamp::from_millisecond(utc_start_ms).ok()?;
+    let midnight = jiff::tz::TimeZone::UTC.to_datetime(utc_start);
+
     let local = midnight.in_tz(time_zone_for(view, user).as_str()).ok()?;
     let ms = local.timestamp().as_millisecond().try_into().ok()?;
     Some(mesto_booking::Instant::from_ms(ms))
