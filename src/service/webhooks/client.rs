@@ -72,10 +72,12 @@ impl dns::Resolve for CheckedResolver {
             if found.is_empty() {
                 return Err("the host has no address".into());
             }
+
             found.retain(|address| may_call(&this.allowed, this.scheme, *address));
             if found.is_empty() {
                 return Err(Forbidden.into());
             }
+
             // reqwest replaces port 0 with the port of the URL.
             let found = found.into_iter().map(|address| SocketAddr::new(address, 0));
             Ok(Box::new(found) as dns::Addrs)
@@ -98,6 +100,7 @@ impl HttpWebhookClient {
     pub fn new(allowed: &[IpNetwork], resolver: Arc<dyn Resolve>) -> Self {
         let tls = http_client::tls();
         let allowed: Arc<[IpNetwork]> = allowed.into();
+
         let [http, https] =
             [("http", Arc::clone(&resolver)), ("https", resolver)].map(|(scheme, inner)| {
                 let allowed = Arc::clone(&allowed);
@@ -110,6 +113,7 @@ impl HttpWebhookClient {
                     .build()
                     .expect("reqwest uses the same version of rustls")
             });
+
         Self { allowed, http, https, pooled: Mutex::default() }
     }
 
@@ -125,6 +129,8 @@ impl HttpWebhookClient {
         if !passes {
             return Err(DeliveryFailure::Forbidden.into());
         }
+
+        // Send, and once more if a reused connection fails.
         let was_pooled = {
             let mut pooled = self.pooled.lock();
             pooled.retain(|_, since| since.elapsed() < IDLE);
@@ -135,9 +141,11 @@ impl HttpWebhookClient {
             Err(error) if was_pooled && !error.is_connect() => self.send(&url, post).await,
             sent => sent,
         };
-        let response = response.map_err(|error| trouble(&error))?;
+        let response = response.map_err(|error| failure_of(&error))?;
+
         let status = response.status();
         let retry_after_ms = retry_after::wait_ms(response.headers(), post.signed.at_s);
+
         // The status decides, however long the body takes. The body is read only so that the connection can be reused.
         let limit = Duration::from_millis(WEBHOOK_REST_MS);
         let connection = response.headers().get(reqwest::header::CONNECTION);
@@ -146,6 +154,7 @@ impl HttpWebhookClient {
         if !closes && timeout(limit, drain(response)).await == Ok(true) {
             self.pooled.lock().insert(url.origin(), Instant::now());
         }
+
         if status.is_success() {
             return Ok(());
         }
@@ -197,13 +206,15 @@ async fn drain(mut response: Response) -> bool {
     false
 }
 
-fn trouble(error: &reqwest::Error) -> DeliveryFailure {
+/// Classifies a request that got no response.
+fn failure_of(error: &reqwest::Error) -> DeliveryFailure {
     let causes = || iter::successors(error.source(), |cause| (*cause).source());
     // The TLS connector wraps whatever fails after the TCP connection is made. Errors of a socket wrap nothing.
     let is_from_tls = |cause: &(dyn Error + 'static)| {
         let cause = cause.downcast_ref::<io::Error>();
         cause.is_some_and(|cause| cause.get_ref().is_some())
     };
+
     if causes().any(<dyn Error>::is::<Forbidden>) || error.is_builder() {
         DeliveryFailure::Forbidden
     } else if error.is_dns() {

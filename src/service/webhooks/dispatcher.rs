@@ -1,7 +1,7 @@
 //! The webhook dispatcher: the leader's task that delivers ledger events to webhooks.
 //!
 //! ```text
-//! look: which webhooks, what behind their cursors ─ a round for each, at once ─ propose how far it has come ─ again
+//! find the due messages of each webhook ─ deliver them in concurrent rounds ─ propose each new cursor ─ repeat
 //! ```
 //!
 //! Rounds of different webhooks are independent, so a hung receiver delays only its own webhook. A round sends messages one at
@@ -29,26 +29,26 @@ use tokio::{sync::watch, task::JoinSet, time::Instant};
 
 use super::{
     DeliveryError, Post, WebhookClient,
-    admin::{Looked, Message, PendingDeliveries, Reach, retry_in_ms},
+    due::{Message, PendingDeliveries, ScanLimits, ScannedRange, retry_in_ms},
     sign, write,
 };
 use crate::{Context, Failure, Service, entropy::random};
 
-/// The most messages that go before that is decided.
+/// The most new messages that a round delivers before its progress is proposed.
 const ROUND_MESSAGES: usize = 16;
-/// The most records that are looked at for them.
+/// The most ledger records that are scanned for one round.
 const ROUND_RECORDS: usize = 256;
 /// The maximum time that a round spends delivering.
 const ROUND_TIME: Duration = Duration::from_secs(2);
-/// How many log entries that hold nothing for a webhook are passed before that is worth an entry of the log.
+/// How many log entries without a message are skipped before a webhook's cursor is worth a log entry.
 const QUIET_ENTRIES: u64 = 4_096;
 /// How long a new leader waits for the old leader's results.
 const TAKEOVER: Duration = Duration::from_secs(1);
 /// How often a node checks whether it leads, and whether a retry is due.
-const LOOK: Duration = Duration::from_millis(500);
-/// The least time between two looks.
+const POLL: Duration = Duration::from_millis(500);
+/// The least time between two scans.
 const PAUSE: Duration = Duration::from_millis(50);
-/// How long to wait with a webhook after it could not be decided how far it has come.
+/// How long a webhook pauses after its progress could not be decided.
 const UNDECIDED: Duration = Duration::from_secs(1);
 
 pub struct Dispatcher {
@@ -58,14 +58,16 @@ pub struct Dispatcher {
 
 /// The result of a round: its webhook, and the range in which the cursor has nothing to deliver, or `None` if the result could
 /// not be decided.
-type Ended = (WebhookId, Option<Reach>);
+type Ended = (WebhookId, Option<ScannedRange>);
 
 /// The dispatcher's state while its node leads.
 #[derive(Default)]
 struct Memory {
-    looked: Looked,
+    scanned: BTreeMap<WebhookId, ScannedRange>,
+    /// The webhooks that have a round running.
     under_way: BTreeSet<WebhookId>,
-    rests: BTreeMap<WebhookId, Instant>,
+    /// The webhooks that get no round before the given time.
+    paused_until: BTreeMap<WebhookId, Instant>,
 }
 
 impl Dispatcher {
@@ -76,10 +78,11 @@ impl Dispatcher {
         let mut rounds = JoinSet::<Ended>::new();
         let mut leading_since = None::<Instant>;
         let mut memory = Memory::default();
+
         while !*stop.borrow() {
             if self.service.replica().leads() {
                 let since = *leading_since.get_or_insert_with(|| {
-                    memory.looked.clear();
+                    memory.scanned.clear();
                     Instant::now()
                 });
                 if since.elapsed() >= TAKEOVER
@@ -91,20 +94,24 @@ impl Dispatcher {
             } else {
                 leading_since = None;
             }
+
+            // Wait for a round to end, for more to be applied, or for the next poll.
             let go_on = tokio::select! {
                 Some(ended) = rounds.join_next() => { memory.note(ended.ok()); true }
                 changed = applied.changed() => changed.is_ok(),
                 stopped = stop.changed() => stopped.is_ok(),
-                () = tokio::time::sleep(LOOK) => true,
+                () = tokio::time::sleep(POLL) => true,
             };
             if !go_on {
                 return;
             }
+
             tokio::select! {
                 () = tokio::time::sleep(PAUSE) => {}
                 _ = stop.changed() => {}
             }
         }
+
         // Let running rounds finish, because only this node can record their deliveries.
         while rounds.join_next().await.is_some() {}
     }
@@ -119,23 +126,30 @@ impl Dispatcher {
         if !self.service.has_webhooks()? {
             return Ok(());
         }
+
         // The read must include the decisions of earlier leaders.
         let deadline = Duration::from_millis(self.service.limits().read_ms);
         self.service.replica().read_barrier(deadline).await?;
-        memory.rests.retain(|_, until| *until > Instant::now());
-        let bounds = (ROUND_RECORDS, ROUND_MESSAGES);
-        for due in self.service.due_webhooks(&memory.looked, bounds)? {
+
+        memory.paused_until.retain(|_, until| *until > Instant::now());
+        let limits = ScanLimits { records: ROUND_RECORDS, messages: ROUND_MESSAGES };
+        for due in self.service.due_webhooks(&memory.scanned, limits)? {
             let hook = due.webhook;
-            if memory.rests.contains_key(&hook) || !memory.under_way.insert(hook) {
+            if memory.paused_until.contains_key(&hook) || !memory.under_way.insert(hook) {
                 continue;
             }
+
             let service = Arc::clone(&self.service);
             let client = Arc::clone(&self.client);
             let stop = stop.clone();
             rounds.spawn(async move {
                 let ended = round(&service, client.as_ref(), due, &stop).await;
                 if let Err(failure) = &ended {
-                    tracing::debug!(webhook = %hook, ?failure, "cannot commit the webhook's cursor");
+                    tracing::debug!(
+                        webhook = %hook,
+                        ?failure,
+                        "cannot commit the webhook's cursor"
+                    );
                 }
                 (hook, ended.ok())
             });
@@ -145,23 +159,24 @@ impl Dispatcher {
 }
 
 impl Memory {
-    /// Notes how a round ended; `None` where it panicked.
+    /// Notes how a round ended; `None` if it panicked.
     fn note(&mut self, ended: Option<Ended>) {
-        let Some((hook, came)) = ended else {
+        let Some((hook, range)) = ended else {
             // A round that panicked does not identify its webhook, so restart all rounds after a pause.
             let until = Instant::now() + UNDECIDED;
             let broken = std::mem::take(&mut self.under_way);
-            self.rests.extend(broken.into_iter().map(|hook| (hook, until)));
+            self.paused_until.extend(broken.into_iter().map(|hook| (hook, until)));
             return;
         };
+
         self.under_way.remove(&hook);
-        match came {
-            Some(looked) => {
-                self.looked.insert(hook, looked);
+        match range {
+            Some(range) => {
+                self.scanned.insert(hook, range);
             }
             None => {
-                self.looked.remove(&hook);
-                self.rests.insert(hook, Instant::now() + UNDECIDED);
+                self.scanned.remove(&hook);
+                self.paused_until.insert(hook, Instant::now() + UNDECIDED);
             }
         }
     }
@@ -173,10 +188,36 @@ async fn round(
     client: &dyn WebhookClient,
     due: PendingDeliveries,
     stop: &watch::Receiver<bool>,
-) -> Result<Reach, Failure> {
+) -> Result<ScannedRange, Failure> {
+    let progress = deliver_due(service, client, &due, stop).await;
+    let to = progress.to;
+
+    // A round that only skipped records is remembered on this node, until the cursor has fallen far behind.
+    let passed = index_of(to).saturating_sub(index_of(due.from));
+    let is_quiet =
+        progress.delivered == 0 && progress.again.is_empty() && progress.failed.is_none();
+    if is_quiet && passed < QUIET_ENTRIES {
+        return Ok(ScannedRange { version: due.version, cursor: due.from, end: to });
+    }
+
+    let context = Context::new("webhooks");
+    let advanced = service.advance_webhook(&context, due.webhook, progress).await?;
+
+    // The next scan reads this node's state, and must find the new cursor there.
+    let deadline = Duration::from_millis(service.limits().read_ms);
+    service.replica().wait_applied(advanced.index, deadline).await?;
+    Ok(ScannedRange { version: due.version, cursor: to, end: to })
+}
+
+/// Delivers the redeliveries and then the new messages, until one fails, the round's time is up or the node stops.
+async fn deliver_due(
+    service: &Service,
+    client: &dyn WebhookClient,
+    due: &PendingDeliveries,
+    stop: &watch::Receiver<bool>,
+) -> DeliveryProgress {
     let began = Instant::now();
     let is_over = || *stop.borrow() || began.elapsed() > ROUND_TIME;
-    let reach = |cursor, upto| Reach { version: due.version, cursor, upto };
     let mut progress = DeliveryProgress {
         version: due.version,
         from: due.from,
@@ -185,54 +226,41 @@ async fn round(
         delivered: 0,
         failed: None,
     };
-    let mut complete = true;
+
+    // A redelivery whose message is gone counts as done.
     for (id, message) in &due.again {
         if is_over() {
-            complete = false;
-            break;
+            return progress;
         }
         if let Some(message) = message {
-            if let Err(error) = deliver(service, client, &due, message).await {
-                progress.failed = Some(failed(service, &due, progress.delivered, error));
-                complete = false;
-                break;
+            if let Err(error) = deliver(service, client, due, message).await {
+                progress.failed = Some(failed(service, due, progress.delivered, error));
+                return progress;
             }
             progress.delivered += 1;
         }
         progress.again.push(*id);
     }
-    let new = if complete { due.new.as_slice() } else { &[] };
-    for message in new {
+
+    for message in &due.new {
         if is_over() {
-            complete = false;
-            break;
+            return progress;
         }
-        if let Err(error) = deliver(service, client, &due, message).await {
+        if let Err(error) = deliver(service, client, due, message).await {
             progress.to = message.id.number();
-            progress.failed = Some(failed(service, &due, progress.delivered, error));
-            complete = false;
-            break;
+            progress.failed = Some(failed(service, due, progress.delivered, error));
+            return progress;
         }
         progress.delivered += 1;
         progress.to = message.id.number() + 1;
     }
-    if complete {
-        progress.to = due.to;
-    }
-    let passed = index_of(progress.to).saturating_sub(index_of(due.from));
-    let is_quiet =
-        progress.delivered == 0 && progress.again.is_empty() && progress.failed.is_none();
-    if is_quiet && passed < QUIET_ENTRIES {
-        return Ok(reach(due.from, progress.to));
-    }
-    let to = progress.to;
-    let context = Context::new("webhooks");
-    let advanced = service.advance_webhook(&context, due.webhook, progress).await?;
-    let deadline = Duration::from_millis(service.limits().read_ms);
-    service.replica().wait_applied(advanced.index, deadline).await?;
-    Ok(reach(to, to))
+
+    // Everything was delivered, so the cursor also passes the records after the last message.
+    progress.to = due.to;
+    progress
 }
 
+/// Signs one message and makes one attempt to deliver it.
 async fn deliver(
     service: &Service,
     client: &dyn WebhookClient,
@@ -246,13 +274,13 @@ async fn deliver(
         signed: sign(&due.secrets, message.id, service.now_ms() / 1_000, &body),
         body,
     };
+
     let result = client.deliver(&post).await;
     let webhook = due.webhook;
-    let message = message.id;
     match &result {
-        Ok(()) => tracing::debug!(%webhook, %message, "delivered a webhook"),
+        Ok(()) => tracing::debug!(%webhook, message = %post.id, "delivered a webhook"),
         Err(DeliveryError { trouble, .. }) => {
-            tracing::info!(%webhook, %message, ?trouble, "cannot deliver a webhook");
+            tracing::info!(%webhook, message = %post.id, ?trouble, "cannot deliver a webhook");
         }
     }
     result
@@ -266,11 +294,14 @@ fn failed(
     error: DeliveryError,
 ) -> (DeliveryFailure, u64) {
     let [chance] = random::<1>(service.entropy());
+
+    // The stored attempts are those of the round's first message.
     let attempts = if delivered > 0 { 0 } else { due.attempts };
     let trouble = error.trouble;
     if trouble.is_final() || attempts + 1 >= MAX_ATTEMPTS {
         tracing::warn!(webhook = %due.webhook, ?trouble, "disabling a webhook that keeps failing");
     }
+
     let asked_ms = error.retry_after_ms.unwrap_or(0).min(MAX_RETRY_MS);
     (trouble, retry_in_ms(attempts, chance).max(asked_ms))
 }

@@ -29,9 +29,10 @@ pub struct Signed {
 pub fn write(event: &Event, user: Option<UserId>, is_move: bool) -> String {
     let utc = "UTC".parse().expect("UTC is the name of a time zone");
     let mut data = match &event.kind {
-        EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
+        EventKind::Webhook(change) => json!({"webhook": change.webhook.to_string()}),
         kind => show_kind(kind, &utc),
     };
+
     let (actor, actor_user) = match event.actor {
         Actor::Member(user) => ("user", Some(user.to_string())),
         Actor::Operator => ("operator", None),
@@ -50,6 +51,7 @@ pub fn write(event: &Event, user: Option<UserId>, is_move: bool) -> String {
         members.insert("space".to_owned(), space.into());
         members.insert("user".to_owned(), user.map(|user| user.to_string()).into());
     }
+
     json!({"type": event.kind.name(), "timestamp": show_utc(event.at), "data": data}).to_string()
 }
 

@@ -10,6 +10,7 @@
 pub mod admin;
 mod client;
 pub mod dispatcher;
+mod due;
 mod message;
 mod retry_after;
 pub mod ssrf;
@@ -47,7 +48,7 @@ impl fmt::Debug for Post {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DeliveryError {
     pub trouble: DeliveryFailure,
-    /// How long the receiver asks to be left alone, from its `Retry-After`.
+    /// The wait that the receiver asks for in its `Retry-After`.
     pub retry_after_ms: Option<u64>,
 }
 
@@ -58,6 +59,6 @@ impl From<DeliveryFailure> for DeliveryError {
 }
 
 pub trait WebhookClient: Send + Sync + fmt::Debug + 'static {
-    /// Delivers one, within a bounded time.
+    /// Delivers one message, within a bounded time.
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), DeliveryError>>;
 }

@@ -20,8 +20,9 @@ pub(super) fn wait_ms(headers: &HeaderMap, now_s: u64) -> Option<u64> {
 /// An HTTP date in any of its three forms, in seconds since the epoch.
 fn date_s(text: &str) -> Option<u64> {
     let obsolete = |format| Offset::UTC.to_timestamp(DateTime::strptime(format, text).ok()?).ok();
-    let at = DateTimeParser::new().parse_timestamp(text).ok();
-    let at = at
+    let at = DateTimeParser::new()
+        .parse_timestamp(text)
+        .ok()
         .or_else(|| obsolete("%A, %d-%b-%y %H:%M:%S GMT"))
         .or_else(|| obsolete("%a %b %e %H:%M:%S %Y"))?;
     at.as_second().try_into().ok()
