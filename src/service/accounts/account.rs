@@ -3,11 +3,6 @@
 //! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
 //! first attempt made.
 
-use crate::meetings::visitors::{self, ShownVisitor};
-use mesto_booking::{
-    memberships::{pass::Pass, team::TeamInvitation},
-    text::Name,
-};
 use std::net::IpAddr;
 
 use mesto_booking::{
@@ -18,18 +13,20 @@ use mesto_booking::{
         second_factor::SecondFactor,
         sso::LinkedIdentity,
         token::{ApiToken, OneTimeToken},
+        unproven::is_stranger,
     },
     bookings::dry_run::check_registration,
-    format::Since,
     ids::UserId,
     mail::Preferences,
-    memberships::plan::MembershipPlan,
+    memberships::{pass::Pass, plan::MembershipPlan, team::TeamInvitation},
     query::{self, WaitlistPosition},
     secret::{PasswordHash, TokenHash},
-    text::{DisplayName, Email},
+    text::{DisplayName, Email, Name},
 };
 
-use super::{passwords::Password, sessions::open_sessions, tokens::SecretToken};
+use super::{
+    email_links::submitted_hash, passwords::Password, sessions::open_sessions, stored_command,
+};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     bookings::{
@@ -39,6 +36,7 @@ use crate::{
     entropy::random,
     failure::unexpected,
     limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
+    meetings::visitors::{self, ShownVisitor},
     memberships::assignments::{AssignedDesk, desks_of},
     rate_limiter::too_many,
     write::{IdempotencyKey, outcome},
@@ -54,7 +52,7 @@ pub struct NewAccount {
     pub email: Email,
     pub display_name: Option<DisplayName>,
     pub password: Password,
-    /// The invitation, as it was sent: it need not be one.
+    /// The invitation's token as it was sent, which may be malformed.
     pub invite: Option<String>,
 }
 
@@ -97,7 +95,7 @@ impl Service {
     /// same hash and the hash can replace the password in the fingerprint.
     ///
     /// # Errors
-    /// Fails if the account is refused, too many from this address were, or too many passwords wait.
+    /// Fails if the account is refused, too many registrations from this address were refused, or the hashing queue is full.
     #[crate::boxed]
     pub async fn register(
         &self,
@@ -106,39 +104,41 @@ impl Service {
         address: IpAddr,
         account: NewAccount,
     ) -> Result<Indexed<User>, Failure> {
-        let address = format!("address {address}");
-        self.failures_by_address.check(&address, self.now_ms()).map_err(too_many)?;
+        let limit_key = format!("address {address}");
+        self.failures_by_address.check(&limit_key, self.now_ms()).map_err(too_many)?;
         self.require_passwords().await?;
-        let made = self.make_account(context, key, account).await;
+
+        let created = self.create_account(context, key, account).await;
+
         // Successful registrations are not counted, because a whole office may register at once.
-        if let Err(Failure::Refused(refused)) = &made
+        if let Err(Failure::Refused(refused)) = &created
             && !refused.refusal.is_transient()
         {
-            self.failures_by_address.failed(&address, self.now_ms());
+            self.failures_by_address.failed(&limit_key, self.now_ms());
         }
-        made
+        created
     }
 
-    async fn make_account(
+    async fn create_account(
         &self,
         context: &Context,
         key: Option<&IdempotencyKey>,
         account: NewAccount,
     ) -> Result<Indexed<User>, Failure> {
         let NewAccount { email, display_name, password, invite } = account;
+
         // A malformed token matches no invitation. It is proposed anyway, so that a retry gets the same reply as the first
         // attempt.
-        let invite = invite.map(|text| {
-            let token = SecretToken::parse(&crate::text::token(&text));
-            TokenHash::new(token.map_or([0; 32], |token| token.hash()))
-        });
+        let invite = invite.map(|text| submitted_hash(&text));
         let dedup = key.map_or_else(
             || self.node_key(),
             |key| DedupKey::for_anonymous(email.as_str(), key.as_str()),
         );
+
         self.check_new_password("/password", &password).await?;
         self.check_registration(dedup, &email, invite).await?;
         let hash = self.hash(key, &format!("register {email}"), password).await?;
+
         let name = display_name.as_ref().map_or("", DisplayName::as_str);
         let fingerprint = Fingerprint::of(&[
             b"POST /users",
@@ -147,6 +147,7 @@ impl Service {
             hash.expose().as_bytes(),
             invite.as_ref().map_or(&[], |invite| &invite.expose()[..]),
         ]);
+
         let command = Command::RegisterUser { email, display_name, password_hash: hash, invite };
         let proposed = self.propose_as(context, Actor::System, dedup, fingerprint, command).await?;
         outcome!(proposed, User)
@@ -165,14 +166,16 @@ impl Service {
     ) -> Result<(), Failure> {
         let reader = |view: &ReadView<'_>| {
             let stamp = view.stamp();
-            let any = Fingerprint::of(&[]);
-            let is_retry = query::answer(view.store, dedup, any, stamp).is_some();
-            let refused = check_registration(view.store, stamp.now, email, invite).err();
-            refused.filter(|_| !is_retry)
+            // Any stored reply under the key counts, so the fingerprint does not matter.
+            let is_retry = query::answer(view.store, dedup, Fingerprint::of(&[]), stamp).is_some();
+            let refusal = check_registration(view.store, stamp.now, email, invite).err();
+            if is_retry { None } else { refusal }
         };
+
         if self.read_local(reader)?.value.is_none() {
             return Ok(());
         }
+
         // This node may be behind.
         let indexed = self.read(None, Consistency::Linearizable, reader).await?;
         match indexed.value {
@@ -206,19 +209,11 @@ impl Service {
         change: ProfileChange,
         expected_version: Option<u32>,
     ) -> Result<Indexed<User>, Failure> {
-        let user = caller.user;
-        let command = match change {
-            ProfileChange { display_name: None, show_on_plan: None, bookable_by_others: None } => {
-                return self.me(caller, Consistency::Linearizable).await;
-            }
-            // A new name alone needs no new format.
-            ProfileChange {
-                display_name: Some(display_name),
-                show_on_plan: None,
-                bookable_by_others: None,
-            } => Command::UpdateUser { user, display_name, expected_version },
-            change => Command::ChangeProfile { since: Since, user, change, expected_version },
-        };
+        if change == ProfileChange::default() {
+            return self.me(caller, Consistency::Linearizable).await;
+        }
+
+        let command = stored_command::change_profile(caller.user, change, expected_version);
         let proposed = self.propose(caller.actor(), write, command).await?;
         outcome!(proposed, User)
     }
@@ -237,9 +232,12 @@ impl Service {
         new: Password,
     ) -> Result<u64, Failure> {
         self.require_passwords().await?;
+
+        // The key changes when a lockout is ended, so that the count of failures starts again.
         let since = self.read_local(|view| query::lockout_ended(view.store, caller.user))?;
-        let account = format!("password of {} since {}", caller.user, since.value);
-        self.failures_by_account.check(&account, self.now_ms()).map_err(too_many)?;
+        let limit_key = format!("password of {} since {}", caller.user, since.value);
+        self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
+
         self.check_new_password("/new_password", &new).await?;
         let credential = self
             .read(Some(caller), Consistency::Linearizable, |view| {
@@ -251,6 +249,8 @@ impl Service {
                 let why = "this account has no password; set one with a password reset";
                 Failure::field("/current_password", "no_password", why)
             })?;
+
+        // The fingerprint is stored, so it is made from the slow hash and not from the password.
         let hash = self.hash(key, &format!("password {}", caller.user), new).await?;
         let fingerprint = Fingerprint::of(&[b"POST /me/password", hash.expose().as_bytes()]);
         let write = Write {
@@ -259,26 +259,29 @@ impl Service {
             key: key.cloned(),
             fingerprint,
         };
+
         // A retry of a successful change carries what is now the old password. Such a retry is recognised because the new
         // password, with the salt derived from the key, hashes to the stored value.
         let is_retry = key.is_some() && hash == credential.password_hash;
         if !is_retry {
             let turn = self.passwords.turn().await?;
             // Guesses that waited together are counted one by one, as those at a sign-in.
-            self.failures_by_account.check(&account, self.now_ms()).map_err(too_many)?;
+            self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
+
             let stored = Some(credential.password_hash.expose().to_owned());
             let (matches, _turn) = self.passwords.verify(turn, current, stored).await;
             if !matches {
-                // It may still be one, if the password was changed once more in between.
-                let actor = caller.actor();
-                let first = self.replay_or(actor, &write, Failure::BadCredentials).await;
-                if first.is_err() {
-                    self.failures_by_account.failed(&account, self.now_ms());
+                // It may still be a retry, if the password was changed once more in between.
+                let replayed =
+                    self.replay_or(caller.actor(), &write, Failure::BadCredentials).await;
+                if replayed.is_err() {
+                    self.failures_by_account.failed(&limit_key, self.now_ms());
                 }
-                return Ok(first?.index);
+                return Ok(replayed?.index);
             }
-            self.failures_by_account.succeeded(&account);
+            self.failures_by_account.succeeded(&limit_key);
         }
+
         let command = Command::ChangePassword {
             user: caller.user,
             password_hash: hash,
@@ -295,26 +298,32 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<AccountExport>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
-            let user = query::user(view.store, caller.user)?;
-            Some(identity(view, user))
-        });
-        let Indexed { value, index } = indexed.await?;
+        let Indexed { value, index } = self
+            .read_own(caller, consistency, |view| {
+                let user = query::user(view.store, caller.user)?;
+                Some(export_without_bookings(view, user))
+            })
+            .await?;
         let mut export = value.ok_or(Failure::Unauthenticated)?;
-        let mut bookings = Vec::new();
-        let mut listing = Listing::newest(None, PAGE_ITEMS_MAX);
+
         // Page by page, so that a long history does not hold the state's lock; each page is a view of its own.
-        let truncated = loop {
+        let mut listing = Listing::newest(None, PAGE_ITEMS_MAX);
+        loop {
             let (items, next) = self.read_local(|view| page(view, caller.user, listing))?.value;
-            bookings.extend(items);
-            match next.filter(|_| bookings.len() < EXPORT_BOOKINGS_MAX) {
-                Some(next) => listing.order = listing.order.continued(next),
-                None => break next.is_some(),
+            export.bookings.extend(items);
+
+            let Some(next) = next else {
+                break;
+            };
+            if export.bookings.len() >= EXPORT_BOOKINGS_MAX {
+                export.truncated = true;
+                break;
             }
+
+            listing.order = listing.order.continued(next);
             tokio::task::yield_now().await;
-        };
-        export.bookings = bookings;
-        export.truncated = truncated;
+        }
+
         Ok(Indexed { value: export, index })
     }
 
@@ -329,12 +338,13 @@ impl Service {
         let proposed = match self.require_fresh_sign_in(caller).await {
             // The first attempt may have closed the session just now.
             Err(Failure::Unauthenticated) => self.replay_after_sign_out(user, write).await?,
-            fresh => {
-                fresh?;
+            Err(failure) => return Err(failure),
+            Ok(()) => {
                 let command = Command::DeleteUser { user };
                 self.propose(Actor::Member(user), write, command).await?
             }
         };
+
         self.finish_erasure(&write.context, user, proposed).await
     }
 
@@ -354,6 +364,8 @@ impl Service {
         self.finish_erasure(&write.context, user, proposed).await
     }
 
+    /// Repeats an erasure while the state machine reports that more is left, and returns the last
+    /// log index.
     pub(super) async fn finish_erasure(
         &self,
         context: &Context,
@@ -366,6 +378,7 @@ impl Service {
                 Outcome::Erased { more: false, .. } => break,
                 _ => return Err(unexpected()),
             }
+
             // The user is erased by now and can no longer act.
             let command = Command::DeleteUser { user };
             proposed = self
@@ -373,9 +386,12 @@ impl Service {
                 .await
                 .map_err(Failure::after)?;
         }
+
         Ok(proposed.index)
     }
 
+    /// Hashes a new password. With an idempotency key, a retry in the same `scope` gets the same
+    /// hash.
     pub(crate) async fn hash(
         &self,
         key: Option<&IdempotencyKey>,
@@ -386,6 +402,7 @@ impl Service {
             None => random(self.entropy()),
             Some(key) => salt_of(scope, key),
         };
+
         let turn = self.passwords.turn().await?;
         let password = password.for_format(self.replica.format());
         let phc = self.passwords.hash(turn, password, salt).await;
@@ -395,7 +412,21 @@ impl Service {
 }
 
 /// Collects the data stored about a user, except for the bookings.
-fn identity(view: &ReadView<'_>, user: User) -> AccountExport {
+fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
+    // Invitations go to an address, so they are hidden from a user who must still verify it.
+    let attended = query::attended_by(view.store, user.id, None, query::MAX_ATTENDED).items;
+    let attending = if view.caller.is_some_and(|caller| caller.is_stranger) {
+        Vec::new()
+    } else {
+        attended.iter().map(|booking| view.show(booking, Actor::Member(user.id))).collect()
+    };
+    let team_invitations = match &user.email {
+        Some(email) if !is_stranger(view.store, &user) => {
+            query::team_invitations_to(view.store, email)
+        }
+        _ => Vec::new(),
+    };
+
     AccountExport {
         requested_email: query::requested_email(view.store, user.id),
         sessions: open_sessions(view, user.id),
@@ -409,23 +440,13 @@ fn identity(view: &ReadView<'_>, user: User) -> AccountExport {
         waits: query::waits_of_user(view.store, user.id),
         plan: query::plan_of_user(view.store, user.id),
         passes: query::passes(view.store, user.id),
-        team: user.team().and_then(|id| query::team(view.store, id)).map(|it| it.name),
-        attending: query::attended_by(view.store, user.id, None, query::MAX_ATTENDED)
-            .items
-            .into_iter()
-            .filter(|_| !view.caller.is_some_and(|it| it.is_stranger))
-            .map(|it| view.show(&it, Actor::Member(user.id)))
-            .collect(),
+        team: user.team().and_then(|id| query::team(view.store, id)).map(|team| team.name),
+        attending,
         visitors: query::visitors_of(view.store, user.id)
             .into_iter()
-            .filter_map(|it| visitors::shown(view, it))
+            .filter_map(|visitor| visitors::shown(view, visitor))
             .collect(),
-        team_invitations: user
-            .email
-            .iter()
-            .filter(|_| !mesto_booking::accounts::unproven::is_stranger(view.store, &user))
-            .flat_map(|it| query::team_invitations_to(view.store, it))
-            .collect(),
+        team_invitations,
         desks: desks_of(view, user.id),
         bookings: Vec::new(),
         truncated: false,
@@ -433,12 +454,14 @@ fn identity(view: &ReadView<'_>, user: User) -> AccountExport {
     }
 }
 
+/// Derives a salt from an idempotency key.
 fn salt_of(scope: &str, key: &IdempotencyKey) -> [u8; 16] {
     let mut hasher =
         blake3::Hasher::new_derive_key("mesto 2026 salt of a password set under a key");
     hasher.update(&u64::try_from(scope.len()).unwrap_or(u64::MAX).to_be_bytes());
     hasher.update(scope.as_bytes());
     hasher.update(key.as_str().as_bytes());
+
     let mut salt = [0; 16];
     salt.copy_from_slice(&hasher.finalize().as_bytes()[..16]);
     salt

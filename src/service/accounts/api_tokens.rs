@@ -1,7 +1,7 @@
 //! Personal API tokens, with which programs act for a user, without a password and within scopes.
 //!
 //! A token reads `mesto_`, the digits of its id, `_`, and forty-three characters of secret, of which the state has the hash.
-//! The id lets a node that is behind know that it is: see `Service::recent`.
+//! The id tells a node whether the token is newer than its state: see `Service::find_for_token`.
 
 use mesto_booking::{
     Actor,
@@ -64,7 +64,7 @@ impl Service {
     /// Creates an API token. It is returned again only to a retry with the same key.
     ///
     /// # Errors
-    /// Fails if the caller has as many as there may be.
+    /// Fails if the caller has too many API tokens already.
     #[crate::boxed]
     pub async fn create_api_token(
         &self,
@@ -73,21 +73,24 @@ impl Service {
         wanted: NewApiToken,
     ) -> Result<Indexed<(ApiToken, Secret)>, Failure> {
         self.recheck_caller(caller).await?;
-        let actor = caller.actor();
-        let request = write.secret_request(self, actor);
-        let issued = self.propose_with_secret(request, LABEL, |drawn| {
-            let secret = SecretToken::from_bytes(*drawn);
-            let command = AccessCommand::CreateApiToken {
-                user: caller.user,
-                name: wanted.name,
-                scopes: wanted.scopes,
-                hash: TokenHash::new(secret.hash()),
-                last_four: last_four(&secret)?,
-                ttl_ms: u64::from(wanted.days) * DAY_MS,
-            };
-            Ok(command.into())
-        });
-        let WithSecret { proposed, secret, .. } = issued.await?;
+
+        let request = write.secret_request(self, caller.actor());
+        let WithSecret { proposed, secret, .. } = self
+            .propose_with_secret(request, LABEL, |drawn| {
+                let secret = SecretToken::from_bytes(*drawn);
+                let command = AccessCommand::CreateApiToken {
+                    user: caller.user,
+                    name: wanted.name,
+                    scopes: wanted.scopes,
+                    hash: TokenHash::new(secret.hash()),
+                    last_four: last_four(&secret)?,
+                    ttl_ms: u64::from(wanted.days) * DAY_MS,
+                };
+                Ok(command.into())
+            })
+            .await?;
+
+        // The text contains the id, which is known only once the command is applied.
         let token = outcome!(proposed, ApiToken)?;
         let id = token.value.id;
         let secret = SecretToken::from_bytes(secret);
@@ -108,8 +111,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         let user = caller.user;
         let command = AccessCommand::DeleteApiToken { user, token };
-        let proposed = self.propose(Actor::Member(user), write, command.into());
-        Ok(proposed.await?.index)
+        Ok(self.propose(Actor::Member(user), write, command.into()).await?.index)
     }
 
     /// The caller's API tokens that have not expired, oldest first.

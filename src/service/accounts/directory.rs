@@ -105,9 +105,11 @@ pub struct SuggestedPerson {
     pub email: Option<Email>,
 }
 
-/// A search whose plan has been looked up.
+/// A search whose plan and team have been looked up.
 struct Matcher<'a> {
     search: &'a UserSearch,
+    /// `None` takes any plan, and `Some(None)` only accounts without one. The same goes for
+    /// `team`.
     plan: Option<Option<MembershipPlanId>>,
     team: Option<Option<TeamId>>,
     prefix: Option<AddressPrefix>,
@@ -118,6 +120,7 @@ struct Matcher<'a> {
 impl<'a> Matcher<'a> {
     fn new(view: &ReadView<'_>, search: &'a UserSearch) -> Result<Self, Failure> {
         require_directory(view)?;
+
         let plan = search.plan.as_deref().map(|name| match plan_named(view, name) {
             None if name != "none" => Err(Failure::NotFound("membership plan")),
             found => Ok(found.map(|plan| plan.id)),
@@ -126,35 +129,39 @@ impl<'a> Matcher<'a> {
             None if name != "none" => Err(Failure::NotFound("team")),
             found => Ok(found.map(|team| team.id)),
         });
-        Ok(Self {
-            search,
-            team: team.transpose()?,
-            plan: plan.transpose()?,
-            prefix: search.filter.email.as_deref().map(AddressPrefix::new),
-            named_teams: if search.words.is_empty() {
-                Vec::new()
-            } else {
-                query::teams(view.store)
-                    .into_iter()
-                    .filter(|it| search.words.matches(&[it.name.as_str()]))
-                    .map(|it| it.id)
-                    .collect()
-            },
-        })
+        let team = team.transpose()?;
+        let plan = plan.transpose()?;
+
+        let named_teams = if search.words.is_empty() {
+            Vec::new()
+        } else {
+            query::teams(view.store)
+                .into_iter()
+                .filter(|team| search.words.matches(&[team.name.as_str()]))
+                .map(|team| team.id)
+                .collect()
+        };
+
+        let prefix = search.filter.email.as_deref().map(AddressPrefix::new);
+        Ok(Self { search, plan, team, prefix, named_teams })
     }
 
-    fn takes(&self, user: &User) -> bool {
-        let has_prefix = |prefix: &AddressPrefix| user.email.iter().any(|it| prefix.matches(it));
+    fn matches(&self, user: &User) -> bool {
+        let has_prefix =
+            |prefix: &AddressPrefix| user.email.as_ref().is_some_and(|email| prefix.matches(email));
         self.search.filter.takes(user)
             && self.plan.is_none_or(|plan| user.plan.get() == plan)
             && self.team.is_none_or(|team| user.team() == team)
             && self.prefix.as_ref().is_none_or(has_prefix)
-            && (self.search.words.matches(&[user.name(), address(user)])
-                || user.team().is_some_and(|it| self.named_teams.contains(&it))
-                || user
-                    .phone
-                    .as_ref()
-                    .is_some_and(|it| self.search.words.matches_phone(it.as_str())))
+            && self.matches_words(user)
+    }
+
+    /// Whether the words find the user's name, address, team or phone number.
+    fn matches_words(&self, user: &User) -> bool {
+        let words = &self.search.words;
+        words.matches(&[user.name(), address(user)])
+            || user.team().is_some_and(|team| self.named_teams.contains(&team))
+            || user.phone.as_ref().is_some_and(|phone| words.matches_phone(phone.as_str()))
     }
 }
 
@@ -172,7 +179,7 @@ fn may_search(view: &ReadView<'_>, role: Role) -> bool {
 }
 
 fn require_directory(view: &ReadView<'_>) -> Result<(), Failure> {
-    sees_members(view).then_some(()).ok_or(Failure::Forbidden)
+    if sees_members(view) { Ok(()) } else { Err(Failure::Forbidden) }
 }
 
 /// The account with this id or email, for a caller who may open accounts.
@@ -206,24 +213,31 @@ impl Service {
         after: Option<&UserCursor>,
         limit: usize,
     ) -> Result<Indexed<Page<User, UserCursor>>, Failure> {
-        let matcher = self.read(staff, consistency, |view| Matcher::new(view, search));
-        let Indexed { value: matcher, index } = matcher.await?.transpose()?;
+        let Indexed { value: matcher, index } =
+            self.read(staff, consistency, |view| Matcher::new(view, search)).await?.transpose()?;
         let filter = UserFilter {
-            email: matcher.prefix.as_ref().map(|it| it.stored.clone()),
+            email: matcher.prefix.as_ref().map(|prefix| prefix.stored.clone()),
             ..search.filter
         };
+
+        // The store's filter knows no plans, teams or words, so such a search may read many pages
+        // to fill one.
         let is_narrow =
             matcher.plan.is_some() || matcher.team.is_some() || !search.words.is_empty();
-        let (pages, step) = if is_narrow { (PAGES_MAX, MAX_PAGE_ITEMS) } else { (1, limit) };
+        let pages = if is_narrow { PAGES_MAX } else { 1 };
+        let page_size = if is_narrow { MAX_PAGE_ITEMS } else { limit };
+
         let mut items = Vec::<User>::new();
         let mut next = after.cloned();
         for _ in 0..pages {
             let read = |view: &ReadView<'_>| {
-                query::users_filtered(view.store, &filter, next.as_ref(), step)
+                query::users_filtered(view.store, &filter, next.as_ref(), page_size)
             };
             let page = self.read_local(read)?.value;
-            items.extend(page.items.into_iter().filter(|user| matcher.takes(user)));
+            items.extend(page.items.into_iter().filter(|user| matcher.matches(user)));
             next = page.next;
+
+            // With too many found, the next page starts after the last one that is kept.
             if items.len() > limit {
                 items.truncate(limit);
                 next = items.last().map(|last| match (&filter.email, &last.email) {
@@ -231,13 +245,14 @@ impl Service {
                     _ => UserCursor::Id(last.id),
                 });
             }
+
             if next.is_none() || items.len() == limit {
                 break;
             }
             tokio::task::yield_now().await;
         }
-        let value = Page { items, next };
-        Ok(Indexed { value, index })
+
+        Ok(Indexed { value: Page { items, next }, index })
     }
 
     /// A sorted part of the accounts that a search finds. Erased accounts are left out unless the search asks for them.
@@ -252,47 +267,45 @@ impl Service {
         search: &UserSearch,
         window: DirectoryRange,
     ) -> Result<Indexed<MemberDirectory>, Failure> {
-        let first = self.read(staff, consistency, |view| {
-            Matcher::new(view, search).map(|it| (it, plans_by_name(view), teams_by_name(view)))
-        });
-        let Indexed { value: (matcher, plans, teams), index } = first.await?.transpose()?;
+        let Indexed { value: (matcher, plans, teams), index } = self
+            .read(staff, consistency, |view| {
+                Matcher::new(view, search)
+                    .map(|matcher| (matcher, plans_by_name(view), teams_by_name(view)))
+            })
+            .await?
+            .transpose()?;
+
+        // One pass counts all accounts and collects those that match.
         let mut users = Vec::new();
         let mut totals = AccountTotals::default();
-        let complete = self.each_user(|_, user| {
-            let is_erased = user.status == UserStatus::Erased;
-            totals.all += usize::from(!is_erased);
-            totals.suspended += usize::from(user.status == UserStatus::Disabled);
-            totals.without_plan += usize::from(!is_erased && user.plan.is_none());
-            if (!is_erased || search.filter.status.is_some()) && matcher.takes(&user) {
-                users.push(user);
-            }
-        });
-        let complete = complete.await?;
+        let complete = self
+            .each_user(|_, user| {
+                let is_erased = user.status == UserStatus::Erased;
+                totals.all += usize::from(!is_erased);
+                totals.suspended += usize::from(user.status == UserStatus::Disabled);
+                totals.without_plan += usize::from(!is_erased && user.plan.is_none());
+                if (!is_erased || search.filter.status.is_some()) && matcher.matches(&user) {
+                    users.push(user);
+                }
+            })
+            .await?;
         let found = users.len();
-        let plan_name = |user: &User| {
-            let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.get());
-            plan.map_or("", |plan| plan.name.as_str())
-        };
-        keep_first(&mut users, window.offset.saturating_add(window.limit), |one, other| {
-            let by_key = match window.sort {
-                SortKey::Name => compare(one.name(), other.name()),
-                SortKey::Email => address(one).cmp(address(other)),
-                SortKey::Plan => compare(plan_name(one), plan_name(other))
-                    .then_with(|| compare(one.name(), other.name())),
-                SortKey::Joined => Ordering::Equal,
-            };
-            let order = by_key.then(one.id.cmp(&other.id));
+
+        let window_end = window.offset.saturating_add(window.limit);
+        keep_first(&mut users, window_end, |one, other| {
+            let order = compare_by(window.sort, &plans, one, other);
             if window.descending { order.reverse() } else { order }
         });
+
         let rows = self.read_local(|view| {
-            let shown = users.into_iter().skip(window.offset);
             let row = |user: User| {
-                let is_invited = needs_invitation(view.store, &user);
-                (user, is_invited)
+                let needs_invitation = needs_invitation(view.store, &user);
+                (user, needs_invitation)
             };
-            shown.map(row).collect()
-        });
-        let value = MemberDirectory { rows: rows?.value, teams, plans, found, totals, complete };
+            users.into_iter().skip(window.offset).map(row).collect()
+        })?;
+
+        let value = MemberDirectory { rows: rows.value, teams, plans, found, totals, complete };
         Ok(Indexed { value, index })
     }
 
@@ -306,33 +319,40 @@ impl Service {
         search: &PersonSearch,
         limit: usize,
     ) -> Result<Indexed<Vec<SuggestedPerson>>, Failure> {
-        let rights = self.read_own(caller, consistency, |view| {
-            let caller = view.caller.filter(|caller| !caller.is_stranger)?;
-            Some(may_search(view, caller.role))
-        });
-        let Indexed { value: sees_all, index } = rights.await?;
+        let Indexed { value: sees_all, index } = self
+            .read_own(caller, consistency, |view| {
+                let caller = view.caller.filter(|caller| !caller.is_stranger)?;
+                Some(may_search(view, caller.role))
+            })
+            .await?;
+
+        // A caller who must still verify their address finds nobody, and so does an empty search.
+        let sees_all = match sees_all {
+            Some(sees_all) if !search.is_empty() => sees_all,
+            _ => return Ok(Indexed { value: Vec::new(), index }),
+        };
+
         let mut users = Vec::new();
-        if let Some(sees_all) = sees_all.filter(|_| !search.is_empty()) {
-            let visit = |view: &ReadView<'_>, user: User| {
-                let is_found = if sees_all {
-                    user.status != UserStatus::Erased
-                        && search.matches(&[user.name(), address(&user)])
-                } else {
-                    shown_name(view, &user).is_some_and(|name| search.matches(&[name.as_str()]))
-                };
-                if is_found {
-                    users.push(user);
-                }
+        self.each_user(|view, user| {
+            let is_found = if sees_all {
+                user.status != UserStatus::Erased && search.matches(&[user.name(), address(&user)])
+            } else {
+                shown_name(view, &user).is_some_and(|name| search.matches(&[name.as_str()]))
             };
-            self.each_user(visit).await?;
-        }
+            if is_found {
+                users.push(user);
+            }
+        })
+        .await?;
+
         keep_first(&mut users, limit, |one, other| {
             compare(one.name(), other.name()).then(one.id.cmp(&other.id))
         });
+
         let suggest = |user: User| SuggestedPerson {
             id: user.id,
             name: user.name().to_owned(),
-            email: user.email.filter(|_| sees_all == Some(true)),
+            email: if sees_all { user.email } else { None },
         };
         let value = users.into_iter().map(suggest).collect();
         Ok(Indexed { value, index })
@@ -349,10 +369,15 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<MemberDetails>, Failure> {
-        let read = self.read(staff, consistency, |view| {
+        self.read(staff, consistency, |view| {
             let user = member_named(view, name)?;
+
+            // The front desk sees only the assigned desks in its own space.
             let mut desks = desks_of(view, user.id);
-            desks.retain(|it| view.caller.is_none_or(|caller| caller.manages(it.space.id)));
+            desks.retain(|assigned| {
+                view.caller.is_none_or(|caller| caller.manages(assigned.space.id))
+            });
+
             let factor = query::second_factor(view.store, user.id);
             Ok(MemberDetails {
                 plans: plans_by_name(view),
@@ -361,11 +386,12 @@ impl Service {
                 passes: query::passes(view.store, user.id),
                 desks,
                 needs_invitation: needs_invitation(view.store, &user),
-                has_second_factor: factor.is_some_and(|it| it.confirmed_at.is_some()),
+                has_second_factor: factor.is_some_and(|factor| factor.confirmed_at.is_some()),
                 user,
             })
-        });
-        read.await?.transpose()
+        })
+        .await?
+        .transpose()
     }
 
     /// The address of a person whom [`Self::suggest_people`] offers to the caller. It is for a booking, and not to be shown.
@@ -375,9 +401,13 @@ impl Service {
         id: UserId,
     ) -> Result<Option<Email>, Failure> {
         let read = self.read_local(|view| {
-            let user = query::user(view.store, id).filter(|_| !caller.is_stranger)?;
+            let user = query::user(view.store, id)?;
+            if caller.is_stranger {
+                return None;
+            }
+
             let is_offered = may_search(view, caller.role) || shown_name(view, &user).is_some();
-            user.email.filter(|_| is_offered)
+            if is_offered { user.email } else { None }
         });
         Ok(read?.value)
     }
@@ -386,12 +416,14 @@ impl Service {
     async fn each_user(&self, mut visit: impl FnMut(&ReadView<'_>, User)) -> Result<bool, Failure> {
         let mut after = None;
         for _ in 0..PAGES_MAX {
-            let next = self.read_local(|view| {
-                let page = query::users(view.store, after, MAX_PAGE_ITEMS);
-                page.items.into_iter().for_each(|user| visit(view, user));
-                page.next
-            });
-            after = next?.value;
+            after = self
+                .read_local(|view| {
+                    let page = query::users(view.store, after, MAX_PAGE_ITEMS);
+                    page.items.into_iter().for_each(|user| visit(view, user));
+                    page.next
+                })?
+                .value;
+
             if after.is_none() {
                 return Ok(true);
             }
@@ -405,7 +437,24 @@ impl Service {
 pub(crate) fn shown_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
     let is_shown =
         user.is_active() && user.privacy().show_on_plan && !is_stranger(view.store, user);
-    user.display_name.as_ref().filter(|_| is_shown)
+    if is_shown { user.display_name.as_ref() } else { None }
+}
+
+/// Compares two users by a sort key, and then by id, which is the order in which they joined.
+fn compare_by(sort: SortKey, plans: &[MembershipPlan], one: &User, other: &User) -> Ordering {
+    let plan_name = |user: &User| {
+        let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.get());
+        plan.map_or("", |plan| plan.name.as_str())
+    };
+
+    let by_key = match sort {
+        SortKey::Name => compare(one.name(), other.name()),
+        SortKey::Email => address(one).cmp(address(other)),
+        SortKey::Plan => compare(plan_name(one), plan_name(other))
+            .then_with(|| compare(one.name(), other.name())),
+        SortKey::Joined => Ordering::Equal,
+    };
+    by_key.then(one.id.cmp(&other.id))
 }
 
 /// Keeps the first `count` users in an order, and sorts only those.

@@ -29,32 +29,42 @@ impl Service {
     ) -> Result<u64, Failure> {
         self.require_fresh_sign_in(caller).await?;
         self.count_verification_email(caller.user, email, EmailKind::EmailChange)?;
+
         let request = write.secret_request(self, caller.actor());
-        let issued = self.propose_with_secret(request, LABEL, |drawn| {
-            let command = AccessCommand::RequestEmailChange {
-                since: Since,
-                user: caller.user,
-                email: email.clone(),
-                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
-            };
-            Ok(command.into())
-        });
-        self.write_to(email, issued.await?, EmailKind::EmailChange)
+        let issued = self
+            .propose_with_secret(request, LABEL, |drawn| {
+                let command = AccessCommand::RequestEmailChange {
+                    since: Since,
+                    user: caller.user,
+                    email: email.clone(),
+                    hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+                };
+                Ok(command.into())
+            })
+            .await?;
+
+        self.queue_link(email, issued, EmailKind::EmailChange)
     }
 
     /// Tells the address that an account had `before`, if it has another one now. The email does not name the new one, because a
     /// mistyped address may be a stranger's.
     pub(crate) fn tell_old_address(&self, before: &User) {
-        let now = self.read_local(|view| query::user(view.store, before.id));
-        let Some(now) = now.ok().and_then(|read| read.value) else {
+        let read = self.read_local(|view| query::user(view.store, before.id));
+        let Some(after) = read.ok().and_then(|read| read.value) else {
             return;
         };
+
         if let Some(old) = &before.email
-            && now.email.is_some_and(|new| new != *old)
+            && after.email.is_some_and(|new| new != *old)
             && SecurityEvent::AddressChanged.effects().told == Told::FormerAddress
         {
-            let id = format!("{}-{}-{}", now.id, now.version, self.cluster_name());
-            self.queue_email(old, Some(now.id), EmailKind::AddressChanged, (id, String::new()));
+            let message_id = format!("{}-{}-{}", after.id, after.version, self.cluster_name());
+            self.queue_email(
+                old,
+                Some(after.id),
+                EmailKind::AddressChanged,
+                (message_id, String::new()),
+            );
         }
     }
 }

@@ -44,6 +44,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         self.require_passwords().await?;
         self.count_email(&[format!("reset {}", email.mailbox())], Some(address))?;
+
         let dedup = key.map_or_else(
             || self.node_key(),
             |key| DedupKey::for_anonymous(email.as_str(), key.as_str()),
@@ -55,14 +56,18 @@ impl Service {
             fingerprint: Fingerprint::of(&[b"POST /password-resets", email.as_str().as_bytes()]),
             key,
         };
-        let issued = self.propose_with_secret(request, LABEL, |drawn| {
-            let command = AccessCommand::RequestPasswordReset {
-                email: email.clone(),
-                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
-            };
-            Ok(command.into())
-        });
-        self.write_to(email, issued.await?, EmailKind::PasswordReset)
+
+        let issued = self
+            .propose_with_secret(request, LABEL, |drawn| {
+                let command = AccessCommand::RequestPasswordReset {
+                    email: email.clone(),
+                    hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+                };
+                Ok(command.into())
+            })
+            .await?;
+
+        self.queue_link(email, issued, EmailKind::PasswordReset)
     }
 
     /// Sets a new password with the token of a reset email, and closes all sessions.
@@ -78,13 +83,15 @@ impl Service {
         token: &str,
         password: Password,
     ) -> Result<u64, Failure> {
-        let address = format!("address {address}");
-        self.failures_by_address.check(&address, self.now_ms()).map_err(too_many)?;
+        let limit_key = format!("address {address}");
+        self.failures_by_address.check(&limit_key, self.now_ms()).map_err(too_many)?;
         self.require_passwords().await?;
         self.check_new_password("/password", &password).await?;
-        let token = parsed(token);
+
+        let token = submitted_hash(token);
         let scope = format!("reset {}", hex(&token));
         let hash = self.hash(key, &scope, password).await?;
+
         let fingerprint = Fingerprint::of(&[
             b"POST /password-resets/confirm",
             token.expose(),
@@ -92,17 +99,18 @@ impl Service {
         ]);
         let dedup = key
             .map_or_else(|| self.node_key(), |key| DedupKey::for_anonymous(&scope, key.as_str()));
+
         let command = AccessCommand::ResetPassword { token, password_hash: hash };
         let proposed =
             self.propose_as(context, Actor::System, dedup, fingerprint, command.into()).await;
-        self.count_invalid_token(&address, proposed.as_ref().err());
+        self.count_invalid_token(&limit_key, proposed.as_ref().err());
         Ok(proposed?.index)
     }
 
     /// Sends a verification email to the caller's address.
     ///
     /// # Errors
-    /// Fails if it was shown before or too many emails were asked for.
+    /// Fails if the address is verified already, or too many emails were asked for.
     #[crate::boxed]
     pub async fn request_email_verification(
         &self,
@@ -113,27 +121,33 @@ impl Service {
         self.send_verification(me, write).await
     }
 
-    /// Sends a verification email unasked, if the settings require a verified address and no link is out. After a failure, the member
+    /// Sends a verification email unasked, if the settings require a verified address and no valid link exists. After a failure, the member
     /// can ask for one.
     #[crate::boxed]
     pub async fn send_needed_verification(&self, context: &Context, user: UserId) {
         let is_required = self.read_local(|view| query::settings(view.store).verify_email);
-        if !is_required.is_ok_and(|it| it.value) {
+        if !is_required.is_ok_and(|read| read.value) {
             return;
         }
-        let account = self.read(None, Consistency::Linearizable, |view| {
-            query::credential(view.store, user)?;
-            query::user(view.store, user)
-                .filter(|it| it.email_verified_at.is_none() && !has_verification_link(view, user))
-        });
-        if let Ok(Some(account)) = account.await.map(|it| it.value)
+
+        let unverified = self
+            .read(None, Consistency::Linearizable, |view| {
+                // Only an account with a password gets the email.
+                query::credential(view.store, user)?;
+                query::user(view.store, user).filter(|account| {
+                    account.email_verified_at.is_none() && !has_verification_link(view, user)
+                })
+            })
+            .await;
+
+        if let Ok(Some(account)) = unverified.map(|read| read.value)
             && let Err(failure) = self.send_verification(account, &Write::unkeyed(context)).await
         {
             tracing::debug!(%user, ?failure, "no verification email was sent");
         }
     }
 
-    /// The caller's address and whether a link to verify it is out, as this node knows.
+    /// The caller's address and whether a valid link to verify it exists, as this node knows.
     #[must_use]
     pub fn verification_of(&self, caller: &Caller) -> Option<(Email, bool)> {
         let read = self.read_local(|view| {
@@ -146,15 +160,19 @@ impl Service {
     async fn send_verification(&self, user: User, write: &Write) -> Result<u64, Failure> {
         let email = user.email.ok_or(Failure::Unauthenticated)?;
         self.count_verification_email(user.id, &email, EmailKind::EmailVerification)?;
+
         let actor = Actor::Member(user.id);
-        let issued = self.propose_with_secret(write.secret_request(self, actor), LABEL, |drawn| {
-            let command = AccessCommand::RequestEmailVerification {
-                user: user.id,
-                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
-            };
-            Ok(command.into())
-        });
-        self.write_to(&email, issued.await?, EmailKind::EmailVerification)
+        let issued = self
+            .propose_with_secret(write.secret_request(self, actor), LABEL, |drawn| {
+                let command = AccessCommand::RequestEmailVerification {
+                    user: user.id,
+                    hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+                };
+                Ok(command.into())
+            })
+            .await?;
+
+        self.queue_link(&email, issued, EmailKind::EmailVerification)
     }
 
     /// Marks an address as verified, or changes it to the requested one, with the token of an email.
@@ -168,21 +186,26 @@ impl Service {
         write: &Write,
         token: &str,
     ) -> Result<u64, Failure> {
-        let address = format!("address {address}");
-        self.failures_by_address.check(&address, self.now_ms()).map_err(too_many)?;
-        let token = parsed(token);
+        let limit_key = format!("address {address}");
+        self.failures_by_address.check(&limit_key, self.now_ms()).map_err(too_many)?;
+
+        let token = submitted_hash(token);
         let dedup = write.key.as_ref().map_or_else(
             || self.node_key(),
             |key| DedupKey::for_anonymous(&format!("verify {}", hex(&token)), key.as_str()),
         );
-        let leaving = self.token_owner(token, Purpose::EmailChange).await?;
+
+        // If the token changes an address, the old one must be read before it is replaced.
+        let before_change = self.token_owner(token, Purpose::EmailChange).await?;
+
         let command = AccessCommand::VerifyEmail { token };
         let proposed = self
             .propose_as(&write.context, Actor::System, dedup, write.fingerprint, command.into())
             .await;
-        self.count_invalid_token(&address, proposed.as_ref().err());
+        self.count_invalid_token(&limit_key, proposed.as_ref().err());
+
         let index = proposed?.index;
-        if let Some(user) = &leaving {
+        if let Some(user) = &before_change {
             self.tell_old_address(user);
         }
         Ok(index)
@@ -191,7 +214,7 @@ impl Service {
     /// The account of an emailed link that is still valid for this purpose.
     #[crate::boxed]
     pub async fn link_owner(&self, token: &str, purpose: Purpose) -> Result<Option<User>, Failure> {
-        self.token_owner(parsed(token), purpose).await
+        self.token_owner(submitted_hash(token), purpose).await
     }
 
     async fn token_owner(
@@ -199,21 +222,25 @@ impl Service {
         token: TokenHash,
         purpose: Purpose,
     ) -> Result<Option<User>, Failure> {
-        let read = self.read(None, Consistency::Linearizable, |view| {
-            query::token_owner(view.store, view.now, token, purpose)
-        });
-        Ok(read.await?.value)
+        let read = self
+            .read(None, Consistency::Linearizable, |view| {
+                query::token_owner(view.store, view.now, token, purpose)
+            })
+            .await?;
+        Ok(read.value)
     }
 
     /// The account whose address a token would change, and the new address.
     #[crate::boxed]
     pub async fn requested_change(&self, token: &str) -> Result<Option<(User, Email)>, Failure> {
-        let read = self.read(None, Consistency::Linearizable, |view| {
-            let user =
-                query::token_owner(view.store, view.now, parsed(token), Purpose::EmailChange)?;
-            query::requested_email(view.store, user.id).map(|email| (user, email))
-        });
-        Ok(read.await?.value)
+        let read = self
+            .read(None, Consistency::Linearizable, |view| {
+                let hash = submitted_hash(token);
+                let user = query::token_owner(view.store, view.now, hash, Purpose::EmailChange)?;
+                query::requested_email(view.store, user.id).map(|email| (user, email))
+            })
+            .await?;
+        Ok(read.value)
     }
 
     /// Counts an email against the limits of the account that asks for it, and of the mailbox that gets it.
@@ -235,8 +262,12 @@ impl Service {
         if !self.mail_queue.has_room() {
             return Err(Failure::Busy);
         }
+
         let now_ms = self.now_ms();
         let address = address.map(|address| address.to_string());
+
+        // All limits are checked before any is counted, so that a refused email counts against
+        // none. The limiters count every email as a failure.
         for key in keys {
             self.emails_by_account.check(key, now_ms).map_err(too_many)?;
         }
@@ -251,7 +282,7 @@ impl Service {
     }
 
     /// Queues the email if the state machine names a recipient. Returns the log index of that decision.
-    pub(super) fn write_to(
+    pub(super) fn queue_link(
         &self,
         to: &Email,
         issued: WithSecret<32>,
@@ -263,15 +294,18 @@ impl Service {
             Outcome::Done => return Ok(index),
             _ => return Err(unexpected()),
         };
+
         // The address may have changed just before the token was stored.
-        let present = self.read_local(|view| query::user(view.store, user))?.value;
-        let has_left = present.is_some_and(|user| user.email.as_ref() != Some(to));
-        if purpose != EmailKind::EmailVerification || !has_left {
+        let account = self.read_local(|view| query::user(view.store, user))?.value;
+        let has_other_address = account.is_some_and(|account| account.email.as_ref() != Some(to));
+        if purpose != EmailKind::EmailVerification || !has_other_address {
             self.queue_token(to, Some(user), purpose, &SecretToken::from_bytes(issued.secret));
         }
         Ok(index)
     }
 
+    /// Queues an email that carries a token. Its message id comes from the token's hash, so a
+    /// retry repeats it.
     pub(super) fn queue_token(
         &self,
         to: &Email,
@@ -279,8 +313,8 @@ impl Service {
         purpose: EmailKind,
         token: &SecretToken,
     ) {
-        let id = hex(&TokenHash::new(token.hash()))[..32].to_owned();
-        self.queue_email(to, user, purpose, (id, token.reveal()));
+        let message_id = hex(&TokenHash::new(token.hash()))[..32].to_owned();
+        self.queue_email(to, user, purpose, (message_id, token.reveal()));
     }
 
     /// Queues an email in the language of `user`, or else in the cluster's.
@@ -294,6 +328,7 @@ impl Service {
         self.queue(self.token_email(to, user, purpose, id_and_token));
     }
 
+    /// Builds the email that [`Self::queue_email`] queues.
     pub(crate) fn token_email(
         &self,
         to: &Email,
@@ -322,22 +357,23 @@ impl Service {
         }
     }
 
-    fn count_invalid_token(&self, address: &str, failure: Option<&Failure>) {
+    /// Counts a failure against a client's address, if the state machine found its token invalid.
+    fn count_invalid_token(&self, limit_key: &str, failure: Option<&Failure>) {
         if let Some(Failure::Refused(refused)) = failure
             && refused.refusal == Refusal::TokenInvalid
         {
-            self.failures_by_address.failed(address, self.now_ms());
+            self.failures_by_address.failed(limit_key, self.now_ms());
         }
     }
 }
 
 fn has_verification_link(view: &crate::ReadView<'_>, user: UserId) -> bool {
     let mut tokens = query::one_time_tokens_of_user(view.store, user).into_iter();
-    tokens.any(|it| it.purpose == Purpose::EmailVerification && it.expires_at > view.now)
+    tokens.any(|token| token.purpose == Purpose::EmailVerification && token.expires_at > view.now)
 }
 
 /// Returns the hash of a submitted token. Malformed input gets a hash that matches no token.
-pub(super) fn parsed(text: &str) -> TokenHash {
+pub(super) fn submitted_hash(text: &str) -> TokenHash {
     let token = SecretToken::parse(&crate::text::token(text));
     TokenHash::new(token.map_or([0; 32], |token| token.hash()))
 }

@@ -53,52 +53,63 @@ impl Service {
         write: &Write,
         wanted: NewInvite,
     ) -> Result<Indexed<(Invite, Secret)>, Failure> {
-        let recipient = wanted.email.clone().filter(|_| wanted.send_email);
+        let recipient = if wanted.send_email { wanted.email.clone() } else { None };
         if recipient.is_some() && !self.mail_queue.has_room() {
             return Err(if self.sends_email() { Failure::Busy } else { Failure::MailOff });
         }
+
+        // An error about the role is raised only in the proposal, where a retry still gets its first reply.
         let role = self.role(admin, &wanted.role).await;
-        // An invitation only makes an account, so it would lose the role in silence.
-        let account = self
-            .read_as_admin(admin, |view| query::user_by_email(view.store, wanted.email.as_ref()?));
-        let role = match (role, account.await?.value) {
+
+        // An invitation only creates an account, so an existing account would silently not get the role.
+        let existing = self
+            .read_as_admin(admin, |view| query::user_by_email(view.store, wanted.email.as_ref()?))
+            .await?;
+        let role = match (role, existing.value) {
             (Ok(role), Some(user)) if role != Role::Member && role != user.role => {
                 let why = "an account has this address already; change its role instead";
                 Err(Failure::field("/email", "has_account", why))
             }
             (role, _) => role,
         };
+
         let is_emailed = recipient.is_some() && self.is_enabled(gate::HAS_EMAILED_INVITES);
         let request = write.secret_request(self, admin.actor());
-        let issued = self.propose_with_secret(request, LABEL, |drawn| {
-            let command = AccessCommand::CreateInvite {
-                email: wanted.email,
-                role: role?,
-                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
-                ttl_ms: u64::from(wanted.days) * DAY_MS,
-                emailed: Added(is_emailed.then_some(())),
-            };
-            Ok(command.into())
-        });
-        let WithSecret { proposed, secret, .. } = issued.await?;
+        let WithSecret { proposed, secret, .. } = self
+            .propose_with_secret(request, LABEL, |drawn| {
+                let command = AccessCommand::CreateInvite {
+                    email: wanted.email,
+                    role: role?,
+                    hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+                    ttl_ms: u64::from(wanted.days) * DAY_MS,
+                    emailed: Added(is_emailed.then_some(())),
+                };
+                Ok(command.into())
+            })
+            .await?;
 
         let token = SecretToken::from_bytes(secret);
         if let Some(to) = &recipient {
             self.queue_token(to, None, crate::mail::EmailKind::Registration, &token);
         }
-        let token = Secret::new(token.reveal());
-        outcome!(proposed, Invite(invite) => (invite, token))
+
+        let shown = Secret::new(token.reveal());
+        outcome!(proposed, Invite(invite) => (invite, shown))
     }
 
     /// The open invitation that has this token, and whether its address has an account by now.
     #[crate::boxed]
     pub async fn open_invite(&self, token: &str) -> Result<Option<(Invite, bool)>, Failure> {
-        let read = self.read(None, Consistency::Linearizable, |view| {
-            let invite = query::invite_by_token(view.store, super::email_links::parsed(token))?;
-            let account = invite.email.as_ref().and_then(|it| query::user_by_email(view.store, it));
-            invite.is_open(view.now).then_some((invite, account.is_some()))
-        });
-        Ok(read.await?.value)
+        let read = self
+            .read(None, Consistency::Linearizable, |view| {
+                let invite =
+                    query::invite_by_token(view.store, super::email_links::submitted_hash(token))?;
+                let account =
+                    invite.email.as_ref().and_then(|email| query::user_by_email(view.store, email));
+                invite.is_open(view.now).then_some((invite, account.is_some()))
+            })
+            .await?;
+        Ok(read.value)
     }
 
     /// Takes an invitation back.
@@ -110,8 +121,7 @@ impl Service {
         invite: InviteId,
     ) -> Result<u64, Failure> {
         let command = AccessCommand::DeleteInvite { invite };
-        let proposed = self.propose(admin.actor(), write, command.into());
-        Ok(proposed.await?.index)
+        Ok(self.propose(admin.actor(), write, command.into()).await?.index)
     }
 
     /// Invitations, oldest first, with those that were used or have expired not long ago.
@@ -127,7 +137,7 @@ impl Service {
             .await
     }
 
-    /// The role that is meant, by the state of now.
+    /// Resolves a requested role: the space of a front desk is looked up in the newest state.
     pub(crate) async fn role(
         &self,
         admin: &Admin,
@@ -137,10 +147,12 @@ impl Service {
             RequestedRole::Member => Ok(Role::Member),
             RequestedRole::Admin => Ok(Role::Admin),
             RequestedRole::FrontDesk(name) => {
-                let space = self.read_as_admin(admin, |view| {
-                    query::space_by_id_or_slug(view.store, name).map(|space| space.id)
-                });
-                let space = space.await?.value.ok_or_else(|| {
+                let found = self
+                    .read_as_admin(admin, |view| {
+                        query::space_by_id_or_slug(view.store, name).map(|space| space.id)
+                    })
+                    .await?;
+                let space = found.value.ok_or_else(|| {
                     Failure::field("/space", "not_found", "there is no such space")
                 })?;
                 Ok(Role::FrontDesk(space))

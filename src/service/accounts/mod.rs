@@ -14,6 +14,7 @@ pub mod sessions;
 pub mod sign_in;
 mod signing_keys;
 pub mod sso;
+mod stored_command;
 mod takeover;
 pub mod tokens;
 pub mod user_list;

@@ -60,7 +60,7 @@ impl Password {
         }
     }
 
-    /// A password to be checked: of any length that a password may have or not have, but bounded.
+    /// A password to be checked. It may be too short, but its length is bounded.
     ///
     /// # Errors
     /// Fails if the text exceeds the maximum password length.
@@ -119,8 +119,9 @@ pub struct Passwords {
     is_slow: bool,
     turns: Arc<Semaphore>,
     waiting: AtomicUsize,
-    queue: usize,
-    wait: Duration,
+    /// The most requests that may wait for a turn.
+    queue_max: usize,
+    wait_max: Duration,
     /// Stands in for the hash of an account that does not exist.
     dummy_hash: String,
 }
@@ -136,17 +137,20 @@ impl Passwords {
         let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, None)
             .expect("the costs are constants of this module, and all within Argon2's bounds");
         let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
+
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let turns = if limits.password_hashes == 0 { cores } else { limits.password_hashes };
+
         // The dummy password is as random as the salt, so nobody can type it.
         let dummy_hash = hash(&argon2, &blake3::hash(&salt).as_bytes()[..], salt);
+
         Self {
             argon2,
             is_slow: cost.memory_kib > PasswordCost::LEAST.memory_kib,
             turns: Arc::new(Semaphore::new(turns)),
             waiting: AtomicUsize::new(0),
-            queue: limits.password_queue,
-            wait: Duration::from_millis(limits.password_wait_ms),
+            queue_max: limits.password_queue,
+            wait_max: Duration::from_millis(limits.password_wait_ms),
             dummy_hash,
         }
     }
@@ -154,14 +158,15 @@ impl Passwords {
     /// Waits for the right to hash one password.
     ///
     /// # Errors
-    /// [`Busy`] at once where the queue is full, and later where the wait was too long.
+    /// [`Busy`] at once if the queue is full, and later if the wait times out.
     #[crate::boxed]
     pub async fn turn(&self) -> Result<HashPermit, Busy> {
         if let Ok(permit) = Arc::clone(&self.turns).try_acquire_owned() {
             return Ok(HashPermit(permit));
         }
-        let _place = QueuePermit::take(&self.waiting, self.queue)?;
-        match tokio::time::timeout(self.wait, Arc::clone(&self.turns).acquire_owned()).await {
+
+        let _place = QueuePermit::take(&self.waiting, self.queue_max)?;
+        match tokio::time::timeout(self.wait_max, Arc::clone(&self.turns).acquire_owned()).await {
             Ok(Ok(permit)) => Ok(HashPermit(permit)),
             Ok(Err(_)) | Err(_) => Err(Busy),
         }
@@ -191,20 +196,21 @@ impl Passwords {
         stored: Option<String>,
     ) -> (bool, HashPermit) {
         let argon2 = self.argon2.clone();
-        let known = stored.is_some();
+        let has_hash = stored.is_some();
         let stored = stored.unwrap_or_else(|| self.dummy_hash.clone());
+
         self.run_blocking(move || {
             let matches = PasswordHash::new(&stored).is_ok_and(|stored| {
                 let is_right =
                     |form: &String| argon2.verify_password(form.as_bytes(), &stored).is_ok();
                 unicode::forms(&password.0).iter().any(is_right)
             });
-            (matches && known, turn)
+            (matches && has_hash, turn)
         })
         .await
     }
 
-    /// Runs `work` where it holds nobody up. The least cost is microseconds, less than a thread's turn: it is paid right
+    /// Runs `work` on a thread for blocking work. At the least cost, a hash is quicker than a switch of threads, so it runs right
     /// here, which also keeps a simulation free of threads.
     async fn run_blocking<T: Send + 'static>(
         &self,
@@ -232,10 +238,10 @@ impl fmt::Debug for Passwords {
 struct QueuePermit<'a>(&'a AtomicUsize);
 
 impl<'a> QueuePermit<'a> {
-    fn take(waiting: &'a AtomicUsize, queue: usize) -> Result<Self, Busy> {
+    fn take(waiting: &'a AtomicUsize, queue_max: usize) -> Result<Self, Busy> {
         waiting
             .try_update(Ordering::AcqRel, Ordering::Acquire, |count| {
-                (count < queue).then_some(count + 1)
+                (count < queue_max).then_some(count + 1)
             })
             .map(|_| Self(waiting))
             .map_err(|_| Busy)

@@ -18,7 +18,7 @@ impl Service {
     /// Exchanges a refresh token for a new pair of tokens.
     ///
     /// # Errors
-    /// Fails if the token opens nothing, or was exchanged before: its session is closed then.
+    /// Fails if the token is unknown, or was exchanged before, which also closes its session.
     #[crate::boxed]
     pub async fn refresh(
         &self,
@@ -32,40 +32,44 @@ impl Service {
             None => old.renewed(random(self.entropy())),
             Some(key) => old.successor(key.as_str()),
         };
+
         let scope = old
             .hash()
             .iter()
             .fold(String::from("refresh "), |text, byte| format!("{text}{byte:02x}"));
         let dedup = key
             .map_or_else(|| self.node_key(), |key| DedupKey::for_anonymous(&scope, key.as_str()));
-        let ttl_ms = self.limits.refresh_token_s.saturating_mul(1_000);
+        let fingerprint = Fingerprint::of(&[b"POST /sessions/refresh", &old.hash()]);
         let command = Command::RotateRefreshToken {
             old: old.refresh_hash(),
             new: new.refresh_hash(),
-            ttl_ms,
+            ttl_ms: self.limits.refresh_token_s.saturating_mul(1_000),
         };
-        let fingerprint = Fingerprint::of(&[b"POST /sessions/refresh", &old.hash()]);
+
         // Anyone can invent tokens, so a token that belongs to no session must not reach the log.
-        let first = match (self.knows_refresh_token(old.refresh_hash()).await?, key) {
-            (true, _) => None,
-            (false, None) => return Err(unknown()),
-            (false, Some(_)) => {
-                let given = self.stored_reply(dedup, fingerprint).await?;
-                Some(into_proposed(given.ok_or_else(unknown)?)?)
-            }
+        let replayed = if self.knows_refresh_token(old.refresh_hash()).await? {
+            None
+        } else if key.is_some() {
+            // A retry still gets its first reply, although the session has been closed since.
+            let reply = self.stored_reply(dedup, fingerprint).await?.ok_or_else(unknown)?;
+            Some(into_proposed(reply)?)
+        } else {
+            return Err(unknown());
         };
+
         let signing_key = self.newest_key(context).await?;
-        let proposed = match first {
-            Some(first) => first,
+        let proposed = match replayed {
+            Some(replayed) => replayed,
             None => self.propose_as(context, Actor::System, dedup, fingerprint, command).await?,
         };
-        let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
-        // The old token is worth nothing from here on.
+        let (session, user_id) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
+
+        // The old token is used up by now, so a failure must say that the write took effect.
         let user = self
-            .find(proposed.index, |view| query::user(view.store, user))
+            .find(proposed.index, |view| query::user(view.store, user_id))
             .await
             .map_err(Failure::after)?;
-        let access_token = self.access_token(&signing_key, user.id, id)?;
+        let access_token = self.access_token(&signing_key, user.id, session)?;
         Ok(Indexed { value: self.signed_in(access_token, new, user), index: proposed.index })
     }
 
@@ -75,9 +79,9 @@ impl Service {
         if self.read_local(reader)?.value {
             return Ok(true);
         }
+
         // This node may be behind.
-        let indexed = self.read(None, Consistency::Linearizable, reader);
-        Ok(indexed.await?.value)
+        Ok(self.read(None, Consistency::Linearizable, reader).await?.value)
     }
 }
 
@@ -105,6 +109,7 @@ impl SecretToken {
         let lineage = Sha256::new()
             .chain_update(b"mesto refresh token's lineage\0")
             .chain_update(&self.expose()[..16]);
+
         let mut hash = [0; 32];
         hash[..16].copy_from_slice(&first_half(&lineage.finalize()));
         hash[16..].copy_from_slice(&first_half(&self.hash()));
@@ -112,7 +117,7 @@ impl SecretToken {
     }
 }
 
-/// Half of a hash: as hard to find something for as half of a token is to guess.
+/// Returns the first half of a hash. Finding an input for it is as hard as guessing half of a token.
 fn first_half(hash: &[u8]) -> [u8; 16] {
     let half = hash.first_chunk();
     *half.expect("SHA-256 gives thirty-two bytes")

@@ -4,8 +4,7 @@
 //! previous and the next step are also accepted, because phones' clocks differ. This module finds the step, and the state
 //! machine ensures that no step is accepted twice.
 //!
-//! The algorithm is a page of text over `hmac`, which is here for other reasons, and `sha1` of the same authors; a package of
-//! its own would bring that, its own base 32 and its own idea of a clock.
+//! The algorithm is short, and written here on `hmac` and `sha1`. A TOTP crate would also bring its own base 32 and its own clock.
 
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::{
@@ -33,15 +32,15 @@ const SECRET_LABEL: &str = "second factor";
 const RECOVERY_LABEL: &str = "codes to recover with";
 /// The bytes of one recovery code: 80 bits, sixteen characters.
 const RECOVERY_BYTES: usize = 10;
-/// How many steps before and after the present one are taken.
-const STEPS_OFF: u64 = 1;
+/// How many steps before and after the current one are accepted.
+const DRIFT_STEPS: u64 = 1;
 
 /// The key to enter into an authenticator app.
 #[derive(Debug, Clone)]
 pub struct NewFactor {
     /// The secret in base 32.
     pub secret: Secret,
-    /// The same as an address that apps open, usually as a QR code.
+    /// The same as a URI that apps open, usually as a QR code.
     pub uri: Secret,
 }
 
@@ -75,19 +74,21 @@ impl Service {
         write: &Write,
     ) -> Result<Indexed<NewFactor>, Failure> {
         let email = self.email_for_key(caller).await?;
-        let actor = caller.actor();
-        let request = write.secret_request(self, actor);
-        let issued = self.propose_with_secret(request, SECRET_LABEL, |drawn| {
-            let active = self.read_local(|view| query::data_key(view.store))?.value;
-            let active = active.map(|key| key.id);
-            let secret = TotpSecret::new(*drawn);
-            let command = AccessCommand::SetUpSecondFactor {
-                user: caller.user,
-                secret: self.data_keys.protect(active, secret, self.entropy())?,
-            };
-            Ok(command.into())
-        });
-        let WithSecret { proposed, secret, .. } = issued.await?;
+
+        let request = write.secret_request(self, caller.actor());
+        let WithSecret { proposed, secret, .. } = self
+            .propose_with_secret(request, SECRET_LABEL, |drawn| {
+                let data_key =
+                    self.read_local(|view| query::data_key(view.store))?.value.map(|key| key.id);
+                let secret = TotpSecret::new(*drawn);
+                let command = AccessCommand::SetUpSecondFactor {
+                    user: caller.user,
+                    secret: self.data_keys.protect(data_key, secret, self.entropy())?,
+                };
+                Ok(command.into())
+            })
+            .await?;
+
         outcome!(proposed, SecondFactor { .. } => NewFactor::new(email.as_ref(), &secret))
     }
 
@@ -109,9 +110,12 @@ impl Service {
     ) -> Result<Option<NewFactor>, Failure> {
         let email = self.email_for_key(caller).await?;
         let factor = self.second_factor(caller, Consistency::Linearizable).await?;
-        let open = factor.value.filter(|factor| factor.confirmed_at.is_none());
-        let secret = open.map(|factor| self.data_keys.open(&factor.secret));
-        Ok(secret.transpose()?.map(|secret| NewFactor::new(email.as_ref(), secret.expose())))
+        let Some(unconfirmed) = factor.value.filter(|factor| factor.confirmed_at.is_none()) else {
+            return Ok(None);
+        };
+
+        let secret = self.data_keys.open(&unconfirmed.secret)?;
+        Ok(Some(NewFactor::new(email.as_ref(), secret.expose())))
     }
 
     /// Turns a second factor on and returns the recovery codes. They are returned again only to a retry with the same key.
@@ -125,31 +129,38 @@ impl Service {
         write: &Write,
         code: &str,
     ) -> Result<Indexed<Vec<Secret>>, Failure> {
-        let account = format!("code of {}", caller.user);
-        self.failures_by_account.check(&account, self.now_ms()).map_err(too_many)?;
-        let actor = caller.actor();
-        let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
-            let factor = query::second_factor(view.store, caller.user);
-            let factor = factor.ok_or(Failure::NotFound("second factor"))?;
-            let secret = self.data_keys.open(&factor.secret)?;
-            code_of_app(&factor, &secret, code, view.now.as_ms()).ok_or(Failure::BadCode)
-        });
-        let proof = indexed.await?.value;
-        let request = write.secret_request(self, actor);
-        let issued = self.propose_with_secret(request, RECOVERY_LABEL, |drawn| {
-            let command = AccessCommand::ConfirmSecondFactor {
-                user: caller.user,
-                proof: proof?,
-                recovery: recovery_codes(drawn).map(|code| recovery_hash(&code)).collect(),
-            };
-            Ok(command.into())
-        });
-        let issued = issued.await;
+        let limit_key = format!("code of {}", caller.user);
+        self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
+
+        // A wrong code is raised only in the proposal, where a retry still gets its first reply.
+        let proof = self
+            .read(Some(caller), Consistency::Linearizable, |view| {
+                let factor = query::second_factor(view.store, caller.user)
+                    .ok_or(Failure::NotFound("second factor"))?;
+                let secret = self.data_keys.open(&factor.secret)?;
+                prove_app_code(&factor, &secret, code, view.now.as_ms()).ok_or(Failure::BadCode)
+            })
+            .await?
+            .value;
+
+        let request = write.secret_request(self, caller.actor());
+        let issued = self
+            .propose_with_secret(request, RECOVERY_LABEL, |drawn| {
+                let command = AccessCommand::ConfirmSecondFactor {
+                    user: caller.user,
+                    proof: proof?,
+                    recovery: recovery_codes(drawn).map(|code| recovery_hash(&code)).collect(),
+                };
+                Ok(command.into())
+            })
+            .await;
+
         if is_wrong_code(issued.as_ref().err()) {
-            self.failures_by_account.failed(&account, self.now_ms());
+            self.failures_by_account.failed(&limit_key, self.now_ms());
         }
         let WithSecret { proposed, secret, .. } = issued?;
-        self.failures_by_account.succeeded(&account);
+        self.failures_by_account.succeeded(&limit_key);
+
         let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
         Ok(Indexed { value: shown.collect(), index: proposed.index })
     }
@@ -168,9 +179,7 @@ impl Service {
             user: caller.user,
             session: Some(caller.session()?),
         };
-        let actor = caller.actor();
-        let proposed = self.propose(actor, write, command.into());
-        Ok(proposed.await?.index)
+        Ok(self.propose(caller.actor(), write, command.into()).await?.index)
     }
 
     /// Turns off the second factor of a user, by id or email, who has lost the phone and the codes.
@@ -193,10 +202,10 @@ impl Service {
                 }
             },
         };
+
         let session = admin.caller().and_then(|caller| caller.session().ok());
         let command = AccessCommand::RemoveSecondFactor { user, session };
-        let proposed = self.propose(admin.actor(), write, command.into());
-        Ok(proposed.await?.index)
+        Ok(self.propose(admin.actor(), write, command.into()).await?.index)
     }
 }
 
@@ -219,29 +228,33 @@ pub(crate) fn prove(
     code: &str,
     now_ms: u64,
 ) -> Option<FactorProof> {
-    code_of_app(factor, secret, code, now_ms).or_else(|| {
+    prove_app_code(factor, secret, code, now_ms).or_else(|| {
         let hash = recovery_hash(&plain_recovery_code(code)?);
-        let known = factor.recovery.contains(&hash);
-        known.then_some(FactorProof::Recovery(hash))
+        let is_known = factor.recovery.contains(&hash);
+        is_known.then_some(FactorProof::Recovery(hash))
     })
 }
 
-fn code_of_app(
+/// Returns the proof for a code of an authenticator app. The state machine refuses it if its step was used.
+fn prove_app_code(
     factor: &SecondFactor,
     secret: &TotpSecret,
     code: &str,
     now_ms: u64,
 ) -> Option<FactorProof> {
     let code = crate::text::code(code);
-    let now = now_ms / STEP_MS;
-    let steps = now.saturating_sub(STEPS_OFF)..=now + STEPS_OFF;
-    // All are computed, whichever it is, so that the time says nothing.
+    let current_step = now_ms / STEP_MS;
+    let steps = current_step.saturating_sub(DRIFT_STEPS)..=current_step + DRIFT_STEPS;
+
+    // Every step is computed and compared, so that the timing does not reveal which one matched.
+
     let matching: Vec<u64> = steps
         .filter(|step| bool::from(totp(secret, *step).as_bytes().ct_eq(code.as_bytes())))
         .collect();
+
     // Two steps may share a code: the first that was not used is meant.
-    let fresh = matching.iter().find(|step| **step > factor.last_step);
-    let step = *fresh.or(matching.first())?;
+    let unused = matching.iter().find(|step| **step > factor.last_step);
+    let step = *unused.or(matching.first())?;
     Some(FactorProof::Code { made: factor.made, step })
 }
 
@@ -251,6 +264,8 @@ fn totp(secret: &TotpSecret, step: u64) -> String {
         Hmac::new_from_slice(secret.expose()).expect("HMAC takes a key of any length");
     mac.update(&step.to_be_bytes());
     let hash = mac.finalize().into_bytes();
+
+    // Dynamic truncation: the last four bits of the hash choose 31 of its bits.
     let offset = usize::from(hash[19] & 15);
     let four = hash[offset..].first_chunk::<4>();
     let number = u32::from_be_bytes(*four.expect("20 bytes, from 15 at most")) & 0x7fff_ffff;
@@ -260,9 +275,9 @@ fn totp(secret: &TotpSecret, step: u64) -> String {
 /// Normalises a recovery code to capitals without hyphens. Returns `None` if the text cannot be a recovery code.
 fn plain_recovery_code(code: &str) -> Option<String> {
     let plain = crate::text::code(code).to_ascii_uppercase();
-    let good =
-        plain.len() == RECOVERY_BYTES * 8 / 5 && plain.bytes().all(|b| b.is_ascii_alphanumeric());
-    good.then_some(plain)
+    let is_well_formed = plain.len() == RECOVERY_BYTES * 8 / 5
+        && plain.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    is_well_formed.then_some(plain)
 }
 
 fn recovery_hash(plain: &str) -> TokenHash {
@@ -272,7 +287,7 @@ fn recovery_hash(plain: &str) -> TokenHash {
     TokenHash::new(hasher.finalize().into())
 }
 
-/// In groups of four, as people read it.
+/// Writes a code in groups of four, with hyphens.
 fn grouped(code: &str) -> String {
     let groups: Vec<&str> =
         (0..code.len()).step_by(4).map(|at| &code[at..(at + 4).min(code.len())]).collect();
@@ -284,6 +299,7 @@ fn base32(bytes: &[u8]) -> String {
     const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     let (groups, rest) = bytes.as_chunks::<5>();
     assert!(rest.is_empty(), "secrets have whole groups of five bytes");
+
     let mut text = String::with_capacity(groups.len() * 8);
     for group in groups {
         let number = group.iter().fold(0_u64, |number, byte| number << 8 | u64::from(*byte));
@@ -295,7 +311,7 @@ fn base32(bytes: &[u8]) -> String {
     text
 }
 
-/// The address that apps open (Google Authenticator's key URI format).
+/// The URI that apps open (Google Authenticator's key URI format).
 fn uri(email: Option<&Email>, secret: &str) -> String {
     let label: String = email
         .map_or("account", Email::as_str)
@@ -305,6 +321,7 @@ fn uri(email: Option<&Email>, secret: &str) -> String {
             other => format!("%{other:02X}"),
         })
         .collect();
+
     format!(
         "otpauth://totp/Mesto:{label}?secret={secret}&issuer=Mesto&algorithm=SHA1&digits=6&period=30"
     )

@@ -32,7 +32,7 @@ pub struct Secret(String);
 pub struct Sessions {
     /// Oldest first.
     pub open: Vec<Session>,
-    /// The one in which the list was asked for.
+    /// The caller's own session; `None` for an API token.
     pub current: Option<SessionId>,
 }
 
@@ -78,7 +78,7 @@ impl Service {
     /// Replays the result of a sign-out whose first attempt closed the caller's session.
     ///
     /// # Errors
-    /// [`Failure::Unauthenticated`] where this is no retry of such a call.
+    /// [`Failure::Unauthenticated`] if this is not a retry of such a call.
     #[crate::boxed]
     pub async fn signed_out(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
         Ok(self.replay_after_sign_out(user, write).await?.index)
@@ -95,6 +95,7 @@ impl Service {
             AuthMethod::Session(session) => Some(session),
             AuthMethod::Token { .. } => None,
         };
+
         self.read(Some(caller), consistency, |view| Sessions {
             open: open_sessions(view, caller.user),
             current,
@@ -113,17 +114,20 @@ impl Service {
         write: &Write,
         session: SessionId,
     ) -> Result<u64, Failure> {
+        // The state machine lets an administrator close anybody's session, so the owner is checked here.
+        let is_own = self
+            .read(Some(caller), Consistency::Linearizable, |view| {
+                query::session(view.store, session).is_some_and(|found| found.user == caller.user)
+            })
+            .await?;
+
         let actor = caller.actor();
-        let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
-            // An administrator may close anybody's, but not as one of their own.
-            query::session(view.store, session).is_some_and(|found| found.user == caller.user)
-        });
-        let proposed = if indexed.await?.value {
+        let proposed = if is_own.value {
             let command = Command::CloseSession { session };
             self.propose(actor, write, command).await?
         } else {
-            let missing = Failure::NotFound("session");
-            self.replay_or(actor, write, missing).await?
+            // The first attempt may have closed it.
+            self.replay_or(actor, write, Failure::NotFound("session")).await?
         };
         Ok(proposed.index)
     }

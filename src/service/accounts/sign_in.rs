@@ -49,17 +49,17 @@ struct StoredAccount {
 }
 
 /// A session that this attempt or an earlier one opened.
-struct Opened {
+struct OpenedSession {
     session: SessionId,
     token: SecretToken,
     /// The log index at which it was opened.
     index: u64,
-    /// Whether an earlier try has.
-    again: bool,
+    /// Whether an earlier attempt opened it.
+    is_replayed: bool,
 }
 
 impl SignInRequest {
-    /// The request as a retry has it too. The password is no part of it: it is checked each time, and a fast hash of it would
+    /// Returns the parts of the request that a retry repeats. The password is not among them: it is checked each time, and a fast hash of it would
     /// be worth stealing.
     fn secret_request<'a>(
         &self,
@@ -77,6 +77,7 @@ impl SignInRequest {
             email.as_str().as_bytes(),
             self.code.as_deref().unwrap_or_default().as_bytes(),
         ];
+
         SecretRequest {
             context,
             actor: Actor::System,
@@ -105,44 +106,54 @@ impl Service {
         let request = wanted.secret_request(self, context, key);
         let SignInRequest { email, password, code, label } = wanted;
         self.require_passwords().await?;
-        let found =
-            self.read(None, Consistency::Linearizable, |view| known(view, &email)).await?.value;
+
+        // An unknown address takes the same steps as a wrong password, so that the timing does not reveal who has an account.
+        let found = self
+            .read(None, Consistency::Linearizable, |view| stored_account(view, &email))
+            .await?
+            .value;
         let keys = RateLimitKeys::new(&email, address, found.as_ref());
         self.check_rate_limits(&keys)?;
+
         // One account gets only a few places in the hashing queue.
-        let permit = self.password_quota.take(&keys.account);
-        let _permit = permit.ok_or(Failure::Busy)?;
+        let _permit = self.password_quota.take(&keys.account).ok_or(Failure::Busy)?;
         let turn = self.passwords.turn().await?;
+
         // Guesses that waited together are counted one by one, now that this one has its turn.
         self.check_rate_limits(&keys)?;
-        let stored = found.as_ref().map(|known| known.credential.password_hash.expose().to_owned());
-        let (matches, turn) = self.passwords.verify(turn, password, stored).await;
-        let failed = || {
-            self.failures_by_account.failed(&keys.here, self.now_ms());
-            self.failures_by_account_anywhere.failed(&keys.account, self.now_ms());
-            self.failures_by_address.failed(&keys.address, self.now_ms());
-        };
-        let Some(known) = found.filter(|known| matches && known.user.is_active()) else {
-            failed();
+
+        // The turn is held until a failure is counted, or the next guess would start before that.
+        let stored_hash =
+            found.as_ref().map(|account| account.credential.password_hash.expose().to_owned());
+        let (matches, turn) = self.passwords.verify(turn, password, stored_hash).await;
+        let Some(account) = found.filter(|account| matches && account.user.is_active()) else {
+            self.count_failed_sign_in(&keys);
             return Err(Failure::BadCredentials);
         };
         drop(turn);
-        let code = code.as_deref();
-        // A password reset ends the lockout, and must not bring more guesses at the code.
-        let guesses =
-            known.factor.as_ref().map(|it| format!("code {} of {}", it.made, known.user.id));
-        if let Some(guesses) = &guesses {
-            self.failures_by_account.check(guesses, self.now_ms()).map_err(too_many)?;
+
+        // Codes have a count of their own: a password reset ends the lockout, and must not bring more guesses at the code.
+        let code_key = account
+            .factor
+            .as_ref()
+            .map(|factor| format!("code {} of {}", factor.made, account.user.id));
+        if let Some(code_key) = &code_key {
+            self.failures_by_account.check(code_key, self.now_ms()).map_err(too_many)?;
         }
-        let opened = self.open_session(&known, label, code, request).await;
+
+        let opened = self.open_session(&account, label, code.as_deref(), request).await;
         match &opened {
-            Ok(_) => guesses
-                .iter()
-                .chain([&keys.here])
-                .for_each(|it| self.failures_by_account.succeeded(it)),
+            Ok(_) => {
+                if let Some(code_key) = &code_key {
+                    self.failures_by_account.succeeded(code_key);
+                }
+                self.failures_by_account.succeeded(&keys.account_at_address);
+            }
             Err(Failure::BadCode) => {
-                failed();
-                guesses.iter().for_each(|it| self.failures_by_account.failed(it, self.now_ms()));
+                self.count_failed_sign_in(&keys);
+                if let Some(code_key) = &code_key {
+                    self.failures_by_account.failed(code_key, self.now_ms());
+                }
             }
             Err(_) => {}
         }
@@ -152,97 +163,110 @@ impl Service {
     /// Opens a session once the password is checked, or returns the session that an earlier try opened.
     async fn open_session(
         &self,
-        known: &StoredAccount,
+        account: &StoredAccount,
         label: Option<ClientLabel>,
         code: Option<&str>,
         request: SecretRequest<'_>,
     ) -> Result<Indexed<SignedIn>, Failure> {
         let signing_key = self.newest_key(request.context).await?;
-        let opened = self.try_to_open(known, label.clone(), code, request);
-        let mut opened = opened.await?;
-        if opened.again && request.key.is_some() && !self.is_unchanged(&opened).await? {
+
+        let mut opened = self.try_to_open(account, label.clone(), code, request).await?;
+        if opened.is_replayed && request.key.is_some() && !self.is_unchanged(&opened).await? {
             // The session has been refreshed or closed, so this is a new sign-in. The key that this node generates now is
             // unused, so a third attempt is never needed.
             let fresh = SecretRequest { dedup: self.node_key(), key: None, ..request };
-            opened = self.try_to_open(known, label, code, fresh).await?;
+            opened = self.try_to_open(account, label, code, fresh).await?;
         }
-        let Opened { session, token, index, .. } = opened;
-        let user = known.user.clone();
+
+        let OpenedSession { session, token, index, .. } = opened;
+        let user = account.user.clone();
         let access_token = self.access_token(&signing_key, user.id, session)?;
         Ok(Indexed { value: self.signed_in(access_token, token, user), index })
     }
 
+    /// Checks the code, and proposes the session.
     async fn try_to_open(
         &self,
-        known: &StoredAccount,
+        account: &StoredAccount,
         label: Option<ClientLabel>,
         code: Option<&str>,
         request: SecretRequest<'_>,
-    ) -> Result<Opened, Failure> {
-        let issued = self.propose_with_secret(request, LABEL, |drawn| {
-            Ok(Command::OpenSession {
-                user: known.user.id,
-                credential_version: known.credential.version,
-                refresh_token_hash: SecretToken::from_bytes(*drawn).refresh_hash(),
-                ttl_ms: self.limits.refresh_token_s.saturating_mul(1_000),
-                label,
-                factor: known.prove(self, code)?,
+    ) -> Result<OpenedSession, Failure> {
+        let issued = self
+            .propose_with_secret(request, LABEL, |drawn| {
+                Ok(Command::OpenSession {
+                    user: account.user.id,
+                    credential_version: account.credential.version,
+                    refresh_token_hash: SecretToken::from_bytes(*drawn).refresh_hash(),
+                    ttl_ms: self.limits.refresh_token_s.saturating_mul(1_000),
+                    label,
+                    factor: account.prove(self, code)?,
+                })
             })
-        });
-        let issued = issued.await.map_err(|failure| match failure {
-            // The password was changed, or the account suspended, while it was being checked.
-            Failure::Refused(refused) if is_overtaken(&refused.refusal) => Failure::BadCredentials,
-            // The code was right, and was used before.
-            Failure::Refused(refused) if refused.refusal == Refusal::CodeRejected => {
-                Failure::BadCode
-            }
-            other => other,
-        })?;
-        Ok(Opened {
+            .await
+            .map_err(|failure| match failure {
+                // The password was changed, or the account suspended, while it was being checked.
+                Failure::Refused(refused) if is_account_changed(&refused.refusal) => {
+                    Failure::BadCredentials
+                }
+                // The code was right, and was used before.
+                Failure::Refused(refused) if refused.refusal == Refusal::CodeRejected => {
+                    Failure::BadCode
+                }
+                other => other,
+            })?;
+
+        Ok(OpenedSession {
             session: outcome!(issued.proposed, Session { id, .. } => id)?.value,
             token: SecretToken::from_bytes(issued.secret),
             index: issued.proposed.index,
-            again: issued.again,
+            is_replayed: issued.again,
         })
     }
 
-    /// Whether a session is as it was opened: neither continued nor closed, and not over.
-    async fn is_unchanged(&self, opened: &Opened) -> Result<bool, Failure> {
+    /// Whether a session is as it was opened: not refreshed, closed or expired.
+    async fn is_unchanged(&self, opened: &OpenedSession) -> Result<bool, Failure> {
         let hash = opened.token.refresh_hash();
-        let indexed = self.read(None, Consistency::Linearizable, |view| {
-            let session = query::session(view.store, opened.session);
-            session.is_some_and(|session| {
-                session.refresh_token_hash == hash && session.expires_at > view.now
+        let read = self
+            .read(None, Consistency::Linearizable, |view| {
+                let session = query::session(view.store, opened.session);
+                session.is_some_and(|session| {
+                    session.refresh_token_hash == hash && session.expires_at > view.now
+                })
             })
-        });
-        Ok(indexed.await.map_err(Failure::after)?.value)
+            .await
+            .map_err(Failure::after)?;
+        Ok(read.value)
     }
 
     fn check_rate_limits(&self, keys: &RateLimitKeys) -> Result<(), Failure> {
         let now_ms = self.now_ms();
-        let counted = [
-            (&self.failures_by_account, &keys.here),
-            (&self.failures_by_account_anywhere, &keys.account),
-            (&self.failures_by_address, &keys.address),
-        ];
-        let mut checked = counted.into_iter().map(|(table, key)| table.check(key, now_ms));
-        checked.try_for_each(|outcome| outcome.map_err(too_many))
+        self.failures_by_account.check(&keys.account_at_address, now_ms).map_err(too_many)?;
+        self.failures_by_account_anywhere.check(&keys.account, now_ms).map_err(too_many)?;
+        self.failures_by_address.check(&keys.address, now_ms).map_err(too_many)
+    }
+
+    fn count_failed_sign_in(&self, keys: &RateLimitKeys) {
+        self.failures_by_account.failed(&keys.account_at_address, self.now_ms());
+        self.failures_by_account_anywhere.failed(&keys.account, self.now_ms());
+        self.failures_by_address.failed(&keys.address, self.now_ms());
     }
 }
 
 /// The rate limiter keys of a sign-in. An account's failures count per client address, so that a stranger cannot lock its owner
 /// out, and again for all addresses together, with a higher limit.
 struct RateLimitKeys {
-    here: String,
+    account_at_address: String,
     account: String,
     address: String,
 }
 
 impl RateLimitKeys {
     fn new(email: &Email, address: IpAddr, account: Option<&StoredAccount>) -> Self {
-        let since = account.map_or(0, |it| it.lockout_ended);
+        // The keys change when a lockout is ended, so that the counts start again.
+        let since = account.map_or(0, |account| account.lockout_ended);
         Self {
-            here: format!("account {email} since {since} from {address}"),
+            account_at_address: format!("account {email} since {since} from {address}"),
             account: format!("account {email} since {since}"),
             address: format!("address {address}"),
         }
@@ -255,6 +279,7 @@ impl StoredAccount {
         let Some(factor) = &self.factor else {
             return Ok(None);
         };
+
         let code = code.ok_or_else(|| Failure::refused(Refusal::SecondFactorRequired, 0))?;
         let secret = service.data_keys.open(&factor.secret)?;
         let proof = prove(factor, &secret, code, self.now_ms).ok_or(Failure::BadCode)?;
@@ -262,7 +287,8 @@ impl StoredAccount {
     }
 }
 
-fn known(view: &ReadView<'_>, email: &Email) -> Option<StoredAccount> {
+/// Returns the account with this address, if it has a password.
+fn stored_account(view: &ReadView<'_>, email: &Email) -> Option<StoredAccount> {
     let user = query::user_by_email(view.store, email)?;
     let factor = query::second_factor(view.store, user.id);
     Some(StoredAccount {
@@ -274,6 +300,7 @@ fn known(view: &ReadView<'_>, email: &Email) -> Option<StoredAccount> {
     })
 }
 
-fn is_overtaken(refusal: &Refusal) -> bool {
+/// Whether a refusal to open a session means that the account changed after it was read.
+fn is_account_changed(refusal: &Refusal) -> bool {
     matches!(refusal, Refusal::VersionMismatch { .. } | Refusal::Forbidden | Refusal::NotFound(_))
 }

@@ -37,16 +37,18 @@ impl Service {
         if self.is_enabled(gate::HAS_DATA_KEY) {
             self.replica.read_barrier(self.read_deadline()).await?;
         }
+
         let newest = self.read_local(|view| query::newest_signing_key(view.store))?;
         let key = match newest.value {
             Some(key) => key,
             None => self.install_key(context).await?,
         };
+
         let secret = self.data_keys.open(&key.secret)?;
         Ok(Signer { id: key.id, secret })
     }
 
-    /// A token for a session that was just decided.
+    /// Signs an access token for a session that was just opened or refreshed.
     pub(super) fn access_token(
         &self,
         key: &Signer,
@@ -70,10 +72,15 @@ impl Service {
             // This node may not know the format yet.
             self.replica.read_barrier(self.read_deadline()).await?;
         }
-        let command = match data_key.filter(|_| self.is_enabled(gate::HAS_DATA_KEY)) {
-            Some(key) => self.activation(key, true)?,
-            None => Command::InstallSigningKey { secret: self.new_key(), replaces: None },
+
+        let command = if let Some(key) = data_key
+            && self.is_enabled(gate::HAS_DATA_KEY)
+        {
+            self.activation(key, true)?
+        } else {
+            Command::InstallSigningKey { secret: self.new_key(), replaces: None }
         };
+
         let proposed = self.propose(Actor::System, &Write::unkeyed(context), command).await?;
         let id = outcome!(proposed, SigningKey)?.value;
         self.find(proposed.index, |view| query::signing_key(view.store, id))

@@ -17,23 +17,26 @@ impl Service {
         context: &Context,
         name: &str,
     ) -> Result<u64, Failure> {
-        let found = self.read_as_admin(&Admin::Operator, |view| {
-            let user = user_named(view, name)?.id;
-            let tokens = query::api_tokens_of_user(view.store, user).into_iter();
-            let mut commands: Vec<Command> = tokens
-                .map(|it| AccessCommand::DeleteApiToken { user, token: it.id }.into())
-                .collect();
-            commands.push(Command::CloseFeed { user });
-            let session = None;
-            commands.push(AccessCommand::RemoveSecondFactor { user, session }.into());
-            Some(commands)
-        });
-        let found = found.await?.found_or(Failure::NotFound("user"))?;
-        let mut index = found.index;
-        for command in found.value {
+        let commands = self
+            .read_as_admin(&Admin::Operator, |view| {
+                let user = user_named(view, name)?.id;
+                let mut commands: Vec<Command> = query::api_tokens_of_user(view.store, user)
+                    .into_iter()
+                    .map(|token| AccessCommand::DeleteApiToken { user, token: token.id }.into())
+                    .collect();
+                commands.push(Command::CloseFeed { user });
+                commands.push(AccessCommand::RemoveSecondFactor { user, session: None }.into());
+                Some(commands)
+            })
+            .await?
+            .found_or(Failure::NotFound("user"))?;
+
+        let mut index = commands.index;
+        for command in commands.value {
             let write = Write::unkeyed(context);
             index = match self.propose(Actor::Operator, &write, command).await {
                 Ok(proposed) => proposed.index,
+                // The account never had it, or an earlier call removed it.
                 Err(Failure::Refused(gone)) if matches!(gone.refusal, Refusal::NotFound(_)) => {
                     gone.index
                 }

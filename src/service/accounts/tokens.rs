@@ -41,6 +41,7 @@ pub struct Claims {
     pub iss: String,
     /// The user's id.
     pub sub: String,
+    /// The session's id.
     pub sid: String,
     /// When it was issued, in seconds since the epoch.
     pub iat: u64,
@@ -76,7 +77,7 @@ pub enum TokenError {
 /// Signs claims with a key of the state.
 ///
 /// # Errors
-/// Fails only where the key is of no use.
+/// Fails only if the key is unusable.
 pub fn sign(claims: &Claims, kid: &str, secret: &[u8]) -> Result<String, TokenError> {
     install_provider();
     let mut header = Header::new(Algorithm::HS256);
@@ -93,6 +94,7 @@ pub fn key_id(token: &str) -> Result<String, TokenError> {
     if token.len() > TOKEN_BYTES {
         return Err(TokenError::Invalid);
     }
+
     let header = jsonwebtoken::decode_header(token).map_err(|_| TokenError::Invalid)?;
     if header.alg != Algorithm::HS256 {
         return Err(TokenError::Invalid);
@@ -102,17 +104,19 @@ pub fn key_id(token: &str) -> Result<String, TokenError> {
 
 /// The claims of a token, if its signature is right and its time is not over.
 pub fn verify(token: &str, secret: &[u8], now_s: u64) -> Result<Claims, TokenError> {
-    let claims = signed(token, secret)?;
+    let claims = verify_signature(token, secret)?;
     if now_s >= claims.exp { Err(TokenError::Expired) } else { Ok(claims) }
 }
 
 /// The claims of a token, if its signature is right.
-fn signed(token: &str, secret: &[u8]) -> Result<Claims, TokenError> {
+fn verify_signature(token: &str, secret: &[u8]) -> Result<Claims, TokenError> {
     install_provider();
+
     let mut validation = Validation::new(Algorithm::HS256);
     validation.validate_exp = false;
     validation.set_issuer(&[ISSUER]);
     validation.set_required_spec_claims(&["exp", "iss", "sub"]);
+
     jsonwebtoken::decode::<Claims>(token, &DecodingKey::from_secret(secret), &validation)
         .map(|token| token.claims)
         .map_err(|_| TokenError::Invalid)
@@ -141,24 +145,27 @@ impl TokenCache {
         self.0.get(token)
     }
 
-    /// Returns the claims of a token that names this key, as [`verify`] would. `known` is the result of [`Self::get`] for the
+    /// Returns the claims of a token that names this key, as [`verify`] would. `cached` is the result of [`Self::get`] for the
     /// token.
     pub fn verify(
         &self,
         token: &str,
-        known: Option<&VerifiedToken>,
+        cached: Option<&VerifiedToken>,
         (key, secret): (KeyId, &[u8]),
         now_s: u64,
     ) -> Result<Claims, TokenError> {
-        let known = known.filter(|known| known.key == key && *known.secret == *secret);
-        if let Some(known) = known
-            && now_s < known.claims.exp
+        if let Some(cached) = cached
+            && cached.key == key
+            && *cached.secret == *secret
+            && now_s < cached.claims.exp
         {
-            return Ok(known.claims.clone());
+            return Ok(cached.claims.clone());
         }
+
         let claims = verify(token, secret, now_s)?;
-        let known = VerifiedToken { key, secret: Box::from(secret), claims: claims.clone() };
-        self.0.insert(Box::from(token), Arc::new(known));
+        let verified = VerifiedToken { key, secret: Box::from(secret), claims: claims.clone() };
+        self.0.insert(Box::from(token), Arc::new(verified));
+
         Ok(claims)
     }
 }
@@ -180,7 +187,7 @@ impl SecretToken {
         Self(random(entropy))
     }
 
-    /// The one with these bytes, which nobody else knows.
+    /// Creates a token from bytes that must be secret and unguessable.
     #[must_use]
     pub fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
@@ -189,6 +196,7 @@ impl SecretToken {
     /// Parses the output of [`SecretToken::reveal`].
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
+        // 32 bytes are 43 characters of base 64.
         if text.len() != 43 {
             return None;
         }

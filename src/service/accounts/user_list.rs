@@ -6,18 +6,19 @@ use mesto_booking::{
         account::{AccountDetailsChange, User},
         unproven::is_stranger,
     },
-    format::Added,
     ids::UserId,
-    query::{self},
+    query,
     text::Email,
 };
 
-use super::{invites::RequestedRole, passwords::Password};
+use super::{
+    invites::RequestedRole,
+    passwords::Password,
+    stored_command::{self, AccountName, UserChangeDraft},
+};
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
-    memberships::teams::MembershipRequest,
-    text::{self},
-    write::outcome,
+    memberships::teams::MembershipRequest, text, write::outcome,
 };
 
 /// Changes to an account, applied atomically.
@@ -44,8 +45,9 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<User>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| user_named(view, name));
-        indexed.await?.found_or(Failure::NotFound("user"))
+        self.read_as_admin_at(admin, consistency, |view| user_named(view, name))
+            .await?
+            .found_or(Failure::NotFound("user"))
     }
 
     /// Finds the user to book for in a space, by id or email. Staff who manage the space may book there for anyone, so they may
@@ -60,17 +62,19 @@ impl Service {
         space: &str,
         name: &str,
     ) -> Result<UserId, Failure> {
-        let indexed = self.read(staff, Consistency::Linearizable, |view| {
-            let space = query::space_by_id_or_slug(view.store, space);
-            let space = space.ok_or(Failure::NotFound("space"))?.id;
-            if !view.caller.is_none_or(|caller| caller.manages(space)) {
+        self.read(staff, Consistency::Linearizable, |view| {
+            let space =
+                query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
+            if view.caller.is_some_and(|caller| !caller.manages(space.id)) {
                 return Err(Failure::Forbidden);
             }
+
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             check_recipient(view, name, &user)?;
             Ok(user.id)
-        });
-        indexed.await?.value
+        })
+        .await?
+        .value
     }
 
     /// Changes an account, named by id or email.
@@ -85,19 +89,20 @@ impl Service {
         name: &str,
         change: UserChange,
     ) -> Result<Indexed<User>, Failure> {
-        let UserChange { role, disabled, plan, mut details, membership, expected_version } = change;
-        let found = self.read_as_admin(admin, |view| {
-            let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
-            let gives = matches!(membership.team, Some(Some(_)))
-                || matches!(membership.next_plan, Some(Some((Some(_), _))))
-                || matches!(membership.next_team, Some(Some((Some(_), ..))));
-            if gives || matches!(plan, Some(Some(_))) || membership.manages_team == Some(true) {
-                check_recipient(view, name, &user)?;
-            }
-            details.membership = membership.resolve(view, user.id)?;
-            Ok(user)
-        });
-        let found = found.await.and_then(Indexed::transpose);
+        let UserChange { role, disabled, plan, details, membership, expected_version } = change;
+
+        // Errors of these lookups are raised only in the proposal, where a retry still gets its first reply: the address may have another holder by now, or none.
+        let found = self
+            .read_as_admin(admin, |view| {
+                let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
+                if matches!(plan, Some(Some(_))) || grants_membership(&membership) {
+                    check_recipient(view, name, &user)?;
+                }
+                let resolved = membership.resolve(view, user.id)?;
+                Ok((user, resolved))
+            })
+            .await
+            .and_then(Indexed::transpose);
         let role = match &role {
             None => Ok(None),
             Some(requested) => self.role(admin, requested).await.map(Some),
@@ -109,19 +114,22 @@ impl Service {
             Some(None) => Ok(Some(None)),
             None => Ok(None),
         };
-        let old = found.as_ref().ok().map(|user| user.value.clone());
-        let command = found.and_then(|user| {
-            Ok(Command::ChangeUser {
-                user: user.value.id,
+
+        let old = found.as_ref().ok().map(|Indexed { value: (user, _), .. }| user.clone());
+        let command = found.and_then(|Indexed { value: (user, membership), .. }| {
+            Ok(stored_command::change_user(UserChangeDraft {
+                user: user.id,
                 role: role?,
                 disabled,
-                plan: Added(plan?),
-                details: Added((details != AccountDetailsChange::default()).then_some(details)),
+                plan: plan?,
+                details: AccountDetailsChange { membership, ..details },
                 expected_version,
-            })
+            }))
         });
-        // The address may have got another holder, or none, since the first attempt.
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+
+        // If the address changed, the old one is told, and the new one may need verifying.
+
         if let Some(old) = &old {
             self.tell_old_address(old);
         }
@@ -148,8 +156,10 @@ impl Service {
             Some(caller) if caller.user == user.value.id => Err(Failure::Forbidden),
             _ => Ok(user.value.id),
         });
+
         let command = user.clone().map(|user| Command::DeleteUser { user });
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+
         match user {
             Ok(user) => self.finish_erasure(&write.context, user, proposed).await,
             // A retry by address: the address is gone, and the id can finish what is left.
@@ -170,8 +180,10 @@ impl Service {
     ) -> Result<u64, Failure> {
         self.check_new_password("/password", &password).await?;
         let operator = Admin::Operator;
+
         let scope = format!("password of {name}, by the operator");
         let password_hash = self.hash(write.key.as_ref(), &scope, password).await?;
+
         // The request's own fingerprint is a fast hash of the password, and must not be stored.
         let write = Write {
             terms_start: Default::default(),
@@ -179,6 +191,7 @@ impl Service {
             key: write.key.clone(),
             fingerprint: Fingerprint::of(&[scope.as_bytes(), password_hash.expose().as_bytes()]),
         };
+
         let user = self.user(&operator, Consistency::Linearizable, name).await;
         let command = user.map(|user| Command::ChangePassword {
             user: user.value.id,
@@ -186,8 +199,7 @@ impl Service {
             expected_credential: None,
             keep_session: None,
         });
-        let proposed = self.propose_or_replay(operator.actor(), &write, command);
-        Ok(proposed.await?.index)
+        Ok(self.propose_or_replay(operator.actor(), &write, command).await?.index)
     }
 
     /// Gives a user another role; `name` is an id or an email.
@@ -202,15 +214,28 @@ impl Service {
         name: &str,
         role: &RequestedRole,
     ) -> Result<Indexed<User>, Failure> {
-        let command = |role| match (name.trim().parse::<UserId>(), text::parse::<Email>(name)) {
-            (_, Ok(email)) => Ok(Command::SetRole { email, role }),
-            (Ok(user), _) => Ok(Command::SetRoleOf { user, role }),
-            _ => Err(Failure::NotFound("user")),
-        };
-        let command = self.role(admin, role).await.and_then(command);
+        let command = self.role(admin, role).await.and_then(|role| {
+            let account = parse_account_name(name).ok_or(Failure::NotFound("user"))?;
+            Ok(stored_command::set_role(account, role))
+        });
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         outcome!(proposed, User)
     }
+}
+
+fn parse_account_name(name: &str) -> Option<AccountName> {
+    match text::parse::<Email>(name) {
+        Ok(email) => Some(AccountName::Email(email)),
+        Err(_) => name.trim().parse().ok().map(AccountName::Id),
+    }
+}
+
+/// Whether a request gives a team, a future plan or team, or the right to manage a team.
+fn grants_membership(request: &MembershipRequest) -> bool {
+    matches!(request.team, Some(Some(_)))
+        || matches!(request.next_plan, Some(Some((Some(_), _))))
+        || matches!(request.next_team, Some(Some((Some(_), ..))))
+        || request.manages_team == Some(true)
 }
 
 /// The account that an id or an email address names.

@@ -42,22 +42,26 @@ impl IdentityClaims {
 
     /// The address, if the set of claims that holds it calls it verified, or the provider is trusted without that.
     pub(super) fn address(&self, issuer: &str, is_trusted: bool) -> Result<Email, NoAddress> {
-        let sets = [&self.id_token, &self.userinfo].into_iter();
-        let (typed, flag) = sets
+        // The ID token comes first, unless only the userinfo says whether its address is verified.
+        let (typed, flag) = [&self.id_token, &self.userinfo]
+            .into_iter()
             .filter_map(|claims| Some((claims[EMAIL].as_str()?, verification(claims))))
             .min_by_key(|(_, flag)| flag.is_none())
             .ok_or(NoAddress::Missing(EMAIL))?;
         let email = parse(typed).ok_or(NoAddress::Malformed)?;
+
         // Trust overrides neither of the next two checks, since there the address is known to be outside the provider's control.
         // Google has verified other addresses only once, and they may have changed hands since.
         if issuer == GOOGLE && self.claim("hd").is_none() && !email.as_str().ends_with("@gmail.com")
         {
             return Err(NoAddress::Missing("hd"));
         }
+
         let is_verified = flag.is_some_and(|(_, is_verified)| is_verified);
         if !is_verified && self.claim(DOMAIN_VERIFIED).is_some_and(|flag| !is_true(flag)) {
             return Err(NoAddress::Denied(DOMAIN_VERIFIED));
         }
+
         if is_verified || is_trusted {
             return Ok(email);
         }
@@ -72,7 +76,7 @@ fn verification(claims: &Value) -> Option<(&'static str, bool)> {
     Some((name, is_true(&claims[name])))
 }
 
-/// Not `text::parse`: its leniency would turn the verified address into another person's.
+/// Parses an address strictly. The leniency of `text::parse` could turn the verified address into another person's.
 fn parse(typed: &str) -> Option<Email> {
     let (local, domain) = typed.split_once('@')?;
     format!("{local}@{}", text::ascii_host(domain)?).parse().ok()

@@ -28,13 +28,14 @@ pub(super) struct IdentityClaims {
 impl IdentityClaims {
     /// Returns a claim that affects a decision and must be fetched from the userinfo endpoint.
     pub(super) fn lacking<'a>(&self, settings: &'a ProviderSettings) -> Option<&'a str> {
-        let mut mapped = settings
+        let mut mapped_paths = settings
             .role_claim
             .iter()
             .chain(&settings.plan_claim)
             .chain(settings.team_claim.as_ref());
-        let mapped = mapped.find(|path| self.claim(path).is_none() && !self.is_withheld(path));
-        self.lacks_for_address(settings.trusts_unverified_emails()).or(mapped.map(String::as_str))
+        let absent =
+            mapped_paths.find(|path| self.claim(path).is_none() && !self.is_withheld(path));
+        self.lacks_for_address(settings.trusts_unverified_emails()).or(absent.map(String::as_str))
     }
 
     /// Whether the provider has this claim and did not send it, so that its absence says nothing. `_claim_names` lists such claims
@@ -49,9 +50,12 @@ impl IdentityClaims {
             names.is_some_and(|names| names.keys().any(is_within))
                 || (path == "groups" && is_true(&claims["hasgroups"]))
         };
+
         self.claim(path).is_none() && (withholds(&self.id_token) || withholds(&self.userinfo))
     }
 
+    /// Maps the claims to an address, a name, a role and a plan.
+    ///
     /// A withheld claim matches only `*` here, which suits a new account. See [`Self::keep_withheld`] for an existing one.
     pub(super) fn assertion(&self, provider: &Provider, signed_in_as: Option<UserId>) -> Assertion {
         let settings = &provider.settings;
@@ -59,8 +63,10 @@ impl IdentityClaims {
             let unmatched = (!self.is_withheld(path)).then_some(Role::Member);
             self.mapped(path, &settings.roles).or(unmatched)
         });
+
         // A user without a plan has no limits, so a value that is not mapped takes no plan away.
         let plan = settings.plan_claim.as_ref().and_then(|path| self.mapped(path, &settings.plans));
+
         let name = self.claim("name").and_then(Value::as_str);
         Assertion {
             provider: provider.id,
@@ -79,18 +85,25 @@ impl IdentityClaims {
     /// Leaves the role or the plan as it is where its claim is withheld.
     pub(super) fn keep_withheld(&self, settings: &ProviderSettings, assertion: &mut Assertion) {
         let is_withheld = |path: Option<&str>| path.is_some_and(|path| self.is_withheld(path));
-        let role = is_withheld(settings.role_claim.as_deref());
-        let plan = is_withheld(settings.plan_claim.as_deref());
-        if role || plan {
+        let keeps_role = is_withheld(settings.role_claim.as_deref());
+        let keeps_plan = is_withheld(settings.plan_claim.as_deref());
+
+        if keeps_role || keeps_plan {
             tracing::warn!(
-                provider = %assertion.provider, keeps_role = role, keeps_plan = plan,
+                provider = %assertion.provider, keeps_role, keeps_plan,
                 "an identity provider withheld a mapped claim, as Microsoft Entra does with more than 200 groups"
             );
         }
-        assertion.role = assertion.role.filter(|_| !role);
-        assertion.plan = assertion.plan.filter(|_| !plan);
+
+        if keeps_role {
+            assertion.role = None;
+        }
+        if keeps_plan {
+            assertion.plan = None;
+        }
     }
 
+    /// Looks a claim up in the ID token, and then in the userinfo.
     pub(super) fn claim(&self, path: &str) -> Option<&Value> {
         lookup(&self.id_token, path).or_else(|| lookup(&self.userinfo, path))
     }
@@ -104,10 +117,13 @@ impl IdentityClaims {
         own: Option<TeamId>,
     ) -> Option<Option<TeamId>> {
         self.claim(path)?;
+
         let teams = || teams.iter().map(|team| (team.name.as_str(), team.id));
         // Keycloak writes a group as a path.
-        let named = |value: &String| text::named(value.trim_start_matches('/'), teams());
-        let named = Vec::from_iter(self.texts(path).iter().take(TEAM_VALUES_MAX).flat_map(named));
+        let teams_named = |value: &String| text::named(value.trim_start_matches('/'), teams());
+        let named =
+            Vec::from_iter(self.texts(path).iter().take(TEAM_VALUES_MAX).flat_map(teams_named));
+
         Some(own.filter(|own| named.contains(own)).or(named.first().copied()))
     }
 
@@ -120,6 +136,7 @@ impl IdentityClaims {
         values.iter().flat_map(texts_of).collect()
     }
 
+    /// Returns the target of the first mapping that matches a value of the claim.
     fn mapped<T: Copy>(&self, path: &str, mappings: &[(String, T)]) -> Option<T> {
         let texts = self.texts(path);
         let found = mappings.iter().find(|(value, _)| value == ANY || texts.contains(value));

@@ -2,16 +2,17 @@
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
-    accounts::sso::Assertion,
+    Instant,
+    accounts::{account::SigningKey, sso::Assertion},
     codec,
     format::Added,
     ids::{KeyId, ProviderId},
     query,
-    secret::KeySecret,
-    secret::TokenHash,
+    secret::{KeySecret, TokenHash},
 };
 use serde::{Deserialize, Serialize};
 
+use super::sign_in::SIGN_IN_TTL_S;
 use crate::{Consistency, Context, Failure, Service, Viewer, accounts::sessions::Secret};
 
 /// A sign-in that has begun. Only the browser's `HttpOnly` cookie holds it.
@@ -72,29 +73,28 @@ impl Service {
         let parts = bytes
             .split_first_chunk()
             .and_then(|(id, rest)| Some((id, rest.split_first_chunk::<32>()?)));
-        let Some((id, (sent, payload))) = parts else {
+        let Some((id, (sent_mac, payload))) = parts else {
             return Ok(None);
         };
-        let id = KeyId::from_number(u64::from_be_bytes(*id));
+
+        let key_id = KeyId::from_number(u64::from_be_bytes(*id));
         let key = self.read(Viewer::System, Consistency::Linearizable, |view| {
-            query::signing_key(view.store, id)
+            query::signing_key(view.store, key_id)
         });
+
         // The cookie can open a session, so a retired key counts only as long as a sign-in takes.
         let now_ms = self.now_ms();
-        let is_recent = |at: mesto_booking::Instant| {
-            now_ms < at.as_ms() + super::sign_in::SIGN_IN_TTL_S * 1_000
-        };
-        let Some(key) = key
-            .await?
-            .value
-            .filter(|key| !key.is_revoked() && key.retired_at.is_none_or(is_recent))
-        else {
+        let is_recent = |retired_at: Instant| now_ms < retired_at.as_ms() + SIGN_IN_TTL_S * 1_000;
+        let is_valid = |key: &SigningKey| !key.is_revoked() && key.retired_at.is_none_or(is_recent);
+        let Some(key) = key.await?.value.filter(is_valid) else {
             return Ok(None);
         };
+
         // A `Hash` is compared in constant time.
-        if mac(&self.data_keys.open(&key.secret)?, payload) != *sent {
+        if mac(&self.data_keys.open(&key.secret)?, payload) != *sent_mac {
             return Ok(None);
         }
+
         Ok(codec::decode(payload).ok().filter(|started: &Started| now_ms < started.expires_at_ms))
     }
 }

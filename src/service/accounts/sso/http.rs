@@ -40,19 +40,24 @@ impl Http {
         Self { client, is_loopback_issuer }
     }
 
+    /// Refuses a URL that is not secure, or that is on the loopback interface although the issuer
+    /// is not.
     pub(super) fn check(&self, url: &Url) -> Result<(), HttpError> {
         let is_allowed = is_secure(url) && (self.is_loopback_issuer || !is_loopback(url));
-        is_allowed.then_some(()).ok_or(HttpError::Insecure)
+        if is_allowed { Ok(()) } else { Err(HttpError::Insecure) }
     }
 
     async fn send(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
         let mut request = reqwest::Request::try_from(request)?;
         self.check(request.url())?;
         *request.timeout_mut() = Some(REQUEST_TIMEOUT);
+
         let mut response = self.client.execute(request).await?;
         let mut whole = HttpResponse::new(Vec::new());
         *whole.status_mut() = response.status();
         *whole.headers_mut() = response.headers().clone();
+
+        // The body is read in chunks, so that an oversized one is never held whole.
         while let Some(chunk) = response.chunk().await? {
             if whole.body().len() + chunk.len() > MAX_RESPONSE_BYTES {
                 return Err(HttpError::TooLong);
@@ -102,6 +107,7 @@ fn is_secure(url: &Url) -> bool {
 pub fn check_issuer(typed: &str) -> Result<String, FieldError> {
     let text = crate::text::clean(typed);
     let issuer = text.trim_end_matches("/.well-known/openid-configuration");
+
     let is_plain = |url: Url| {
         let has_user = !url.username().is_empty() || url.password().is_some();
         is_secure(&url) && !has_user && url.query().is_none() && url.fragment().is_none()
@@ -109,6 +115,7 @@ pub fn check_issuer(typed: &str) -> Result<String, FieldError> {
     if issuer.len() <= MAX_ISSUER_BYTES && Url::parse(issuer).is_ok_and(is_plain) {
         return Ok(issuer.to_owned());
     }
+
     let why = format!(
         "must be an https URL of at most {MAX_ISSUER_BYTES} bytes without a query, such as https://accounts.google.com; \
          http is taken only for loopback addresses"

@@ -60,13 +60,13 @@ impl From<HttpError> for ProviderError {
 }
 
 /// Why discovery failed.
-enum Undiscovered {
+enum DiscoveryFailure {
     /// The document names another issuer.
     OtherIssuer(ProviderError),
     Failed(ProviderError),
 }
 
-impl<E: Into<ProviderError>> From<E> for Undiscovered {
+impl<E: Into<ProviderError>> From<E> for DiscoveryFailure {
     fn from(error: E) -> Self {
         Self::Failed(error.into())
     }
@@ -123,17 +123,18 @@ impl ProviderClient {
     ) -> Result<String, ProviderError> {
         let mismatch = match self.fetch(typed, now_ms).await {
             Ok(_) => return Ok(typed.to_owned()),
-            Err(Undiscovered::OtherIssuer(error)) => error,
-            Err(Undiscovered::Failed(error)) => return Err(error),
+            Err(DiscoveryFailure::OtherIssuer(error)) => error,
+            Err(DiscoveryFailure::Failed(error)) => return Err(error),
         };
         if typed.ends_with('/') || typed.len() >= MAX_ISSUER_BYTES {
             return Err(mismatch);
         }
+
         let with_slash = format!("{typed}/");
         match self.fetch(&with_slash, now_ms).await {
             Ok(_) => Ok(with_slash),
-            Err(Undiscovered::OtherIssuer(_)) => Err(mismatch),
-            Err(Undiscovered::Failed(error)) => Err(error),
+            Err(DiscoveryFailure::OtherIssuer(_)) => Err(mismatch),
+            Err(DiscoveryFailure::Failed(error)) => Err(error),
         }
     }
 
@@ -142,23 +143,27 @@ impl ProviderClient {
         issuer: &str,
         now_ms: u64,
     ) -> Result<Arc<CoreProviderMetadata>, ProviderError> {
-        let fetched = self.fetch(issuer, now_ms).await;
-        fetched.map_err(|(Undiscovered::OtherIssuer(error) | Undiscovered::Failed(error))| error)
+        self.fetch(issuer, now_ms).await.map_err(
+            |(DiscoveryFailure::OtherIssuer(error) | DiscoveryFailure::Failed(error))| error,
+        )
     }
 
-    /// Fetches the discovery document and the keys.
+    /// Fetches the discovery document and the keys, and caches them.
     async fn fetch(
         &self,
         issuer: &str,
         now_ms: u64,
-    ) -> Result<Arc<CoreProviderMetadata>, Undiscovered> {
+    ) -> Result<Arc<CoreProviderMetadata>, DiscoveryFailure> {
         let http = self.http(issuer);
         let _permit = self.permit()?;
+
         let url = IssuerUrl::new(issuer.to_owned()).map_err(|_| HttpError::Insecure)?;
-        let metadata = CoreProviderMetadata::discover_async(url, &http).await;
-        let metadata = metadata.map_err(|error| match error {
+        let discovered = CoreProviderMetadata::discover_async(url, &http).await;
+        let metadata = discovered.map_err(|error| match error {
             DiscoveryError::Request(error) => error.into(),
-            DiscoveryError::Validation(why) => Undiscovered::OtherIssuer(ProviderError::new(&why)),
+            DiscoveryError::Validation(why) => {
+                DiscoveryFailure::OtherIssuer(ProviderError::new(&why))
+            }
             DiscoveryError::Response(status, ..) if !status.is_success() => ProviderError(format!(
                 "its discovery document or its keys got HTTP status {status}"
             ))
@@ -168,16 +173,19 @@ impl ProviderClient {
             )
             .into(),
         })?;
-        let token_endpoint = metadata.token_endpoint();
-        http.check(
-            token_endpoint.ok_or_else(|| ProviderError::new("it has no token endpoint"))?.url(),
-        )?;
+
+        let token_endpoint = metadata
+            .token_endpoint()
+            .ok_or_else(|| ProviderError::new("it has no token endpoint"))?;
+        http.check(token_endpoint.url())?;
         http.check(metadata.authorization_endpoint().url())?;
+
         let metadata = Arc::new(metadata);
         self.discovered.insert(issuer.to_owned(), (now_ms, Arc::clone(&metadata)));
         Ok(metadata)
     }
 
+    /// Returns the cached discovery document, or fetches it if that is missing or too old.
     async fn metadata(
         &self,
         issuer: &str,
@@ -197,10 +205,12 @@ impl ProviderClient {
         now_ms: u64,
     ) -> Result<String, ProviderError> {
         let metadata = self.metadata(&settings.issuer, now_ms).await?;
-        let client = client(&metadata, settings, None, started)?;
+        let client = oidc_client(&metadata, settings, None, started)?;
+
         let state = CsrfToken::new(started.state());
         let nonce = Nonce::new(started.nonce());
         let verifier = PkceCodeVerifier::new(started.verifier());
+
         let (url, ..) = client
             .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
             .add_scopes(settings.scopes.iter().cloned().map(Scope::new))
@@ -220,25 +230,30 @@ impl ProviderClient {
     ) -> Result<IdentityClaims, ProviderError> {
         let http = self.http(&settings.issuer);
         let _permit = self.permit()?;
+
         let metadata = self.metadata(&settings.issuer, now_ms).await?;
-        let mut client = client(&metadata, settings, secret, started)?;
+        let mut client = oidc_client(&metadata, settings, secret, started)?;
         let tokens = request_tokens(&client, &http, started, code).await?;
         let token = tokens.id_token().ok_or_else(|| ProviderError::new("it sent no ID token"))?;
-        let mut subject = verify(&client, settings, token, started, now_ms);
-        if matches!(subject, Err(ClaimsVerificationError::SignatureVerification(_))) {
+
+        let mut verified = verify(&client, settings, token, started, now_ms);
+        if matches!(verified, Err(ClaimsVerificationError::SignatureVerification(_))) {
             // The provider may have rotated its keys.
             let metadata = self.discover(&settings.issuer, now_ms).await?;
-            client = self::client(&metadata, settings, secret, started)?;
-            subject = verify(&client, settings, token, started, now_ms);
+            client = oidc_client(&metadata, settings, secret, started)?;
+            verified = verify(&client, settings, token, started, now_ms);
         }
-        let subject = subject
+
+        let subject = verified
             .map_err(|error| ProviderError::new(&format!("its ID token is refused: {error}")))?;
+
         let mut claims = IdentityClaims {
             subject: subject.to_string(),
             id_token: payload(token)
                 .ok_or_else(|| ProviderError::new("its ID token cannot be read"))?,
             userinfo: Value::Null,
         };
+
         if let Some(lacking) = claims.lacking(settings)
             && let Ok(request) = client.user_info(tokens.access_token().clone(), Some(subject))
         {
@@ -256,7 +271,7 @@ impl ProviderClient {
     }
 }
 
-fn client(
+fn oidc_client(
     metadata: &CoreProviderMetadata,
     settings: &ProviderSettings,
     secret: Option<&str>,
@@ -267,14 +282,15 @@ fn client(
         methods.contains(&CoreClientAuthMethod::ClientSecretPost)
             && !methods.contains(&CoreClientAuthMethod::ClientSecretBasic)
     });
-    let redirect = RedirectUrl::new(started.redirect_uri.clone());
+
+    let redirect = RedirectUrl::new(started.redirect_uri.clone())
+        .map_err(|_| ProviderError::new("the request's host makes no redirect URI"))?;
     let id = ClientId::new(settings.client_id.clone());
     let secret = secret.map(|secret| ClientSecret::new(secret.to_owned()));
+
     Ok(CoreClient::from_provider_metadata(metadata.clone(), id, secret)
         .set_auth_type(if is_post_only { AuthType::RequestBody } else { AuthType::BasicAuth })
-        .set_redirect_uri(
-            redirect.map_err(|_| ProviderError::new("the request's host makes no redirect URI"))?,
-        ))
+        .set_redirect_uri(redirect))
 }
 
 async fn request_tokens(
@@ -283,9 +299,11 @@ async fn request_tokens(
     started: &Started,
     code: &str,
 ) -> Result<CoreTokenResponse, ProviderError> {
-    let request = client.exchange_code(AuthorizationCode::new(code.to_owned()));
-    let request = request.map_err(|_| ProviderError::new("it has no token endpoint"))?;
-    let request = request.set_pkce_verifier(PkceCodeVerifier::new(started.verifier()));
+    let request = client
+        .exchange_code(AuthorizationCode::new(code.to_owned()))
+        .map_err(|_| ProviderError::new("it has no token endpoint"))?
+        .set_pkce_verifier(PkceCodeVerifier::new(started.verifier()));
+
     request.request_async(http).await.map_err(|error| match error {
         RequestTokenError::Request(error) => error.into(),
         // Its description may quote the request, so only the code is kept.
@@ -309,7 +327,9 @@ fn verify(
         .id_token_verifier()
         .set_other_audience_verifier_fn(|_| true)
         .set_time_fn(move || now.unwrap_or(chrono::DateTime::<chrono::Utc>::MAX_UTC));
+
     let claims = token.claims(&verifier, &Nonce::new(started.nonce()))?;
+
     // The library has found this client among the audiences. Others may be there only if the token was issued to this client
     // (OpenID Connect Core, 3.1.3.7).
     let is_ours = |id: &str| id == settings.client_id;

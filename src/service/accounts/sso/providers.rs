@@ -62,9 +62,9 @@ impl Service {
         consistency: Consistency,
         id: ProviderId,
     ) -> Result<Indexed<Provider>, Failure> {
-        let indexed =
-            self.read_as_admin_at(admin, consistency, |view| query::provider(view.store, id));
-        indexed.await?.found_or(Failure::NotFound("identity provider"))
+        self.read_as_admin_at(admin, consistency, |view| query::provider(view.store, id))
+            .await?
+            .found_or(Failure::NotFound("identity provider"))
     }
 
     /// Creates a provider, or changes the one with this id.
@@ -81,30 +81,34 @@ impl Service {
         expected_version: Option<u32>,
     ) -> Result<Indexed<Provider>, Failure> {
         self.require_format(gate::HAS_IDENTITY_PROVIDERS.format()).await?;
+
         let proposed = match Box::pin(self.checked_settings(admin, id, request)).await {
             Ok((old, settings)) => {
+                // The settings were merged with `old`, so a change in between must be refused.
                 let provider = old.map(|old| (old.id, expected_version.unwrap_or(old.version)));
                 self.propose_wrapped(admin.actor(), write, |active| {
                     let protect = |secret: &Secret| {
                         let secret = PrivateKey::new(secret.reveal().into());
                         self.data_keys.protect(active, secret, self.entropy())
                     };
-                    let secret = request
-                        .client_secret
-                        .as_ref()
-                        .map(|secret| secret.as_ref().map(protect).transpose());
+                    // `None` keeps the stored secret, and `Some(None)` removes it.
+                    let client_secret = match &request.client_secret {
+                        Some(Some(secret)) => Some(Some(protect(secret)?)),
+                        Some(None) => Some(None),
+                        None => None,
+                    };
                     let settings = Box::new(settings.clone());
-                    let client_secret = secret.transpose()?;
                     Ok(SsoCommand::SaveProvider { provider, settings, client_secret }.into())
                 })
                 .await?
             }
             Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
+
         outcome!(proposed, Provider(provider) => *provider)
     }
 
-    /// The provider as it is, and its new settings.
+    /// Checks a request, and returns the stored provider, if any, with its new settings.
     async fn checked_settings(
         &self,
         admin: &Admin,
@@ -117,6 +121,7 @@ impl Service {
             None => self.read_as_admin(admin, |_| None).await?.value,
         };
         let mut settings = merge(request.clone(), old.as_ref().map(|old| old.settings.clone()))?;
+
         if let Some(old) = &old
             && old.has_client_secret
             && !is_same_issuer(&old.settings.issuer, &settings.issuer)
@@ -129,31 +134,30 @@ impl Service {
             let why = "list at least one domain, or turn trust_unverified_emails off";
             return Err(Failure::field("/domains", "needs_domains", why));
         }
+
         if let Some(roles) = &request.roles {
             settings.roles = self.resolve_roles(admin, roles).await?;
         }
         if let Some(plans) = &request.plans {
             settings.plans = self.resolve_plans(admin, plans).await?;
         }
+
         // Without a mapping, a role claim would demote everybody.
         if settings.role_claim.is_some() && settings.roles.is_empty() {
-            return Err(Failure::field(
-                "/roles",
-                "empty",
-                "map at least one value of role_claim to a role",
-            ));
+            let why = "map at least one value of role_claim to a role";
+            return Err(Failure::field("/roles", "empty", why));
         }
+
         if request.issuer.is_some() {
             let discovered =
                 self.provider_client.find_issuer(&settings.issuer, self.now_ms()).await;
-            settings.issuer = discovered.map_err(|why| {
-                Failure::field(
-                    "/issuer",
-                    "discovery_failed",
-                    format!("the provider cannot be used: {why}"),
-                )
+            settings.issuer = discovered.map_err(|error| {
+                let why = format!("the provider cannot be used: {error}");
+                Failure::field("/issuer", "discovery_failed", why)
             })?;
         }
+
+        // This comes after discovery, which may have changed the issuer's spelling.
         let admitted_all = old.as_ref().is_some_and(|old| {
             old.settings.domains.is_empty() && old.settings.issuer == settings.issuer
         });
@@ -171,11 +175,11 @@ impl Service {
     ) -> Result<Vec<(String, Role)>, Failure> {
         let mut roles = Vec::new();
         for (at, (value, role)) in wanted.iter().enumerate() {
-            let role = self.role(admin, role).await;
-            roles.push((
-                value.clone(),
-                role.map_err(|failure| under(&format!("/roles/{at}"), failure))?,
-            ));
+            let role = self
+                .role(admin, role)
+                .await
+                .map_err(|failure| under(&format!("/roles/{at}"), failure))?;
+            roles.push((value.clone(), role));
         }
         Ok(roles)
     }
@@ -187,14 +191,12 @@ impl Service {
     ) -> Result<Vec<(String, Option<MembershipPlanId>)>, Failure> {
         let mut plans = Vec::new();
         for (at, (value, name)) in wanted.iter().enumerate() {
-            let plan = match name {
+            let found = match name {
                 Some(name) => self.plan_for_user(admin, "/plan", name).await.map(Some),
                 None => Ok(None),
             };
-            plans.push((
-                value.clone(),
-                plan.map_err(|failure| under(&format!("/plans/{at}"), failure))?,
-            ));
+            let plan = found.map_err(|failure| under(&format!("/plans/{at}"), failure))?;
+            plans.push((value.clone(), plan));
         }
         Ok(plans)
     }
@@ -234,9 +236,9 @@ impl Service {
         write: &Write,
         allowed: bool,
     ) -> Result<Indexed<bool>, Failure> {
-        let proposed =
-            self.propose(admin.actor(), write, SsoCommand::AllowPasswords { allowed }.into());
-        Ok(Indexed { value: allowed, index: proposed.await?.index })
+        let command = SsoCommand::AllowPasswords { allowed };
+        let proposed = self.propose(admin.actor(), write, command.into()).await?;
+        Ok(Indexed { value: allowed, index: proposed.index })
     }
 
     /// Removes the identities of a user, by id or email, so that the next sign-in links the account again.
@@ -248,9 +250,8 @@ impl Service {
         name: &str,
     ) -> Result<u64, Failure> {
         let user = self.user(admin, Consistency::Linearizable, name).await;
-        let command = user.map(|it| SsoCommand::Unlink { user: it.value.id }.into());
-        let proposed = self.propose_or_replay(admin.actor(), write, command);
-        Ok(proposed.await?.index)
+        let command = user.map(|found| SsoCommand::Unlink { user: found.value.id }.into());
+        Ok(self.propose_or_replay(admin.actor(), write, command).await?.index)
     }
 }
 
@@ -284,6 +285,7 @@ fn merge(
             tokens_lapse: Added(None),
         },
     };
+
     // Trust was given to one issuer, and passes to no other unless the request says so.
     let keeps_issuer =
         request.issuer.as_ref().is_none_or(|typed| is_same_issuer(&old.issuer, typed));
@@ -291,6 +293,7 @@ fn merge(
         request.trust_unverified_emails.unwrap_or(keeps_issuer && old.trusts_unverified_emails());
     let hours = request.session_hours.unwrap_or(old.session_hours());
     let tokens_lapse = request.tokens_lapse.unwrap_or(old.tokens_lapse());
+
     // A default is stored as `None`, which needs no new format.
     Ok(ProviderSettings {
         name: request.name.unwrap_or(old.name),

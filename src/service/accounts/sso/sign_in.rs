@@ -18,7 +18,7 @@ use mesto_booking::{
 use subtle::ConstantTimeEq;
 
 pub use super::cookie::Started;
-use super::{NoAddress, ProviderError, callback_path};
+use super::{NoAddress, ProviderError, callback_path, claims::IdentityClaims};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Service,
     accounts::{second_factor::prove, sessions::SignedIn, tokens::SecretToken},
@@ -52,7 +52,7 @@ pub struct Callback {
 /// Why a sign-in through a provider stops.
 #[derive(Debug)]
 pub enum Stopped {
-    /// It is not this browser's, or has expired or been used.
+    /// The sign-in is another browser's, has expired or has been used.
     Expired,
     /// The person or the provider said no.
     Cancelled,
@@ -105,7 +105,7 @@ impl Service {
             invite: None,
             providers: query::providers(view.store)
                 .into_iter()
-                .map(|it| (it.number, it.settings.name))
+                .map(|provider| (provider.number, provider.settings.name))
                 .collect(),
         })
         .await
@@ -117,9 +117,12 @@ impl Service {
         if self.sign_in_methods(Consistency::LOCAL).await?.value.passwords {
             return Ok(());
         }
+
         let methods = self.sign_in_methods(Consistency::Linearizable).await?;
-        let refused = || Failure::refused(Refusal::PasswordsOff, methods.index);
-        methods.value.passwords.then_some(()).ok_or_else(refused)
+        if !methods.value.passwords {
+            return Err(Failure::refused(Refusal::PasswordsOff, methods.index));
+        }
+        Ok(())
     }
 
     /// Whether the caller's account has a password.
@@ -137,8 +140,8 @@ impl Service {
 
     async fn provider_numbered(&self, number: u8) -> Result<Provider, Stopped> {
         let providers =
-            self.read(None, Consistency::Linearizable, |view| query::providers(view.store));
-        let found = providers.await?.value.into_iter().find(|it| it.number == number);
+            self.read(None, Consistency::Linearizable, |view| query::providers(view.store)).await?;
+        let found = providers.value.into_iter().find(|provider| provider.number == number);
         found.ok_or(Stopped::Failed(Failure::NotFound("identity provider")))
     }
 
@@ -151,8 +154,10 @@ impl Service {
         next: &str,
         invite: Option<&str>,
     ) -> Result<(Started, String), Stopped> {
-        let invite = invite.filter(|_| self.is_enabled(gate::HAS_EMAILED_INVITES));
+        // The cookie's field for an invitation needs a newer format.
+        let invite = if self.is_enabled(gate::HAS_EMAILED_INVITES) { invite } else { None };
         let provider = self.provider_numbered(number).await?;
+
         let started = Started {
             next: next.to_owned(),
             provider: provider.id,
@@ -161,11 +166,15 @@ impl Service {
             seed: random(self.entropy()),
             expires_at_ms: self.now_ms() + SIGN_IN_TTL_S * 1_000,
             assertion: None,
-            invite: Added(invite.map(crate::accounts::email_links::parsed)),
+            invite: Added(invite.map(crate::accounts::email_links::submitted_hash)),
         };
-        let url =
-            self.provider_client.authorization_url(&provider.settings, &started, self.now_ms());
-        let url = Box::pin(url).await?;
+
+        let url = Box::pin(self.provider_client.authorization_url(
+            &provider.settings,
+            &started,
+            self.now_ms(),
+        ))
+        .await?;
         Ok((started, url))
     }
 
@@ -180,62 +189,69 @@ impl Service {
         signed_in_as: Option<UserId>,
     ) -> Result<(), Stopped> {
         let provider = self.provider_numbered(number).await?;
-        let is_ours = bool::from(started.state().as_bytes().ct_eq(callback.state.as_bytes()))
-            && (provider.id, provider.version) == (started.provider, started.provider_version)
-            && callback.issuer.as_ref().is_none_or(|issuer| *issuer == provider.settings.issuer);
-        if !is_ours {
-            return Err(Stopped::Expired);
-        }
-        let code = match (callback.error.as_deref(), &callback.code) {
-            (None, Some(code)) => code,
-            (None | Some("access_denied"), _) => return Err(Stopped::Cancelled),
-            (Some(error), _) => {
-                return Err(
-                    ProviderError::new(&format!("it sent the browser back with {error}")).into()
-                );
-            }
-        };
+        let code = authorization_code(callback, started, &provider)?;
+
         // Anybody can make up codes, and each costs a request to the provider.
-        let limited = format!("callbacks from {address}");
-        self.failures_by_address.check(&limited, self.now_ms()).map_err(too_many)?;
-        let secret = self.read_local(|view| query::client_secret(view.store, provider.id))?.value;
-        let secret = secret.map(|secret| self.data_keys.open(&secret)).transpose()?;
-        let secret = secret.as_ref().and_then(|secret| str::from_utf8(secret.expose()).ok());
-        let claims =
+        let limit_key = format!("callbacks from {address}");
+        self.failures_by_address.check(&limit_key, self.now_ms()).map_err(too_many)?;
+
+        // Exchange the code for claims, with the client secret if the provider has one.
+        let stored_secret =
+            self.read_local(|view| query::client_secret(view.store, provider.id))?.value;
+        let opened_secret = stored_secret.map(|secret| self.data_keys.open(&secret)).transpose()?;
+        let secret = opened_secret.as_ref().and_then(|secret| str::from_utf8(secret.expose()).ok());
+        let exchange =
             self.provider_client.exchange(&provider.settings, secret, started, code, self.now_ms());
-        let claims = Box::pin(claims)
+        let claims = Box::pin(exchange)
             .await
-            .inspect_err(|_| self.failures_by_address.failed(&limited, self.now_ms()))?;
+            .inspect_err(|_| self.failures_by_address.failed(&limit_key, self.now_ms()))?;
         if !(1..=MAX_SUBJECT_BYTES).contains(&claims.subject.len()) {
             return Err(ProviderError::new("its subject is empty or longer than 255 bytes").into());
         }
-        let mut assertion = claims.assertion(&provider, signed_in_as);
-        assertion.invite = started.invite;
-        let account = self.read_local(|view| query::sso_account(view.store, view.now, &assertion));
-        let account = account?.value;
+
+        started.assertion = Some(self.map_claims(&claims, &provider, started, signed_in_as)?);
+        Ok(())
+    }
+
+    /// Turns verified claims into an assertion about the account that they lead to.
+    fn map_claims(
+        &self,
+        claims: &IdentityClaims,
+        provider: &Provider,
+        started: &Started,
+        signed_in_as: Option<UserId>,
+    ) -> Result<Assertion, Stopped> {
         let settings = &provider.settings;
+        let mut assertion = claims.assertion(provider, signed_in_as);
+        assertion.invite = started.invite;
+        let account =
+            self.read_local(|view| query::sso_account(view.store, view.now, &assertion))?.value;
+
+        // Only the claims can tell why there is no address. Other denials are reported when the sign-in is finished.
         if account == Err(Denial::EmailUnverified) {
-            let address = claims.address(&settings.issuer, settings.trusts_unverified_emails());
-            address.map_err(Stopped::NoAddress)?;
+            claims
+                .address(&settings.issuer, settings.trusts_unverified_emails())
+                .map_err(Stopped::NoAddress)?;
         }
         if let Ok(found) = &account
-            && signed_in_as.is_some_and(|own| found.existing().is_none_or(|it| it.id != own))
+            && signed_in_as.is_some_and(|own| found.existing().is_none_or(|user| user.id != own))
         {
             return Err(Stopped::OtherAccount(assertion.email));
         }
+
         if let Some(path) = settings.team_claim.as_ref() {
-            let own = match &account {
+            let current_team = match &account {
                 Ok(SsoAccount::Linked(user) | SsoAccount::SameAddress { user, .. }) => user.team(),
                 _ => None,
             };
             let teams = self.read_local(|view| query::teams(view.store))?.value;
-            assertion.team = Added(claims.team(path, &teams, own));
+            assertion.team = Added(claims.team(path, &teams, current_team));
         }
+
         if !matches!(account, Ok(SsoAccount::New { .. })) {
             claims.keep_withheld(settings, &mut assertion);
         }
-        started.assertion = Some(assertion);
-        Ok(())
+        Ok(assertion)
     }
 
     /// Opens the session of a verified sign-in. The outer error is one that a retry with the same `attempt` may overcome.
@@ -260,10 +276,12 @@ impl Service {
     ) -> Result<SignedIn, Stopped> {
         let assertion = started.assertion.as_ref().ok_or(Stopped::Expired)?;
         let signing_key = self.newest_key(context).await?;
+
         // The key belongs to the sign-in and the fingerprint to the attempt, so a replayed cookie opens no second session.
         let dedup = DedupKey::for_anonymous("sign-in through a provider", &started.state());
         let fingerprint = Fingerprint::of(&[&attempt.refresh_token.hash()]);
         let stored = self.stored_reply(dedup, fingerprint).await?;
+
         let before =
             self.read_local(|view| query::sso_account(view.store, view.now, assertion))?.value;
         let proposed = match stored {
@@ -274,31 +292,41 @@ impl Service {
                 self.propose_as(context, Actor::System, dedup, fingerprint, command.into()).await?
             }
         };
-        let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
-        let user = self.find(proposed.index, |view| query::user(view.store, user));
-        let user = user.await.map_err(Failure::after)?;
+
+        let (session, user_id) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
+        let user = self
+            .find(proposed.index, |view| query::user(view.store, user_id))
+            .await
+            .map_err(Failure::after)?;
+
         // The account may have followed the provider to a new address.
         if let Some(before) = before.as_ref().ok().and_then(SsoAccount::existing) {
             self.tell_old_address(before);
         }
-        let access_token = self.access_token(&signing_key, user.id, id)?;
+
+        let access_token = self.access_token(&signing_key, user.id, session)?;
         Ok(self.signed_in(access_token, attempt.refresh_token.clone(), user))
     }
 
-    /// Reads this node's state, which the caller has just brought up to date.
+    /// Builds the sign-in to propose. It reads this node's state, which the caller has just brought up to date.
     async fn prepare_sign_in(
         &self,
         assertion: &Assertion,
         attempt: &SignInAttempt,
     ) -> Result<ProviderSignIn, Stopped> {
-        let account = self.read_local(|view| query::sso_account(view.store, view.now, assertion));
-        let account = account?.value.map_err(Stopped::Denied)?;
+        let account = self
+            .read_local(|view| query::sso_account(view.store, view.now, assertion))?
+            .value
+            .map_err(Stopped::Denied)?;
         let factor = self.prove_second_factor(&account, attempt)?;
+
+        // The last administrator is not demoted, so a sign-in that would demote one names another.
         let demotes = assertion.role.is_some_and(|role| role != Role::Admin);
         let other_admin = match account.existing().filter(|user| demotes && user.is_admin()) {
             Some(admin) => self.other_admin(admin.id).await?,
             None => None,
         };
+
         Ok(ProviderSignIn {
             assertion: assertion.clone(),
             other_admin,
@@ -309,6 +337,7 @@ impl Service {
         })
     }
 
+    /// Checks the attempt's code. Returns `None` if the account needs none.
     fn prove_second_factor(
         &self,
         account: &SsoAccount,
@@ -317,29 +346,30 @@ impl Service {
         let Some(user) = account.guarded_by_second_factor() else {
             return Ok(None);
         };
-        let read = self.read_local(|view| (query::second_factor(view.store, user.id), view.now));
-        let (factor, now) = read?.value;
+
+        let (factor, now) =
+            self.read_local(|view| (query::second_factor(view.store, user.id), view.now))?.value;
         let Some(factor) = factor.filter(|factor| factor.confirmed_at.is_some()) else {
             return Ok(None);
         };
+
         let code = attempt.code.as_deref().ok_or(Stopped::CodeNeeded)?;
-        let limited = format!("code of {}", user.id);
-        self.failures_by_account.check(&limited, self.now_ms()).map_err(too_many)?;
+        let limit_key = format!("code of {}", user.id);
+        self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
+
         // A code that was used is refused here, since a refusal by `apply` would use the sign-in up.
-        let proof = prove(
-            &factor,
-            &self.data_keys.open(&factor.secret)?,
-            code,
-            now.as_ms(),
-        )
-        .filter(
-            |proof| !matches!(proof, FactorProof::Code { step, .. } if *step <= factor.last_step),
-        );
+        let is_used = |proof: &FactorProof| match proof {
+            FactorProof::Code { step, .. } => *step <= factor.last_step,
+            FactorProof::Recovery(_) => false,
+        };
+        let secret = self.data_keys.open(&factor.secret)?;
+        let proof = prove(&factor, &secret, code, now.as_ms()).filter(|proof| !is_used(proof));
+
         if proof.is_none() {
-            self.failures_by_account.failed(&limited, self.now_ms());
+            self.failures_by_account.failed(&limit_key, self.now_ms());
             return Err(Failure::BadCode.into());
         }
-        self.failures_by_account.succeeded(&limited);
+        self.failures_by_account.succeeded(&limit_key);
         Ok(proof)
     }
 
@@ -353,8 +383,32 @@ impl Service {
             if found.is_some() || page.next.is_none() {
                 return Ok(found.map(|user| user.id));
             }
+
             after = page.next;
             tokio::task::yield_now().await;
+        }
+    }
+}
+
+/// Returns the code of a callback, if the callback belongs to this sign-in and reports no error.
+fn authorization_code<'a>(
+    callback: &'a Callback,
+    started: &Started,
+    provider: &Provider,
+) -> Result<&'a str, Stopped> {
+    // The state ties the callback to this browser's cookie, and is compared in constant time.
+    let is_ours = bool::from(started.state().as_bytes().ct_eq(callback.state.as_bytes()))
+        && (provider.id, provider.version) == (started.provider, started.provider_version)
+        && callback.issuer.as_ref().is_none_or(|issuer| *issuer == provider.settings.issuer);
+    if !is_ours {
+        return Err(Stopped::Expired);
+    }
+
+    match (callback.error.as_deref(), &callback.code) {
+        (None, Some(code)) => Ok(code),
+        (None | Some("access_denied"), _) => Err(Stopped::Cancelled),
+        (Some(error), _) => {
+            Err(ProviderError::new(&format!("it sent the browser back with {error}")).into())
         }
     }
 }
