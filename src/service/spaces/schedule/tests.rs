@@ -1,6 +1,7 @@
 //! Tests of time zones and the slot grid.
 
 use super::*;
+use jiff::Timestamp;
 use mesto_booking::{
     ids::SpaceId,
     spaces::{
