@@ -25,7 +25,7 @@ use quick_cache::{Weighter, sync::Cache};
 use super::{
     layout::WholeSpace,
     names::{halls_named, zones_named},
-    occupancy::Occupancy,
+    occupancy::{Occupancy, taken_at},
     schedule::{Schedule, Slot},
 };
 use crate::{
@@ -64,11 +64,13 @@ pub struct Availability {
     free: Vec<FreeDesk>,
 }
 
+/// The index of a hall in its space, and of a desk in that hall.
+type DeskPosition = (usize, usize);
+
 /// A desk with a free slot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct FreeDesk {
-    /// The index of the hall in the space, and of the desk in the hall.
-    place: (usize, usize),
+    position: DeskPosition,
     /// The indexes of the free slots.
     slots: Vec<usize>,
 }
@@ -77,7 +79,7 @@ impl Availability {
     /// Desks with a free slot, hall by hall, and which slots are free: indexes into `slots`.
     pub fn desks(&self) -> impl Iterator<Item = (&Desk, &[usize])> {
         self.free.iter().map(|free| {
-            let (hall, desk) = free.place;
+            let (hall, desk) = free.position;
             (&self.whole.halls[hall].1[desk], &free.slots[..])
         })
     }
@@ -99,7 +101,7 @@ impl AvailabilityQuery {
         }
     }
 
-    /// Keeps the slots within the wanted times. Where slots are so long that none is, those that overlap them.
+    /// Keeps the slots within the wanted times. If slots are so long that none fits, keeps those that overlap the times.
     fn retain_slots(&self, schedule: &Schedule<'_>, slots: &mut BTreeSet<Slot>) {
         // By the slot's last minute, since the clocks may change within it or at its end.
         let end_minute = |slot: &Slot| {
@@ -109,6 +111,7 @@ impl AvailabilityQuery {
         let is_within = |slot: &Slot| {
             slot.local_minute >= self.from_minute && end_minute(slot) <= self.to_minute
         };
+
         if slots.iter().any(is_within) {
             slots.retain(is_within);
         } else {
@@ -142,10 +145,11 @@ impl AvailabilityQuery {
         Some(zones_named(halls.iter().copied(), wanted))
     }
 
-    /// Tells the desks that are active and asked for, of these halls.
+    /// Returns a test for the desks of these halls that are active and match the query.
     pub(crate) fn desks<'a>(&'a self, halls: &[&Hall]) -> impl Fn(&Desk) -> bool + use<'a> {
         let in_halls = self.halls(halls);
         let in_zones = self.zones(halls);
+
         move |desk| {
             let in_zone = |zones: &Vec<ZoneId>| desk.zone.is_some_and(|zone| zones.contains(&zone));
             desk.active
@@ -173,19 +177,23 @@ impl Service {
         show: impl FnOnce(&Availability) -> Vec<u8>,
     ) -> Result<Indexed<CachedBody>, Failure> {
         let key = (space.to_owned(), wanted.clone());
-        let indexed = self.read(viewer, consistency, |view| {
-            if let Some(cached) = self.availability_cache.0.get(&key)
-                && cached.validity.is_valid(view)
-            {
-                return Some(Ok(CacheLookup::Cached(cached.text)));
-            }
-            let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
-            Some(free(view, whole, wanted).map(|(free, validity)| CacheLookup::New(free, validity)))
-        });
-        let indexed = indexed.await?;
+        let indexed = self
+            .read(viewer, consistency, |view| {
+                if let Some(cached) = self.availability_cache.0.get(&key)
+                    && cached.validity.is_valid(view)
+                {
+                    return Some(Ok(CacheLookup::Cached(cached.text)));
+                }
+
+                let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
+                let found = find_availability(view, whole, wanted);
+                Some(found.map(|(free, validity)| CacheLookup::New(free, validity)))
+            })
+            .await?;
+
         let value = match indexed.value.ok_or(Failure::NotFound("space"))?? {
             CacheLookup::Cached(text) => text,
-            // Only here is it certain that all of the state could be read.
+            // It is cached after the read, because only then is it certain that all of the state could be read.
             CacheLookup::New(free, validity) => {
                 let text = CachedBody::from(show(&free));
                 let cached = Cached { text: text.clone(), validity };
@@ -222,17 +230,17 @@ struct AvailabilityWeight;
 impl Weighter<CacheKey, Cached> for AvailabilityWeight {
     fn weight(&self, (space, wanted): &CacheKey, cached: &Cached) -> u64 {
         const BASE_BYTES: usize = 512;
-        let names = [&wanted.hall, &wanted.zone].into_iter().flatten();
-        let names = names.map(String::len).sum::<usize>();
-        let features = wanted.features.iter();
-        let features: usize = features.map(|it| 64 + it.as_str().len()).sum();
+        let names: usize =
+            [&wanted.hall, &wanted.zone].into_iter().flatten().map(String::len).sum();
+        let features: usize =
+            wanted.features.iter().map(|feature| 64 + feature.as_str().len()).sum();
         let bytes = BASE_BYTES + space.len() + names + features + cached.text.bytes.len();
         u64::try_from(bytes).unwrap_or(u64::MAX)
     }
 }
 
-/// A space's slots and rules as they apply in one zone.
-pub(crate) struct Variant {
+/// The slots of one date and the rules about them, as they apply in one zone or outside all zones.
+pub(crate) struct ZoneSlots {
     /// The slots for which its desks can be booked.
     pub(crate) slots: BTreeSet<Slot>,
     pub(crate) buffer_minutes: u16,
@@ -244,69 +252,119 @@ pub(crate) struct Variant {
     pub(crate) offers_running: bool,
 }
 
-impl Variant {
+impl ZoneSlots {
+    /// Returns all slots of a date. `space` is the space as the zone sees it.
+    pub(crate) fn of(space: &Space, date: LocalDate) -> Result<Self, Failure> {
+        let schedule = Schedule::of(space)?;
+        Ok(Self {
+            slots: schedule.slots(date).into_iter().collect(),
+            buffer_minutes: space.details.rules.buffer_minutes,
+            bookable_from: schedule.bookable_from(date),
+            notice_ms: u64::from(space.details.rules.minimum_notice_minutes) * MINUTE_MS,
+            offers_running: space.details.rules.offers_running_slot(),
+        })
+    }
+
     /// How far around a slot bookings count.
     pub(crate) fn buffer_ms(&self) -> u64 {
         u64::from(self.buffer_minutes) * MINUTE_MS
     }
+
+    /// Keeps the slots that can be booked at `now`, and adds to `changes_at` the moments at which the booking window or the notice changes that.
+    fn retain_bookable(&mut self, now: Instant, changes_at: &mut Vec<Instant>) {
+        changes_at.extend(self.bookable_from);
+        let is_in_window = self.bookable_from.is_none_or(|from| from <= now);
+
+        self.slots.retain(|slot| {
+            // With exactly the minimum notice a slot is still bookable, so it changes a millisecond later.
+            let starts = slot.interval.starts();
+            changes_at.push(starts.minus_ms(self.notice_ms).plus_ms(self.notice_ms.min(1)));
+
+            let is_ahead = starts > now && starts.ms_since(now) >= self.notice_ms;
+            is_in_window && (is_ahead || (self.offers_running && slot.interval.contains(now)))
+        });
+    }
 }
 
-fn free(
+/// The slots that a query asks for and that can be booked now, whether or not they are taken.
+struct BookableSlots {
+    of_space: ZoneSlots,
+    /// For the zones that have rules of their own and a wanted desk.
+    of_zones: BTreeMap<ZoneId, ZoneSlots>,
+    /// The moments at which a slot becomes bookable, or ceases to be.
+    changes_at: Vec<Instant>,
+}
+
+impl BookableSlots {
+    fn new(
+        whole: &WholeSpace,
+        wanted: &AvailabilityQuery,
+        desks: &[(DeskPosition, &Desk)],
+        now: Instant,
+    ) -> Result<Self, Failure> {
+        let schedule = Schedule::of(&whole.space)?;
+        let wanted_slots = |space: &Space| {
+            let mut zone_slots = ZoneSlots::of(space, wanted.date)?;
+            wanted.retain_slots(&schedule, &mut zone_slots.slots);
+            Ok::<_, Failure>(zone_slots)
+        };
+
+        let mut changes_at = Vec::new();
+        let mut of_space = wanted_slots(&whole.space)?;
+        of_space.retain_bookable(now, &mut changes_at);
+
+        let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
+        let mut of_zones = BTreeMap::new();
+        for (zone, rules) in whole.zone_rules.iter().filter(|(zone, _)| zones.contains(zone)) {
+            let mut of_zone = wanted_slots(&whole.space.clone().for_zone(Some(rules)))?;
+            of_zone.retain_bookable(now, &mut changes_at);
+            of_zones.insert(*zone, of_zone);
+        }
+
+        Ok(Self { of_space, of_zones, changes_at })
+    }
+
+    #[inline]
+    fn of_desk(&self, desk: &Desk) -> &ZoneSlots {
+        desk.zone.and_then(|zone| self.of_zones.get(&zone)).unwrap_or(&self.of_space)
+    }
+
+    /// Returns the slots that the response lists, in order.
+    fn listed(&self, wanted: &AvailabilityQuery, desks: &[(DeskPosition, &Desk)]) -> Vec<Slot> {
+        // A query for one kind lists the slots of that kind only.
+        let follows_space =
+            |desk: &Desk| desk.zone.is_none_or(|zone| !self.of_zones.contains_key(&zone));
+        let lists_space =
+            wanted.kind.is_none() || desks.iter().any(|(_, desk)| follows_space(desk));
+
+        let listed = self.of_zones.values().chain(lists_space.then_some(&self.of_space));
+        let distinct: BTreeSet<Slot> = listed.flat_map(|zone| &zone.slots).copied().collect();
+        distinct.into_iter().collect()
+    }
+}
+
+/// Answers a query, and says for how long the answer may be cached.
+fn find_availability(
     view: &ReadView<'_>,
     whole: Arc<WholeSpace>,
     wanted: &AvailabilityQuery,
 ) -> Result<(Availability, Validity), Failure> {
     let space = &whole.space;
-    let halls: Vec<&Hall> = whole.halls.iter().map(|(hall, _)| hall).collect();
-    wanted.check(&halls)?;
-    let is_wanted = wanted.desks(&halls);
-    let places = whole.halls.iter().enumerate().flat_map(|(hall, (_, desks))| {
-        let desks = desks.iter().enumerate();
-        desks.map(move |(desk, it)| ((hall, desk), it))
-    });
-    let desks: Vec<_> = places.filter(|(_, desk)| is_wanted(desk)).collect();
-    let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
-    let schedule = Schedule::of(space)?;
-    // The moments at which a slot that is not listed becomes bookable, and one that is listed ceases to be.
-    let mut changes = Vec::new();
-    let mut offered = |space: &Space| {
-        let mut it = variant(space, wanted.date, |_| true)?;
-        wanted.retain_slots(&schedule, &mut it.slots);
-        changes.extend(it.bookable_from);
-        let is_in_window = it.bookable_from.is_none_or(|from| from <= view.now);
-        it.slots.retain(|slot| {
-            let starts = slot.interval.starts();
-            changes.push(starts.minus_ms(it.notice_ms).plus_ms(it.notice_ms.min(1)));
-            let is_ahead = starts > view.now && starts.ms_since(view.now) >= it.notice_ms;
-            is_in_window && (is_ahead || it.offers_running && slot.interval.contains(view.now))
-        });
-        Ok::<_, Failure>(it)
-    };
-    let as_space = offered(space)?;
-    let mut variants = BTreeMap::new();
-    let own = whole.zone_rules.iter();
-    for (zone, rules) in own.filter(|(zone, _)| zones.contains(zone)) {
-        let space = space.clone().for_zone(Some(rules));
-        variants.insert(*zone, offered(&space)?);
-    }
-    let of_desk = |desk: &Desk| {
-        let zone = desk.zone.and_then(|zone| variants.get(&zone));
-        zone.unwrap_or(&as_space)
-    };
-    // A query for one kind lists the slots of that kind only.
-    let is_as_space = |desk: &Desk| desk.zone.is_none_or(|zone| !variants.contains_key(&zone));
-    let has_space_slots = wanted.kind.is_none() || desks.iter().any(|(_, desk)| is_as_space(desk));
-    let all = variants.values().chain(has_space_slots.then_some(&as_space));
-    let slots: BTreeSet<Slot> = all.flat_map(|variant| &variant.slots).copied().collect();
-    let slots: Vec<Slot> = slots.into_iter().collect();
-    let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());
-    let buffer_ms = buffers.max().unwrap_or(0);
+    let desks = wanted_desks(&whole, wanted)?;
+    let bookable = BookableSlots::new(&whole, wanted, &desks, view.now)?;
+    let slots = bookable.listed(wanted, &desks);
+
+    // A booking just outside the slots still matters if its buffer reaches into them.
+    let buffer_ms =
+        desks.iter().map(|(_, desk)| bookable.of_desk(desk).buffer_ms()).max().unwrap_or(0);
     let around = span(&slots).map(|span| span.widened(buffer_ms));
-    let ids = desks.iter().map(|(_, desk)| desk.id);
-    let taken = around.zip(ids.clone().min().zip(ids.max())).map(|(around, (first, last))| {
-        query::occupied_among(view.store, space.id, &(first..=last), around)
-    });
-    let occupancy = Occupancy::with(view, space.id, taken.unwrap_or_default());
+    let taken = match around {
+        Some(around) => taken_at(view, space.id, desks.iter().map(|(_, desk)| desk.id), around),
+        None => BTreeMap::new(),
+    };
+    let occupancy = Occupancy::with(view, space.id, taken);
+
+    // The answer holds until the passing of time alone could change it.
     let validity = Validity {
         space: space.id,
         is_private: space.is_private(),
@@ -316,48 +374,56 @@ fn free(
         until: slots
             .iter()
             .flat_map(|slot| [slot.interval.starts(), slot.interval.ends()])
-            .chain(occupancy.blocked.values().flatten().map(|it| it.interval.ends()))
-            .chain(desks.iter().flat_map(|(_, it)| it.releases()).map(|it| it.starts()))
-            .chain(changes)
+            .chain(occupancy.blocked.values().flatten().map(|block| block.interval.ends()))
+            .chain(
+                desks.iter().flat_map(|(_, desk)| desk.releases()).map(|release| release.starts()),
+            )
+            .chain(bookable.changes_at.iter().copied())
             .filter(|edge| *edge > view.now)
             .min(),
     };
-    let with_free_slots = desks.iter().filter(|_| space.details.open).map(|(place, desk)| {
-        let variant = of_desk(desk);
+
+    let with_free_slots = |(position, desk): &(DeskPosition, &Desk)| {
+        let zone = bookable.of_desk(desk);
         let occupancy = occupancy.at(desk);
+        // A room that needs approval by its own rule does not offer the running slot.
         let is_free = |slot: &Slot| {
-            variant.slots.contains(slot)
+            zone.slots.contains(slot)
                 && (slot.interval.starts() > view.now || !desk.has_own_approval())
-                && occupancy.obstacle(slot.interval, variant.buffer_minutes, None).is_none()
+                && occupancy.obstacle(slot.interval, zone.buffer_minutes, None).is_none()
         };
-        let mut numbers = Vec::with_capacity(slots.len());
-        numbers.extend((0..slots.len()).filter(|it| is_free(&slots[*it])));
-        FreeDesk { place: *place, slots: numbers }
-    });
-    let free = with_free_slots.filter(|it| !it.slots.is_empty()).collect();
+
+        let mut indexes = Vec::with_capacity(slots.len());
+        indexes.extend((0..slots.len()).filter(|index| is_free(&slots[*index])));
+        FreeDesk { position: *position, slots: indexes }
+    };
+    let free = if space.details.open {
+        desks.iter().map(with_free_slots).filter(|desk| !desk.slots.is_empty()).collect()
+    } else {
+        Vec::new()
+    };
+
     Ok((Availability { whole, slots, free }, validity))
 }
 
-/// From when to when there are slots.
+/// Returns the active desks that match a query, hall by hall.
+fn wanted_desks<'a>(
+    whole: &'a WholeSpace,
+    wanted: &AvailabilityQuery,
+) -> Result<Vec<(DeskPosition, &'a Desk)>, Failure> {
+    let halls: Vec<&Hall> = whole.halls.iter().map(|(hall, _)| hall).collect();
+    wanted.check(&halls)?;
+    let is_wanted = wanted.desks(&halls);
+
+    let all = whole.halls.iter().enumerate().flat_map(|(hall_index, (_, desks))| {
+        desks.iter().enumerate().map(move |(desk_index, desk)| ((hall_index, desk_index), desk))
+    });
+    Ok(all.filter(|(_, desk)| is_wanted(desk)).collect())
+}
+
+/// Returns the interval from the first slot's start to the latest end. The slots must be in order of start.
 pub(crate) fn span(slots: &[Slot]) -> Option<Interval> {
     let starts = slots.first()?.interval.starts();
     let ends = slots.iter().map(|slot| slot.interval.ends()).max()?;
     Interval::new(starts, ends).ok()
-}
-
-/// Returns the requested slots of a space on a date, with one zone's settings.
-pub(crate) fn variant(
-    space: &Space,
-    date: LocalDate,
-    takes: impl Fn(&Slot) -> bool,
-) -> Result<Variant, Failure> {
-    let schedule = Schedule::of(space)?;
-    let slots = schedule.slots(date).into_iter();
-    Ok(Variant {
-        slots: slots.filter(|slot| takes(slot)).collect(),
-        buffer_minutes: space.details.rules.buffer_minutes,
-        bookable_from: schedule.bookable_from(date),
-        notice_ms: u64::from(space.details.rules.minimum_notice_minutes) * MINUTE_MS,
-        offers_running: space.details.rules.offers_running_slot(),
-    })
 }

@@ -41,18 +41,17 @@ impl Service {
         space: &str,
         wanted: NewBlock,
     ) -> Result<Indexed<(ShownBlock, u32)>, Failure> {
-        let found = self.space_of(staff, space).await;
         let NewBlock { draft, cancel_bookings } = wanted;
-        let command = |space: &Space| Command::CreateBlock {
-            spares_started: Default::default(),
-            space: space.id,
-            block: draft,
-            cancel_bookings,
-            notice: Default::default(),
-        };
-        let (proposed, zone) = match found {
+
+        let (proposed, zone) = match self.space_of(staff, space).await {
             Ok(space) => {
-                let command = command(&space);
+                let command = Command::CreateBlock {
+                    spares_started: Default::default(),
+                    space: space.id,
+                    block: draft,
+                    cancel_bookings,
+                    notice: Default::default(),
+                };
                 let proposed = self.propose(staff.actor(), write, command).await?;
                 (proposed, space.details.time_zone)
             }
@@ -63,8 +62,12 @@ impl Service {
                 (proposed, zone)
             }
         };
+
         let shown = |block| ShownBlock { block, time_zone: zone };
-        outcome!(proposed, Blocked { block, bookings_cancelled } => (shown(block), bookings_cancelled))
+        outcome!(
+            proposed,
+            Blocked { block, bookings_cancelled } => (shown(block), bookings_cancelled)
+        )
     }
 
     /// Removes a block; its desks can be booked again, as far as no other block holds them.
@@ -81,8 +84,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         let space = self.space_of(staff, space).await.map(|space| space.id);
         let command = space.map(|space| Command::DeleteBlock { space, block });
-        let proposed = self.propose_or_replay(staff.actor(), write, command);
-        Ok(proposed.await?.index)
+        Ok(self.propose_or_replay(staff.actor(), write, command).await?.index)
     }
 
     /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of the next page.
@@ -119,13 +121,15 @@ impl Service {
         .await
     }
 
+    /// Returns a space that the caller manages, by id or slug, from the newest state.
     pub(crate) async fn space_of(&self, staff: &Staff, name: &str) -> Result<Space, Failure> {
-        let indexed =
-            self.read_as_staff(staff, Consistency::Linearizable, name, |_, space| space.clone());
-        Ok(indexed.await?.value)
+        let indexed = self
+            .read_as_staff(staff, Consistency::Linearizable, name, |_, space| space.clone())
+            .await?;
+        Ok(indexed.value)
     }
 
-    /// The time zone in which to show a block that was made before.
+    /// The time zone in which to show the block of a replayed reply.
     fn zone_of(&self, proposed: &Proposed) -> Result<TimeZoneName, Failure> {
         let space = outcome!(proposed, Blocked { ref block, .. } => block.space)?.value;
         let indexed = self.read_local(|view| query::space(view.store, space))?;

@@ -3,11 +3,11 @@
 //! Staff see names and titles. A member sees the titles of their own meetings and of those they are invited to, and the names of
 //! members who have agreed to be shown. Everybody else sees times only.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval,
-    bookings::booking::Booking,
+    bookings::booking::{Booking, BookingStatus},
     ids::{BookingId, DeskId, HallId, ZoneId},
     query::{self, MAX_ATTENDED, Taken},
     spaces::{
@@ -18,7 +18,8 @@ use mesto_booking::{
 };
 
 use super::{
-    occupancy::Occupancy,
+    layout::WholeSpace,
+    occupancy::{Occupancy, taken_at},
     schedule::{Schedule, Slot},
 };
 use crate::{
@@ -29,6 +30,8 @@ use crate::{
 
 /// The most desks of one calendar. A larger hall is filtered by zone or amenity.
 pub const DESKS_MAX: usize = 80;
+/// How many days are searched for one with an open slot, for a day's calendar without a date.
+const DAYS_LOOKED_AHEAD: usize = 14;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CalendarPeriod {
@@ -74,7 +77,7 @@ pub struct Calendar {
     pub desks: Vec<Desk>,
     /// The desks that the filter would show if it named none.
     pub choices: Vec<(DeskId, Label)>,
-    /// The desks that fit the filter beyond [`DESKS_MAX`].
+    /// The number of desks that fit the filter beyond [`DESKS_MAX`].
     pub more: usize,
     /// For each zone of the desks, the slots of each date. The viewer's calendar has the space's.
     pub slots: BTreeMap<Option<ZoneId>, Vec<Vec<Slot>>>,
@@ -125,102 +128,138 @@ impl Service {
         (period, date): (CalendarPeriod, Option<LocalDate>),
         subject: &CalendarSubject,
     ) -> Result<Indexed<Calendar>, Failure> {
-        let read = self.read(caller, consistency, |view| {
-            let whole =
-                query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
-            let whole = whole.ok_or(Failure::NotFound("space"))?;
-            let halls = sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str());
-            let all = halls
-                .into_iter()
-                .flat_map(|(_, desks)| sorted_by_name(desks, |it| it.label.as_str()));
-            let all = Vec::from_iter(all);
-            let kinds = Vec::from_iter(
-                DeskKind::ALL.into_iter().filter(|kind| all.iter().any(|it| it.kind() == *kind)),
-            );
-            let (kind, mut desks) = match subject {
-                CalendarSubject::Desks(filter) => filter.apply(&all)?,
-                CalendarSubject::Viewer => (DeskKind::Desk, Vec::new()),
-            };
-            let mut choices = Vec::new();
-            if let CalendarSubject::Desks(filter) = subject {
-                let (_, others) = CalendarFilter { kind: Some(kind), desk: None, ..filter.clone() }
-                    .apply(&all)?;
-                choices.extend(others.into_iter().map(|it| (it.id, it.label)));
-            }
-            let more = desks.len().saturating_sub(DESKS_MAX);
-            desks.truncate(DESKS_MAX);
-
-            let zones = desks.iter().map(|it| it.zone).chain(desks.is_empty().then_some(None));
-            let in_zone = |zone: Option<ZoneId>| {
-                whole.space.clone().for_zone(zone.and_then(|it| whole.zone_rules.get(&it)))
-            };
-            let spaces = BTreeMap::from_iter(
-                std::collections::BTreeSet::from_iter(zones)
-                    .into_iter()
-                    .map(|it| (it, in_zone(it))),
-            );
-            let schedules = spaces.iter().map(|(zone, it)| Ok((*zone, Schedule::of(it)?)));
-            let schedules = schedules.collect::<Result<Vec<_>, Failure>>()?;
-            let schedule = Schedule::of(&whole.space)?;
-            let beyond = || Failure::NotFound("day");
-            let today = schedule.date_of(view.now).ok_or_else(beyond)?;
-            let is_open = |date: &LocalDate| {
-                schedules
-                    .iter()
-                    .flat_map(|(_, it)| it.slots(*date))
-                    .any(|it| it.interval.ends() > view.now)
-            };
-            let next_open = || {
-                schedule
-                    .days_from(today)
-                    .take(14)
-                    .find(is_open)
-                    .filter(|_| period == CalendarPeriod::Day)
-            };
-            let date = date.or_else(next_open).unwrap_or(today);
-            let dates = period.dates(date).ok_or_else(beyond)?;
-            let span = schedule.days(dates[0], dates[dates.len() - 1]).ok_or_else(beyond)?;
-
-            let mut entries = match subject {
-                CalendarSubject::Desks(_) => of_desks(view, &whole.space, &desks, span),
-                CalendarSubject::Viewer => of_viewer(view, &whole.space, span),
-            };
-            entries.sort_by_key(|it| it.interval);
-            let slots_of = |it: &Schedule<'_>| dates.iter().map(|date| it.slots(*date)).collect();
-            let slots = schedules.iter().map(|(zone, it)| (*zone, slots_of(it))).collect();
-            Ok(Calendar {
-                space: whole.space.clone(),
-                now: view.now,
-                today,
-                date,
-                dates,
-                kinds,
-                kind,
-                desks,
-                choices,
-                more,
-                slots,
-                entries,
-            })
-        });
-        read.await?.transpose()
+        self.read(caller, consistency, |view| {
+            let whole = query::space_id(view.store, space)
+                .and_then(|id| self.whole_space(view, id))
+                .ok_or(Failure::NotFound("space"))?;
+            calendar(view, &whole, period, date, subject)
+        })
+        .await?
+        .transpose()
     }
 }
 
+fn calendar(
+    view: &ReadView<'_>,
+    whole: &WholeSpace,
+    period: CalendarPeriod,
+    date: Option<LocalDate>,
+    subject: &CalendarSubject,
+) -> Result<Calendar, Failure> {
+    let DeskSelection { kinds, kind, desks, choices, more } = select_desks(whole, subject)?;
+
+    // Each zone of the desks may have its own hours. A calendar without desks has the space's.
+    let zones: BTreeSet<Option<ZoneId>> =
+        desks.iter().map(|desk| desk.zone).chain(desks.is_empty().then_some(None)).collect();
+    let space_in_zone = |zone: Option<ZoneId>| {
+        whole.space.clone().for_zone(zone.and_then(|zone| whole.zone_rules.get(&zone)))
+    };
+    let spaces: BTreeMap<_, _> =
+        zones.into_iter().map(|zone| (zone, space_in_zone(zone))).collect();
+    let zone_schedules = spaces
+        .iter()
+        .map(|(zone, space)| Ok((*zone, Schedule::of(space)?)))
+        .collect::<Result<Vec<_>, Failure>>()?;
+
+    // Choose the dates. Without one, a day's calendar skips ahead to a day with an open slot left.
+    let schedule = Schedule::of(&whole.space)?;
+    let beyond_calendar = || Failure::NotFound("day");
+    let today = schedule.date_of(view.now).ok_or_else(beyond_calendar)?;
+    let is_open = |date: &LocalDate| {
+        zone_schedules
+            .iter()
+            .flat_map(|(_, schedule)| schedule.slots(*date))
+            .any(|slot| slot.interval.ends() > view.now)
+    };
+    let date = match date {
+        Some(date) => date,
+        None if period == CalendarPeriod::Day => {
+            schedule.days_from(today).take(DAYS_LOOKED_AHEAD).find(is_open).unwrap_or(today)
+        }
+        None => today,
+    };
+    let dates = period.dates(date).ok_or_else(beyond_calendar)?;
+    let span = schedule.days(dates[0], dates[dates.len() - 1]).ok_or_else(beyond_calendar)?;
+
+    let mut entries = match subject {
+        CalendarSubject::Desks(_) => items_of_desks(view, &whole.space, &desks, span),
+        CalendarSubject::Viewer => items_of_viewer(view, &whole.space, span),
+    };
+    entries.sort_by_key(|item| item.interval);
+
+    let slots_of =
+        |schedule: &Schedule<'_>| dates.iter().map(|date| schedule.slots(*date)).collect();
+    let slots = zone_schedules.iter().map(|(zone, schedule)| (*zone, slots_of(schedule))).collect();
+
+    Ok(Calendar {
+        space: whole.space.clone(),
+        now: view.now,
+        today,
+        date,
+        dates,
+        kinds,
+        kind,
+        desks,
+        choices,
+        more,
+        slots,
+        entries,
+    })
+}
+
+/// The desks of a calendar. The fields are those of [`Calendar`].
+struct DeskSelection {
+    kinds: Vec<DeskKind>,
+    kind: DeskKind,
+    desks: Vec<Desk>,
+    choices: Vec<(DeskId, Label)>,
+    more: usize,
+}
+
+fn select_desks(whole: &WholeSpace, subject: &CalendarSubject) -> Result<DeskSelection, Failure> {
+    let all: Vec<&Desk> = sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str())
+        .into_iter()
+        .flat_map(|(_, desks)| sorted_by_name(desks, |desk| desk.label.as_str()))
+        .collect();
+    let kinds = DeskKind::ALL
+        .into_iter()
+        .filter(|kind| all.iter().any(|desk| desk.kind() == *kind))
+        .collect();
+
+    let CalendarSubject::Desks(filter) = subject else {
+        let kind = DeskKind::Desk;
+        return Ok(DeskSelection { kinds, kind, desks: Vec::new(), choices: Vec::new(), more: 0 });
+    };
+
+    let (kind, mut desks) = filter.apply(&all)?;
+    let more = desks.len().saturating_sub(DESKS_MAX);
+    desks.truncate(DESKS_MAX);
+
+    let whole_kind = CalendarFilter { kind: Some(kind), desk: None, ..filter.clone() };
+    let (_, others) = whole_kind.apply(&all)?;
+    let choices = others.into_iter().map(|desk| (desk.id, desk.label)).collect();
+
+    Ok(DeskSelection { kinds, kind, desks, choices, more })
+}
+
 impl CalendarPeriod {
+    /// Returns the dates of the period around a date, or `None` if they reach beyond the calendar.
     fn dates(self, date: LocalDate) -> Option<Vec<LocalDate>> {
-        let number = date.days_since_epoch();
         let (first, last) = match self {
             Self::Day => return Some(vec![date]),
-            Self::Coming => return (0..7).map(|it| date.plus_days(it)).collect(),
+            Self::Coming => return (0..7).map(|days| date.plus_days(days)).collect(),
             Self::Week => (date, date),
             Self::Month => {
-                let rest = (0..31)
-                    .filter_map(|it| date.plus_days(it))
-                    .take_while(|it| it.month() == date.month());
-                (LocalDate::from_days(number + 1 - u32::from(date.day()))?, rest.last()?)
+                let first =
+                    LocalDate::from_days(date.days_since_epoch() + 1 - u32::from(date.day()))?;
+                let rest_of_month = (0..31)
+                    .filter_map(|days| date.plus_days(days))
+                    .take_while(|later| later.month() == date.month());
+                (first, rest_of_month.last()?)
             }
         };
+
+        // Widen the range to whole weeks.
         let monday = first.days_since_epoch().checked_sub(first.weekday().into())?;
         let sunday = last.days_since_epoch() + 6 - u32::from(last.weekday());
         (monday..=sunday).map(LocalDate::from_days).collect()
@@ -228,114 +267,137 @@ impl CalendarPeriod {
 }
 
 impl CalendarFilter {
+    /// Returns the kind that the calendar shows, and the desks that fit the filter.
     fn apply(&self, all: &[&Desk]) -> Result<(DeskKind, Vec<Desk>), Failure> {
         if let Some(id) = self.desk {
-            let desk = all.iter().find(|it| it.id == id).ok_or(Failure::NotFound("desk"))?;
+            let desk = all.iter().find(|desk| desk.id == id).ok_or(Failure::NotFound("desk"))?;
             return Ok((desk.kind(), vec![(*desk).clone()]));
         }
-        let in_hall = || all.iter().filter(|it| self.hall.is_none_or(|hall| hall == it.hall));
-        let usual = match self.hall {
-            Some(_) => in_hall().map(|it| it.kind()).min(),
-            None => all.iter().map(|it| it.kind()).min_by_key(|it| (*it != DeskKind::Room, *it)),
+
+        // By default a hall shows its first kind, and a whole space its rooms if it has any.
+        let default_kind = match self.hall {
+            Some(hall) => all.iter().filter(|desk| desk.hall == hall).map(|desk| desk.kind()).min(),
+            None => all
+                .iter()
+                .map(|desk| desk.kind())
+                .min_by_key(|kind| (*kind != DeskKind::Room, *kind)),
         };
-        let kind = self.kind.or(usual).unwrap_or_default();
-        let fits = |desk: &&&Desk| {
+        let kind = self.kind.or(default_kind).unwrap_or_default();
+
+        let fits = |desk: &&Desk| {
+            let has_feature =
+                |wanted: &String| desk.features.iter().any(|feature| feature.as_str() == wanted);
             desk.kind() == kind
-                // Rooms are few, so those of every hall are shown.
-                && (kind == DeskKind::Room || self.hall.is_none_or(|hall| hall == desk.hall))
-                && self.zone.is_none_or(|zone| Some(zone) == desk.zone)
-                && self.features.iter().all(|wanted| desk.features.iter().any(|it| it.as_str() == wanted))
+        // Rooms are few, so those of every hall are shown.
+        && (kind == DeskKind::Room || self.hall.is_none_or(|hall| hall == desk.hall))
+        && self.zone.is_none_or(|zone| Some(zone) == desk.zone)
+        && self.features.iter().all(has_feature)
         };
-        Ok((kind, all.iter().filter(fits).map(|it| (*it).clone()).collect()))
+        Ok((kind, all.iter().copied().filter(fits).cloned().collect()))
     }
 }
 
-fn of_desks(
+/// Returns the bookings and blocks of some desks within `span`.
+fn items_of_desks(
     view: &ReadView<'_>,
     space: &Space,
     desks: &[Desk],
     span: Interval,
 ) -> Vec<CalendarItem> {
-    let ids = desks.iter().map(|it| it.id);
-    let range = ids.clone().min().zip(ids.max());
-    let taken = range
-        .map(|(first, last)| query::occupied_among(view.store, space.id, &(first..=last), span));
-    let occupancy = Occupancy::with(view, space.id, taken.unwrap_or_default());
-    let mut entries = Vec::new();
+    let taken = taken_at(view, space.id, desks.iter().map(|desk| desk.id), span);
+    let occupancy = Occupancy::with(view, space.id, taken);
+
+    let mut items = Vec::new();
     for desk in desks {
-        let entry = |interval, what| CalendarItem {
+        let item = |interval, what| CalendarItem {
             desk: desk.id,
             label: desk.label.clone(),
             interval,
             what,
         };
-        let bookings = occupancy.at(desk).bookings.iter();
-        entries.extend(bookings.filter_map(|it| {
-            Some(entry(it.interval, What::Booking(on_timetable(view, desk.id, it)?)))
-        }));
+
+        for taken in occupancy.at(desk).bookings {
+            if let Some(shown) = show_taken(view, desk.id, taken) {
+                items.push(item(taken.interval, What::Booking(shown)));
+            }
+        }
+
         let blocks = occupancy.blocked.get(&desk.id).into_iter().flatten();
-        for block in blocks.filter(|it| it.interval.overlaps(span)) {
-            let reason =
-                view.caller.and_then(|_| query::block(view.store, space.id, block.block)?.reason);
-            entries.push(entry(block.interval, What::Block(reason)));
+        for blocked in blocks.filter(|blocked| blocked.interval.overlaps(span)) {
+            let reason = if view.caller.is_some() {
+                query::block(view.store, space.id, blocked.block).and_then(|block| block.reason)
+            } else {
+                None
+            };
+            items.push(item(blocked.interval, What::Block(reason)));
         }
     }
-    entries
+    items
 }
 
-fn on_timetable(view: &ReadView<'_>, desk: DeskId, taken: &Taken) -> Option<CalendarBooking> {
+/// Shows a time on a desk's timetable as its booking.
+fn show_taken(view: &ReadView<'_>, desk: DeskId, taken: &Taken) -> Option<CalendarBooking> {
     let booking = query::booking(view.store, taken.booking)?;
-    let shown = booked(view, &booking);
-    Some(if (booking.desk, booking.interval) == (desk, taken.interval) {
-        shown
-    } else {
-        CalendarBooking {
-            is_reserved: shown.open.is_some(),
-            is_pending: false,
-            is_resizable: false,
-            is_movable: false,
-            ..shown
-        }
+    let shown = show_booking(view, &booking);
+    if (booking.desk, booking.interval) == (desk, taken.interval) {
+        return Some(shown);
+    }
+
+    // The booking is elsewhere, so this is its approved time, which it keeps while a change waits.
+    Some(CalendarBooking {
+        is_reserved: shown.open.is_some(),
+        is_pending: false,
+        is_resizable: false,
+        is_movable: false,
+        ..shown
     })
 }
 
-fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<CalendarItem> {
+/// Returns the bookings of [`CalendarSubject::Viewer`] within `span`.
+fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<CalendarItem> {
     let Some(caller) = view.caller else {
         return Vec::new();
     };
-    let own = query::stays(view.store, caller.user, span).into_iter().map(|it| it.booking);
-    let mut bookings =
-        BTreeMap::from_iter(own.filter_map(|id| Some((id, query::booking(view.store, id)?))));
-    let active = Some(mesto_booking::bookings::booking::BookingStatus::Active);
+
+    // The map is by id, so that no booking appears twice.
+    let mut bookings: BTreeMap<BookingId, Booking> = query::stays(view.store, caller.user, span)
+        .into_iter()
+        .filter_map(|stay| Some((stay.booking, query::booking(view.store, stay.booking)?)))
+        .collect();
+
     let upcoming = query::bookings_of_user(
         view.store,
         caller.user,
-        active,
+        Some(BookingStatus::Active),
         None,
         query::MAX_PAGE_ITEMS,
         view.now,
     )
     .items;
-    let guests = upcoming.into_iter().filter(|it| it.is_guest() && it.space == space.id);
-    let invited = query::attended_by(view.store, caller.user, None, MAX_ATTENDED)
-        .items
-        .into_iter()
-        .filter(|_| !view.is_stranger);
+    let guests =
+        upcoming.into_iter().filter(|booking| booking.is_guest() && booking.space == space.id);
+    let mut invited = query::attended_by(view.store, caller.user, None, MAX_ATTENDED).items;
+    if view.is_stranger {
+        invited.clear();
+    }
     bookings.extend(
         guests
             .chain(invited)
-            .filter(|it| it.is_active() && it.interval.overlaps(span))
-            .map(|it| (it.id, it)),
+            .filter(|booking| booking.is_active() && booking.interval.overlaps(span))
+            .map(|booking| (booking.id, booking)),
     );
-    let entry = |booking: &Booking| {
+
+    let item = |booking: &Booking| {
         // An unverified caller has their bookings in a private space, but not its desks.
         let label = query::desk(view.store, booking.desk)?.label;
-        let mut shown = booked(view, booking);
+        let mut shown = show_booking(view, booking);
+
         // Another space has another clock.
-        (shown.is_movable, shown.is_resizable) = (
-            shown.is_movable && booking.space == space.id,
-            shown.is_resizable && booking.space == space.id,
-        );
+        if booking.space != space.id {
+            shown.is_movable = false;
+            shown.is_resizable = false;
+        }
+
         Some(CalendarItem {
             desk: booking.desk,
             label,
@@ -343,13 +405,15 @@ fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Calendar
             what: What::Booking(shown),
         })
     };
-    bookings.values().filter_map(entry).collect()
+    bookings.values().filter_map(item).collect()
 }
 
-fn booked(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
+/// Returns what the viewer may know of a booking, and do with it.
+fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
     let Some(caller) = view.caller else {
         return CalendarBooking::default();
     };
+
     let is_own = booking.user == caller.user;
     let is_staff = caller.manages(booking.space);
     let is_invited = !is_own
@@ -357,25 +421,28 @@ fn booked(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
         && booking.kind() == DeskKind::Room
         && query::is_invited(view.store, booking, caller.user);
     let can_open = is_own || is_staff;
+    let is_certain = booking.hold.is_none() && !booking.is_pending();
+
     let details = (booking.info.is_some() && (can_open || is_invited))
         .then(|| view.details(booking, caller.actor()));
-    let (title, guest) = details.map(|it| (it.title, it.guest)).unwrap_or_default();
-    let user = (!is_own && !view.is_stranger)
-        .then(|| query::user(view.store, booking.occupant()))
-        .flatten();
-    let is_certain = booking.hold.is_none() && !booking.is_pending();
-    let name = user.and_then(|it| {
+    let (title, guest) = details.map(|details| (details.title, details.guest)).unwrap_or_default();
+
+    // Staff see every name. Members see it if its user has agreed to that, and the booking is certain.
+    let occupant =
+        if is_own || view.is_stranger { None } else { query::user(view.store, booking.occupant()) };
+    let name = occupant.and_then(|user| {
         if is_staff {
-            Some(it.name().to_owned())
-        } else {
-            shown_name(view, &it).filter(|_| is_certain).map(ToString::to_string)
+            return Some(user.name().to_owned());
         }
+        let name = shown_name(view, &user)?;
+        is_certain.then(|| name.to_string())
     });
+
     let can_change = can_open && booking.hold.is_none();
     CalendarBooking {
         open: can_open.then_some((booking.id, booking.version)),
         title,
-        name: guest.map(|it| it.person.name.to_string()).or(name),
+        name: guest.map(|guest| guest.person.name.to_string()).or(name),
         is_mine: is_own || is_invited,
         is_pending: (can_open || is_invited) && !is_certain,
         is_reserved: false,

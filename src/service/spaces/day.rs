@@ -3,35 +3,37 @@
 //! A day judges slots like the availability does, and adds the slots that the availability omits: those that are taken,
 //! blocked, past or the viewer's own. Like the availability, it does not guarantee that a booking will succeed.
 
-use crate::memberships::balances::time_that_fits_ms;
-use mesto_booking::{
-    gate, memberships::team::is_kept_from, spaces::desk_kind::DeskKind, statistics::Month,
-};
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Instant, Interval,
-    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
+    Instant, Interval, gate,
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId},
     instant::MINUTE_MS,
+    memberships::team::is_kept_from,
     query::{self, Blocked},
     spaces::{
         calendar::LocalDate,
+        desk_kind::DeskKind,
         layout::{Desk, Hall, Space},
     },
+    statistics::Month,
     text::Reason,
 };
 
 use super::{
-    availability::{Variant, span, variant},
+    availability::{ZoneSlots, span},
     grids::Grids,
     layout::WholeSpace,
     local_time::LocalTime,
-    occupancy::{Obstacle, Occupancy},
+    occupancy::{DeskOccupancy, Obstacle, Occupancy},
     schedule::{Schedule, Slot},
 };
-use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, collation::sorted_by_name};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, collation::sorted_by_name,
+    memberships::balances::time_that_fits_ms,
+};
 
-/// How many days after the wanted one are looked through for one with a slot that has not started.
+/// How many days, from today on, are searched for one with a slot that can still be booked.
 const DAYS_LOOKED_AHEAD: usize = 14;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -129,8 +131,8 @@ impl Day {
     /// Returns the reason for a desk's block within an interval, if one was given.
     #[must_use]
     pub fn why_blocked(&self, desk: DeskId, within: Interval) -> Option<&str> {
-        let mut blocks = self.blocks.iter();
-        let block = blocks.find(|(own, span, _)| *own == desk && span.overlaps(within));
+        let block =
+            self.blocks.iter().find(|(blocked, span, _)| *blocked == desk && span.overlaps(within));
         block.map(|(_, _, reason)| reason.as_str())
     }
 }
@@ -159,11 +161,13 @@ impl Service {
         which: (WhichDay, u8),
         moving: Option<BookingId>,
     ) -> Result<Indexed<Day>, Failure> {
-        let indexed = self.read(caller, consistency, |view| {
+        self.read(caller, consistency, |view| {
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
             Some(day(view, &whole, which, moving))
-        });
-        indexed.await?.found_or(Failure::NotFound("space"))?.transpose()
+        })
+        .await?
+        .found_or(Failure::NotFound("space"))?
+        .transpose()
     }
 
     /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be archived by now.
@@ -174,13 +178,15 @@ impl Service {
         space: SpaceId,
         which: (WhichDay, u8),
     ) -> Result<Day, Failure> {
-        let indexed = self.read_own(caller, Consistency::LOCAL, |view| {
+        self.read_own(caller, Consistency::LOCAL, |view| {
             let archived =
                 || Some(super::layout::whole(view.store, query::space(view.store, space)?).into());
             let whole = self.whole_space(view, space).or_else(archived)?;
             Some(day(view, &whole, which, None))
-        });
-        indexed.await?.value.ok_or(Failure::NotFound("space"))?
+        })
+        .await?
+        .value
+        .ok_or(Failure::NotFound("space"))?
     }
 }
 
@@ -190,17 +196,17 @@ fn day(
     (which, nights): (WhichDay, u8),
     moving: Option<BookingId>,
 ) -> Result<Day, Failure> {
-    let beyond = || Failure::NotFound("day");
     let space = &whole.space;
     let schedule = Schedule::of(space)?;
-    let today = schedule.date_of(view.now).ok_or_else(beyond)?;
+    let today = schedule.date_of(view.now).ok_or(Failure::NotFound("day"))?;
+
     // A slot that starts exactly now counts as started.
     let bookable = view.now.plus_ms(least_notice_ms(whole).max(1));
     let rules = space.details.rules;
-    let mut zones = whole.zone_rules.values();
     let books_running = may_always_book_running(view, space.id, moving)
         || rules.offers_running_slot()
-        || zones.any(|own| own.limits(rules).offers_running_slot());
+        || whole.zone_rules.values().any(|own| own.limits(rules).offers_running_slot());
+
     let can_book = |slot: &Slot| is_bookable(slot, bookable, books_running.then_some(view.now));
     let date = match which {
         WhichDay::On(date) => date,
@@ -214,19 +220,23 @@ fn day(
     let closures = &space.details.closures;
     let closure =
         closures.iter().find(|closure| closure.date == date).map(|closure| closure.reason.clone());
+
     let DayContents { slots, grids, desks, opens, blocks, halls_outside_plan } =
-        cells(view, whole, (date, nights), moving)?;
+        contents(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
+
+    // Allowances are shown to a member who makes a new booking.
     let moving = moving.and_then(|id| query::booking(view.store, id));
     let member = view.caller.filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
-    let fits = |kind| Some((kind, time_that_fits_ms(view, member?.user, kind, date)?));
+    let allowance_of = |kind| Some((kind, time_that_fits_ms(view, member?.user, kind, date)?));
+
     let day = Day {
-        allowance_ms: DeskKind::ALL.into_iter().filter_map(fits).collect(),
+        allowance_ms: DeskKind::ALL.into_iter().filter_map(allowance_of).collect(),
         slots_of_date: slots.partition_point(is_of_date),
         ends: Vec::new(),
         grids,
         moving: moving.map(|booking| booking.interval),
-        halls: halls_by_name(whole).iter().map(|(hall, _)| hall.clone()).collect(),
+        halls: halls_by_floor(whole).iter().map(|(hall, _)| hall.clone()).collect(),
         date,
         today,
         last,
@@ -245,16 +255,15 @@ fn day(
     Ok(day.offering_desks())
 }
 
-fn halls_by_name(whole: &WholeSpace) -> Vec<&(Hall, Vec<Desk>)> {
+fn halls_by_floor(whole: &WholeSpace) -> Vec<&(Hall, Vec<Desk>)> {
     crate::collation::sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str())
 }
 
-/// How long before its start a booking must be made at least, wherever in the space that is shortest.
+/// The shortest minimum notice that applies anywhere in the space.
 fn least_notice_ms(whole: &WholeSpace) -> u64 {
-    let own = whole.zone_rules.values();
-    let own = own.filter_map(|rules| rules.minimum_notice_minutes);
-    let least = own.chain([whole.space.details.rules.minimum_notice_minutes]);
-    u64::from(least.min().unwrap_or(0)) * MINUTE_MS
+    let of_zones = whole.zone_rules.values().filter_map(|rules| rules.minimum_notice_minutes);
+    let least = of_zones.chain([whole.space.details.rules.minimum_notice_minutes]).min();
+    u64::from(least.unwrap_or(0)) * MINUTE_MS
 }
 
 fn next_with_slots(
@@ -289,21 +298,26 @@ struct DayContents {
     halls_outside_plan: BTreeSet<HallId>,
 }
 
-/// Returns a space with one zone's settings, on a date and over `nights` midnights, and the ends of all slots that a booking
-/// from that date can reach.
-fn with_nights(
-    space: &Space,
-    (date, nights): (LocalDate, u8),
-) -> Result<(Variant, Vec<Instant>), Failure> {
-    let schedule = Schedule::of(space)?;
-    let mut variant = variant(space, date, |_| true)?;
-    let later = schedule.slots_after(date);
-    let ends = variant.slots.iter().chain(&later);
-    let ends = ends.map(|slot| slot.interval.ends()).collect();
-    let last = date.plus_days(nights.into());
-    let is_wanted = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= last;
-    variant.slots.extend(later.into_iter().take_while(is_wanted));
-    Ok((variant, ends))
+/// The slots of one zone, on a date and in the nights that were asked for.
+struct ZoneDay {
+    zone: ZoneSlots,
+    /// The ends of all slots that a booking from the date can reach, in any night.
+    ends: Vec<Instant>,
+}
+
+impl ZoneDay {
+    /// `space` is the space as the zone sees it.
+    fn of(space: &Space, date: LocalDate, nights: u8) -> Result<Self, Failure> {
+        let schedule = Schedule::of(space)?;
+        let mut zone = ZoneSlots::of(space, date)?;
+        let later = schedule.slots_after(date);
+        let ends = zone.slots.iter().chain(&later).map(|slot| slot.interval.ends()).collect();
+
+        let last_date = date.plus_days(nights.into());
+        let is_wanted = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= last_date;
+        zone.slots.extend(later.into_iter().take_while(is_wanted));
+        Ok(Self { zone, ends })
+    }
 }
 
 fn slot_end(space: &Space, date: LocalDate, at: Instant) -> Option<SlotEnd> {
@@ -316,109 +330,159 @@ fn slot_end(space: &Space, date: LocalDate, at: Instant) -> Option<SlotEnd> {
     })
 }
 
-fn cells(
+/// Lays out a day's slots, and fills in the cell of every desk for each.
+fn contents(
     view: &ReadView<'_>,
     whole: &WholeSpace,
-    days: (LocalDate, u8),
+    (date, nights): (LocalDate, u8),
     moving: Option<BookingId>,
 ) -> Result<DayContents, Failure> {
     let space = &whole.space;
-    let as_space = with_nights(space, days)?;
-    let mut variants = BTreeMap::new();
+    let desks: Vec<Desk> = halls_by_floor(whole)
+        .into_iter()
+        .flat_map(|(_, desks)| sorted_by_name(desks, |desk| desk.label.as_str()))
+        .cloned()
+        .collect();
+
+    // A zone with rules of its own has its own slots.
+    let of_space = ZoneDay::of(space, date, nights)?;
+    let mut of_zones = BTreeMap::new();
     for (zone, rules) in &whole.zone_rules {
-        let space = space.clone().for_zone(Some(rules));
-        variants.insert(*zone, with_nights(&space, days)?);
+        of_zones.insert(*zone, ZoneDay::of(&space.clone().for_zone(Some(rules)), date, nights)?);
     }
-    let of_zone = |zone: Option<ZoneId>| {
-        let own = zone.and_then(|zone| variants.get(&zone));
-        own.unwrap_or(&as_space)
-    };
-    let halls = halls_by_name(whole).into_iter();
-    let desks = halls.flat_map(|(_, desks)| sorted_by_name(desks, |desk| desk.label.as_str()));
-    let desks: Vec<Desk> = desks.cloned().collect();
-    let used: BTreeSet<Option<ZoneId>> = desks.iter().map(|desk| desk.zone).collect();
-    let slots: BTreeSet<Slot> =
-        used.iter().flat_map(|zone| &of_zone(*zone).0.slots).copied().collect();
-    let slots: Vec<Slot> = slots.into_iter().collect();
-    let zones = used.iter().map(|zone| {
-        let (variant, ends) = of_zone(*zone);
-        let ends = ends.iter().filter_map(|at| slot_end(space, days.0, *at));
-        (*zone, &variant.slots, ends.collect())
+    let day_in =
+        |zone: Option<ZoneId>| zone.and_then(|zone| of_zones.get(&zone)).unwrap_or(&of_space);
+
+    // The day lists the slots of every zone that has a desk.
+    let used_zones: BTreeSet<Option<ZoneId>> = desks.iter().map(|desk| desk.zone).collect();
+    let distinct: BTreeSet<Slot> =
+        used_zones.iter().flat_map(|zone| &day_in(*zone).zone.slots).copied().collect();
+    let slots: Vec<Slot> = distinct.into_iter().collect();
+    let zone_grids = used_zones.iter().map(|zone| {
+        let day = day_in(*zone);
+        let ends = day.ends.iter().filter_map(|at| slot_end(space, date, *at));
+        (*zone, &day.zone.slots, ends.collect())
     });
-    let grids = Grids::of(whole, &slots, zones);
-    let opens = used.iter().filter_map(|zone| of_zone(*zone).0.bookable_from);
-    let opens = opens.min();
+    let grids = Grids::of(whole, &slots, zone_grids);
+    let opens = used_zones.iter().filter_map(|zone| day_in(*zone).zone.bookable_from).min();
+
     let Some(span) = span(&slots) else {
-        let none = desks.into_iter().map(|desk| (desk, Vec::new()));
         return Ok(DayContents {
             slots,
             grids,
-            desks: none.collect(),
+            desks: desks.into_iter().map(|desk| (desk, Vec::new())).collect(),
             opens,
             blocks: Vec::new(),
             halls_outside_plan: BTreeSet::new(),
         });
     };
+
+    // A booking that is being moved does not stand in its own way.
     let mut occupancy = Occupancy::of_space(view, space.id, span);
-    for row in occupancy.taken.values_mut() {
-        row.retain(|taken| Some(taken.booking) != moving);
+    for timetable in occupancy.taken.values_mut() {
+        timetable.retain(|taken| Some(taken.booking) != moving);
     }
-    let mine: BTreeSet<BookingId> = view
-        .caller
-        .iter()
-        .flat_map(|caller| query::stays(view.store, caller.user, span))
-        .map(|stay| stay.booking)
-        .collect();
-    let always_running = may_always_book_running(view, space.id, moving);
+
     let viewer = view.caller.map(|caller| caller.user);
+    let own_bookings: BTreeSet<BookingId> = match viewer {
+        Some(user) => {
+            query::stays(view.store, user, span).into_iter().map(|stay| stay.booking).collect()
+        }
+        None => BTreeSet::new(),
+    };
+    let always_running = may_always_book_running(view, space.id, moving);
+
     // Staff also book for others, whose plans differ.
     let member = view.caller.filter(|caller| !caller.manages(space.id));
     let plan = member.and_then(|member| {
-        query::plan_in_month(view.store, member.user, Month::of(days.0), view.format)
+        query::plan_in_month(view.store, member.user, Month::of(date), view.format)
     });
     let is_in_plan = |desk: &Desk| {
         plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk))
-            && !member.is_some_and(|it| is_kept_from(view.store, it.user, desk))
+            && !member.is_some_and(|member| is_kept_from(view.store, member.user, desk))
     };
-    let outside = desks.iter().filter(|desk| !is_in_plan(desk));
-    let halls_outside_plan = outside.map(|desk| desk.hall).collect();
-    let rows = desks.into_iter().map(|desk| {
-        let occupancy = occupancy.at(&desk);
-        let (variant, _) = of_zone(desk.zone);
-        let is_walk_in = |slot: &Slot| {
-            (always_running || variant.offers_running && !desk.has_own_approval())
-                && slot.interval.contains(view.now)
+    let halls_outside_plan =
+        desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.hall).collect();
+
+    let with_cells = |desk: Desk| {
+        let zone = &day_in(desk.zone).zone;
+        let row = DeskRow {
+            now: view.now,
+            viewer,
+            own_bookings: &own_bookings,
+            zone,
+            occupancy: occupancy.at(&desk),
+            books_running: always_running || (zone.offers_running && !desk.has_own_approval()),
+            is_offered: is_in_plan(&desk) && desk.active && space.details.open,
         };
-        let is_in_plan = is_in_plan(&desk);
-        let cell =
-            |slot: &Slot| match occupancy.obstacle(slot.interval, variant.buffer_minutes, viewer) {
-                _ if !variant.slots.contains(slot) => Cell::Closed,
-                Some(Obstacle::Booking(booking)) if mine.contains(&booking) => Cell::Mine(booking),
-                _ if slot.interval.starts() <= view.now && !is_walk_in(slot) => Cell::Over,
-                _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Closed,
-                _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms
-                    && !is_walk_in(slot) =>
-                {
-                    Cell::Over
-                }
-                _ if !desk.active || !space.details.open || !is_in_plan => Cell::Blocked,
-                Some(Obstacle::Block) => Cell::Blocked,
-                Some(Obstacle::Booking(_) | Obstacle::Buffer | Obstacle::Assignment) => Cell::Taken,
-                None => Cell::Free,
-            };
-        let row = slots.iter().map(cell).collect();
-        (desk, row)
-    });
-    let rows = rows.collect();
+        let cells = slots.iter().map(|slot| row.cell(slot)).collect();
+        (desk, cells)
+    };
+    let desks = desks.into_iter().map(with_cells).collect();
+
     let blocks = match view.caller {
-        Some(_) => reasons(view, space.id, span, &occupancy.blocked),
+        Some(_) => block_reasons(view, space.id, span, &occupancy.blocked),
         None => Vec::new(),
     };
-    Ok(DayContents { slots, grids, desks: rows, opens, blocks, halls_outside_plan })
+    Ok(DayContents { slots, grids, desks, opens, blocks, halls_outside_plan })
 }
 
-/// Why desks are blocked within a time. A block is of many desks, and is read once.
-fn reasons(
+/// Everything that decides the cells of one desk, for one viewer.
+struct DeskRow<'a> {
+    now: Instant,
+    viewer: Option<UserId>,
+    own_bookings: &'a BTreeSet<BookingId>,
+    zone: &'a ZoneSlots,
+    occupancy: DeskOccupancy<'a>,
+    /// Whether the viewer can book the running slot here.
+    books_running: bool,
+    /// Whether the desk is in service and in the viewer's plan, in a space that takes bookings.
+    is_offered: bool,
+}
+
+impl DeskRow<'_> {
+    /// Returns the state of a slot. Where several apply, the first in this order wins.
+    #[inline]
+    fn cell(&self, slot: &Slot) -> Cell {
+        // The day also lists the slots of other zones.
+        if !self.zone.slots.contains(slot) {
+            return Cell::Closed;
+        }
+
+        // The viewer's own booking shows as such, even when it is over.
+        let obstacle =
+            self.occupancy.obstacle(slot.interval, self.zone.buffer_minutes, self.viewer);
+        if let Some(Obstacle::Booking(booking)) = obstacle
+            && self.own_bookings.contains(&booking)
+        {
+            return Cell::Mine(booking);
+        }
+
+        let starts = slot.interval.starts();
+        let is_walk_in = || self.books_running && slot.interval.contains(self.now);
+        if starts <= self.now && !is_walk_in() {
+            return Cell::Over;
+        }
+        if self.zone.bookable_from.is_none_or(|from| from > self.now) {
+            return Cell::Closed;
+        }
+        if starts.ms_since(self.now) < self.zone.notice_ms && !is_walk_in() {
+            return Cell::Over;
+        }
+        if !self.is_offered {
+            return Cell::Blocked;
+        }
+
+        match obstacle {
+            Some(Obstacle::Block) => Cell::Blocked,
+            Some(Obstacle::Booking(_) | Obstacle::Buffer | Obstacle::Assignment) => Cell::Taken,
+            None => Cell::Free,
+        }
+    }
+}
+
+/// Returns why desks are blocked within a time. A block may cover many desks, and is read only once.
+fn block_reasons(
     view: &ReadView<'_>,
     space: SpaceId,
     within: Interval,
@@ -426,11 +490,13 @@ fn reasons(
 ) -> Vec<(DeskId, Interval, Reason)> {
     let mut known: BTreeMap<BlockId, Option<Reason>> = BTreeMap::new();
     let mut found = Vec::new();
+
     for (desk, blocks) in blocked {
-        for one in blocks.iter().filter(|one| one.interval.overlaps(within)) {
-            let read = || query::block(view.store, space, one.block)?.reason;
-            let reason = known.entry(one.block).or_insert_with(read);
-            found.extend(reason.clone().map(|reason| (*desk, one.interval, reason)));
+        for blocked in blocks.iter().filter(|blocked| blocked.interval.overlaps(within)) {
+            let read = || query::block(view.store, space, blocked.block)?.reason;
+            if let Some(reason) = known.entry(blocked.block).or_insert_with(read) {
+                found.push((*desk, blocked.interval, reason.clone()));
+            }
         }
     }
     found

@@ -29,11 +29,11 @@ use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, broadcast, watch};
 
 use crate::{
-    Consistency, Failure, Service, Viewer,
+    Consistency, Failure, Indexed, Service, Viewer,
     limits::{EVENT_BACKLOG_ITEMS, EVENT_PAGE_ITEMS, EVENT_RESUME_ENTRIES},
 };
 
-/// How often a feeder looks whether anyone still listens.
+/// How often a feeder checks whether anyone still listens.
 const FEEDER_IDLE_CHECK: Duration = Duration::from_secs(5);
 
 /// An item of an event stream.
@@ -63,7 +63,7 @@ pub struct SpaceUpdate {
 /// The feeders, and the bound on streams.
 #[derive(Debug)]
 pub struct Events {
-    places: Arc<Semaphore>,
+    stream_permits: Arc<Semaphore>,
     feeders: Mutex<BTreeMap<SpaceId, broadcast::Sender<Arc<SpaceUpdate>>>>,
     stopping: watch::Sender<bool>,
 }
@@ -75,22 +75,35 @@ pub struct Subscription {
     space: SpaceId,
     /// As of the last check.
     is_private: bool,
-    /// In whose local time the space lives.
+    /// The space's time zone.
     pub time_zone: TimeZoneName,
     live: broadcast::Receiver<Arc<SpaceUpdate>>,
     stopping: watch::Receiver<bool>,
+    /// The `Ready` or `Reset` with which the stream begins, until it is sent.
     first: Option<StreamItem>,
+    /// Changes that were read from the state and are not sent yet.
     backlog: VecDeque<Arc<SpaceUpdate>>,
-    behind: bool,
+    /// Whether the next changes must be read from the state, and not from the feeder.
+    is_behind: bool,
+    /// The log index up to which all changes are sent or in the backlog.
     seen: u64,
-    _place: OwnedSemaphorePermit,
+    _permit: OwnedSemaphorePermit,
+}
+
+/// A page of a space's changes.
+struct ChangePage {
+    changes: Vec<Arc<SpaceUpdate>>,
+    /// The log index up to which nothing is missing after this page.
+    upto: u64,
+    /// Whether another page may follow at once.
+    more: bool,
 }
 
 impl Events {
-    /// No feeder yet, and up to `streams` streams.
+    /// Allows up to `streams` streams at once.
     pub(crate) fn new(streams: usize) -> Self {
         Self {
-            places: Arc::new(Semaphore::new(streams)),
+            stream_permits: Arc::new(Semaphore::new(streams)),
             feeders: Mutex::default(),
             stopping: watch::Sender::new(false),
         }
@@ -107,6 +120,8 @@ impl Events {
         self.feeders.lock().len()
     }
 
+    /// Removes a space's feeder if nobody listens. Subscribing takes the same lock, so nobody
+    /// joins a feeder that is ending.
     fn retire_if_idle(&self, space: SpaceId) -> bool {
         let mut feeders = self.feeders.lock();
         let idle = feeders.get(&space).is_none_or(|sender| sender.receiver_count() == 0);
@@ -131,23 +146,30 @@ impl Service {
         after: Option<u64>,
         consistency: Consistency,
     ) -> Result<Subscription, Failure> {
-        let place =
-            Arc::clone(&self.events.places).try_acquire_owned().map_err(|_| Failure::Busy)?;
-        let seen = self.read(viewer, consistency, |view| {
-            let space = query::space_by_id_or_slug(view.store, space)?;
-            (!space.is_archived()).then(|| (space.id, space.is_private(), space.details.time_zone))
-        });
-        let seen = seen.await?;
-        let (space, is_private, time_zone) = seen.value.ok_or(Failure::NotFound("space"))?;
+        let permit = Arc::clone(&self.events.stream_permits)
+            .try_acquire_owned()
+            .map_err(|_| Failure::Busy)?;
+
+        let Indexed { value: found, index } = self
+            .read(viewer, consistency, |view| {
+                let space = query::space_by_id_or_slug(view.store, space)?;
+                (!space.is_archived())
+                    .then(|| (space.id, space.is_private(), space.details.time_zone))
+            })
+            .await?;
+        let (space, is_private, time_zone) = found.ok_or(Failure::NotFound("space"))?;
+
         let (first, from) = match after {
-            None => (StreamItem::Ready { index: seen.index }, seen.index),
-            Some(after) if after > seen.index || seen.index - after > EVENT_RESUME_ENTRIES => {
-                (StreamItem::Reset { index: seen.index }, seen.index)
+            None => (StreamItem::Ready { index }, index),
+            Some(after) if after > index || index - after > EVENT_RESUME_ENTRIES => {
+                (StreamItem::Reset { index }, index)
             }
             Some(after) => (StreamItem::Ready { index: after }, after),
         };
+
+        // A new stream counts as behind: it catches up from the state before it follows the feeder.
         Ok(Subscription {
-            live: self.feeder(space, seen.index),
+            live: self.subscribe(space, index),
             stopping: self.events.stopping.subscribe(),
             service: Arc::clone(self),
             viewer,
@@ -156,13 +178,14 @@ impl Service {
             time_zone,
             first: Some(first),
             backlog: VecDeque::new(),
-            behind: true,
+            is_behind: true,
             seen: from,
-            _place: place,
+            _permit: permit,
         })
     }
 
-    fn feeder(
+    /// Subscribes to a space's feeder. If there is none, one starts after the index `from`.
+    fn subscribe(
         self: &Arc<Self>,
         space: SpaceId,
         from: u64,
@@ -171,24 +194,22 @@ impl Service {
         if let Some(sender) = feeders.get(&space) {
             return sender.subscribe();
         }
+
         let (sender, receiver) = broadcast::channel(EVENT_BACKLOG_ITEMS);
         feeders.insert(space, sender.clone());
         tokio::spawn(feed(Arc::clone(self), space, from, sender));
         receiver
     }
 
-    /// A page of changes after an index, the index up to which everything has been seen then, and whether more may
-    /// follow at once.
-    fn changes_after(
-        &self,
-        space: SpaceId,
-        index: u64,
-    ) -> Result<(Vec<Arc<SpaceUpdate>>, u64, bool), Failure> {
-        let seen =
+    /// Reads a page of a space's changes after an index, from this node's state.
+    fn changes_after(&self, space: SpaceId, index: u64) -> Result<ChangePage, Failure> {
+        let read =
             self.read_local(|view| query::changes_of(view.store, space, index, EVENT_PAGE_ITEMS))?;
-        let query::SpaceEvents { events, upto, more } = seen.value;
-        let upto = if more { upto } else { seen.index.max(index) };
-        Ok((group(events), upto, more))
+        let query::SpaceEvents { events, upto, more } = read.value;
+
+        // The last page covers the whole state, also the entries that changed nothing in this space.
+        let upto = if more { upto } else { read.index.max(index) };
+        Ok(ChangePage { changes: group_by_index(events), upto, more })
     }
 }
 
@@ -201,29 +222,38 @@ impl Subscription {
         })
     }
 
-    /// The next item; `None` where the stream ends.
+    /// The next item; `None` if the stream has ended.
     #[crate::boxed]
     pub async fn next(&mut self) -> Option<StreamItem> {
         let item = self.receive().await?;
+
         // The change that hides a space comes before all that must stay hidden. In a private space, the session may end at any time.
         if let StreamItem::Change(change) = &item
             && (self.is_private || change.kinds.contains(&EventKind::SpaceChanged))
         {
             let id = self.space;
-            let seen = self.service.read(self.viewer, Consistency::LOCAL, |view| {
-                let is_revoked = view.caller.is_some_and(|caller| view.is_revoked(&caller));
-                query::space(view.store, id).filter(|_| !is_revoked)
-            });
-            let space = seen.await.ok()?.value.filter(|space| !space.is_archived())?;
+            let visible = self
+                .service
+                .read(self.viewer, Consistency::LOCAL, |view| {
+                    let is_revoked = view.caller.is_some_and(|caller| view.is_revoked(&caller));
+                    let space = query::space(view.store, id);
+                    if is_revoked { None } else { space }
+                })
+                .await
+                .ok()?;
+            let space = visible.value.filter(|space| !space.is_archived())?;
             self.is_private = space.is_private();
         }
+
         Some(item)
     }
 
+    /// The next item, before the viewer's right to see it is checked.
     async fn receive(&mut self) -> Option<StreamItem> {
         if let Some(first) = self.first.take() {
             return Some(first);
         }
+
         loop {
             if *self.stopping.borrow() {
                 return None;
@@ -231,10 +261,11 @@ impl Subscription {
             if let Some(change) = self.backlog.pop_front() {
                 return Some(StreamItem::Change(change));
             }
-            if self.behind {
-                let (changes, upto, more) =
+
+            if self.is_behind {
+                let ChangePage { changes, upto, more } =
                     self.service.changes_after(self.space, self.seen).ok()?;
-                self.behind = more;
+                self.is_behind = more;
                 self.seen = upto;
                 self.backlog.extend(changes);
                 if more {
@@ -243,6 +274,7 @@ impl Subscription {
                 }
                 continue;
             }
+
             let received = tokio::select! {
                 received = self.live.recv() => received,
                 _ = self.stopping.changed() => return None,
@@ -252,8 +284,9 @@ impl Subscription {
                     self.seen = change.index;
                     return Some(StreamItem::Change(change));
                 }
+                // It was read from the state already.
                 Ok(_) => {}
-                Err(broadcast::error::RecvError::Lagged(_)) => self.behind = true,
+                Err(broadcast::error::RecvError::Lagged(_)) => self.is_behind = true,
                 Err(broadcast::error::RecvError::Closed) => return None,
             }
         }
@@ -270,11 +303,12 @@ async fn feed(
     let mut applied = service.replica.applied();
     let mut stopping = service.events.stopping.subscribe();
     let mut seen = from;
+
     loop {
-        while let Ok((changes, upto, more)) = service.changes_after(space, seen) {
+        while let Ok(ChangePage { changes, upto, more }) = service.changes_after(space, seen) {
             seen = upto;
             for change in changes {
-                // An error means that nobody listens at this moment, which is looked at below.
+                // An error means that nobody listens at this moment, which is checked below.
                 let _ = sender.send(change);
             }
             if !more {
@@ -282,6 +316,7 @@ async fn feed(
             }
             tokio::task::yield_now().await;
         }
+
         if service.events.retire_if_idle(space) {
             return;
         }
@@ -291,10 +326,12 @@ async fn feed(
             () = tokio::time::sleep(FEEDER_IDLE_CHECK) => {}
         }
     }
+
     service.events.feeders.lock().remove(&space);
 }
 
-fn group(events: Vec<Event>) -> Vec<Arc<SpaceUpdate>> {
+/// Joins the events of each log entry into one change.
+fn group_by_index(events: Vec<Event>) -> Vec<Arc<SpaceUpdate>> {
     let mut changes: Vec<SpaceUpdate> = Vec::new();
     for event in events {
         match changes.last_mut() {

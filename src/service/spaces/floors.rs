@@ -35,7 +35,7 @@ pub struct Floor {
     pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
 }
 
-/// A space, and how much is in it.
+/// A space, with the numbers of its halls and desks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SpaceCounts {
     pub space: Space,
@@ -44,7 +44,7 @@ pub struct SpaceCounts {
 }
 
 impl Service {
-    /// Spaces with how much is in them, oldest first.
+    /// Lists spaces with the numbers of their halls and desks, oldest first.
     #[crate::boxed]
     pub async fn counted_spaces(
         &self,
@@ -80,33 +80,37 @@ impl Service {
         change: impl Fn(SpaceDetails) -> Result<SpaceDetails, Failure>,
     ) -> Result<Indexed<WholeSpace>, Failure> {
         let actor = admin.actor();
-        let whole_key = write.dedup(self, actor);
+        let request_key = write.dedup(self, actor);
+
         let mut attempt = 0_u8;
         let proposed = loop {
             let command = self.space_of(&Staff::from(*admin), name).await.and_then(|space| {
                 let command = Command::PutSpace {
                     space: Some(space.id),
-                    details: self.fit_for_zones(space.id, change(space.details)?)?,
+                    details: self.check_zones_fit(space.id, change(space.details)?)?,
                     expected_revision: Some(expected_revision.unwrap_or(space.schedule_revision)),
                 };
                 self.check_affected(admin, channel, space.id, &command)?;
                 Ok(command)
             });
+
+            // A key replays its first reply, even a refusal, so each attempt needs its own.
             let dedup = match attempt {
-                0 => whole_key,
-                _ => whole_key.for_step(&[b"space", &[attempt]]),
+                0 => request_key,
+                _ => request_key.for_step(&[b"space", &[attempt]]),
             };
             let proposed = match command {
                 Ok(command) => {
                     self.propose_as(&write.context, actor, dedup, write.fingerprint, command).await
                 }
                 // The space may have another name because of an earlier try, which need not have been the first.
-                Err(failure) if write.key.is_some() => {
-                    let given = self.stored_reply_or(dedup, write.fingerprint, failure).await;
-                    given.and_then(into_proposed)
-                }
+                Err(failure) if write.key.is_some() => self
+                    .stored_reply_or(dedup, write.fingerprint, failure)
+                    .await
+                    .and_then(into_proposed),
                 Err(failure) => Err(failure),
             };
+
             match proposed {
                 Err(Failure::Refused(refused))
                     if matches!(refused.refusal, Refusal::VersionMismatch { .. })
@@ -118,12 +122,16 @@ impl Service {
                 proposed => break proposed?,
             }
         };
+
         let id = outcome!(proposed, Space { id, .. } => id)?.value;
-        let changed = self.after(&proposed, |view| {
-            let space = query::space(view.store, id)?;
-            Some(whole(view.store, space))
-        });
-        let changed = changed.await?;
+        let changed = self
+            .after(&proposed, |view| {
+                let space = query::space(view.store, id)?;
+                Some(whole(view.store, space))
+            })
+            .await?;
+
+        // A new time zone or new hours may affect existing bookings.
         self.recount_bookings().await;
         self.review_bookings().await;
         Ok(changed)
@@ -137,10 +145,11 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+        self.read_as_admin_at(admin, consistency, |view| {
             query::space_by_id_or_slug(view.store, name).map(|space| whole(view.store, space))
-        });
-        indexed.await?.found_or(Failure::NotFound("space"))
+        })
+        .await?
+        .found_or(Failure::NotFound("space"))
     }
 
     /// A hall of a space with all that is in it, by id or name.
@@ -152,13 +161,14 @@ impl Service {
         space: &str,
         hall: &str,
     ) -> Result<Indexed<Floor>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+        self.read_as_admin_at(admin, consistency, |view| {
             let space =
                 query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
             let hall = hall_named(&query::halls(view.store, space.id), hall)?.clone();
             Ok::<_, Failure>(floor(view, hall))
-        });
-        indexed.await?.transpose()
+        })
+        .await?
+        .transpose()
     }
 
     /// Creates a hall in a space, or updates the hall with this id or name, with all its desks. Returns the resulting floor.
@@ -181,11 +191,13 @@ impl Service {
             let halls = query::halls(view.store, space.id);
             let old = hall.map(|name| hall_named(&halls, name)).transpose()?;
             let desks = old.map_or_else(Vec::new, |old| query::desks_of_hall(view.store, old));
-            fit_for_space(&draft, &space.details)?;
+
+            check_floor_fits(&draft, &space.details)?;
             let mut floor = draft.clone();
             resolve_floor(&mut floor, &halls, old, &desks)?;
             let rules = query::zone_rules_of_space(view.store, space.id);
             keep_left_out(&mut floor, &desks, &rules);
+
             let hall = old.map(|old| old.id);
             let command = Command::PutFloor {
                 space: space.id,
@@ -197,6 +209,8 @@ impl Service {
             };
             Ok((space.id, command))
         };
+
+        // If a name was added or changed since the read, the command is prepared again.
         let mut retries = 0;
         let proposed = loop {
             let prepared: Result<_, Failure> = self.read_as_admin(admin, prepare).await?.value;
@@ -211,10 +225,11 @@ impl Service {
                 proposed => break proposed?,
             }
         };
+
         let id = outcome!(proposed, Hall { id, .. } => id)?.value;
-        let saved =
-            self.after(&proposed, |view| query::hall(view.store, id).map(|hall| floor(view, hall)));
-        let saved = saved.await?;
+        let saved = self
+            .after(&proposed, |view| query::hall(view.store, id).map(|hall| floor(view, hall)))
+            .await?;
         self.review_bookings().await;
         Ok(saved)
     }
@@ -245,6 +260,7 @@ impl Service {
         if let Some(known) = self.read_local(|view| query::desk(view.store, desk))?.value {
             self.check_affected(admin, channel, known.space, &command)?;
         }
+
         let proposed = self.propose(admin.actor(), write, command).await?;
         let switched = self.after(&proposed, |view| query::desk(view.store, desk)).await?;
         self.review_bookings().await;
@@ -253,7 +269,7 @@ impl Service {
 
     /// Checks that the details still allow a booking in each zone, whose rules override some of the space's. A concurrent
     /// change of a zone's rules changes the revision that the proposal names.
-    fn fit_for_zones(
+    fn check_zones_fit(
         &self,
         space: SpaceId,
         details: SpaceDetails,
@@ -296,6 +312,7 @@ fn keep_left_out(floor: &mut FloorDraft, desks: &[Desk], rules: &BTreeMap<ZoneId
     }
 }
 
+/// Returns the one hall that an id or a name means.
 pub(crate) fn hall_named<'a>(halls: &'a [Hall], name: &str) -> Result<&'a Hall, Failure> {
     match halls_named(halls, name)[..] {
         [] => Err(Failure::NotFound("hall")),
@@ -314,7 +331,7 @@ fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
 }
 
 /// Refuses a floor with a zone in which nobody could book, by its own rules together with the space's.
-fn fit_for_space(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
+fn check_floor_fits(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
     for (number, zone) in floor.hall.zones.iter().enumerate() {
         if let Err(invalid) = zone.rules.limits(space.rules).validate() {
             let pointer = format!("/zones/{number}/rules/{}", invalid.field());

@@ -31,6 +31,7 @@ pub struct Grids {
     offered: Vec<Slot>,
 }
 
+/// The slots of all zones that have one slot length.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct SharedGrid {
     slots: BTreeSet<Slot>,
@@ -46,23 +47,29 @@ impl Grids {
         all: &[Slot],
         zones: impl Iterator<Item = (Option<ZoneId>, &'a BTreeSet<Slot>, Vec<SlotEnd>)>,
     ) -> Self {
-        let own = whole.zone_rules.iter();
-        let own = own.filter_map(|(zone, rules)| Some((*zone, rules.own_slot_minutes()?)));
-        let usual = whole.space.details.rules;
-        let longest = whole.zone_rules.iter();
-        let longest = longest.map(|(zone, rules)| (Some(*zone), rules.limits(usual).longest_slots));
+        let space_rules = whole.space.details.rules;
+        let zone_minutes = whole
+            .zone_rules
+            .iter()
+            .filter_map(|(zone, rules)| Some((*zone, rules.own_slot_minutes()?)));
+        let zone_longest = whole
+            .zone_rules
+            .iter()
+            .map(|(zone, rules)| (Some(*zone), rules.limits(space_rules).longest_slots));
         let mut grids = Self {
-            longest_slots: longest.chain([(None, usual.longest_slots)]).collect(),
+            longest_slots: zone_longest.chain([(None, space_rules.longest_slots)]).collect(),
             space_minutes: whole.space.details.slot_minutes,
-            zone_minutes: own.collect(),
+            zone_minutes: zone_minutes.collect(),
             ..Self::default()
         };
+
         for (zone, slots, ends) in zones {
             let minutes = grids.slot_minutes(zone);
             let grid = grids.by_minutes.entry(minutes).or_default();
             grid.slots.extend(slots);
             grid.ends.extend(ends.into_iter().map(|end| (end.at, end)));
         }
+
         for grid in grids.by_minutes.values_mut() {
             let columns = (0..all.len()).filter(|at| grid.slots.contains(&all[*at]));
             grid.columns = columns.collect();
@@ -114,17 +121,23 @@ impl Day {
 
     /// Narrows [`Self::first_slots`] and [`Self::ends`] to the slot lengths of some desks. If there are none, nothing changes.
     pub fn offer_times_of(&mut self, is_wanted: impl Fn(&Desk) -> bool) {
-        let desks = self.desks.iter().filter(|(desk, _)| is_wanted(desk));
-        let lengths = desks.map(|(desk, _)| self.grids.slot_minutes(desk.zone));
-        let lengths: BTreeSet<u16> = lengths.collect();
+        let lengths: BTreeSet<u16> = self
+            .desks
+            .iter()
+            .filter(|(desk, _)| is_wanted(desk))
+            .map(|(desk, _)| self.grids.slot_minutes(desk.zone))
+            .collect();
         if lengths.is_empty() {
             return;
         }
-        let (mut slots, mut ends) = (BTreeSet::<Slot>::new(), BTreeMap::<_, SlotEnd>::new());
-        for grid in lengths.iter().map(|it| &self.grids.by_minutes[it]) {
+
+        let mut slots = BTreeSet::<Slot>::new();
+        let mut ends = BTreeMap::<Instant, SlotEnd>::new();
+        for grid in lengths.iter().map(|minutes| &self.grids.by_minutes[minutes]) {
             slots.extend(&grid.slots);
             ends.extend(&grid.ends);
         }
+
         self.grids.offered = slots.into_iter().collect();
         self.ends = ends.into_values().collect();
     }

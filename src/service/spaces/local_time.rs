@@ -30,7 +30,7 @@ pub fn instant_at(date: LocalDate, time: &str, zone: &TimeZoneName) -> Option<In
 }
 
 impl LocalTime {
-    /// The local time of an instant. The hours that a zone has before 1970 show as its first day.
+    /// The local time of an instant. A local date before 1970 becomes 1 January 1970.
     #[must_use]
     pub fn of(at: Instant, zone: &TimeZoneName) -> Self {
         Self::in_zone(at, &look_up(zone))
@@ -41,10 +41,12 @@ impl LocalTime {
         let stamp = Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX);
         let offset = zone.to_offset(stamp);
         let local = offset.to_datetime(stamp);
+
         let [month, day, hour, minute] =
             [local.month(), local.day(), local.hour(), local.minute()].map(i8::unsigned_abs);
-        let date = LocalDate::new(local.year().unsigned_abs(), month, day);
-        let date = date.or_else(|_| LocalDate::new(1970, 1, 1));
+        let date = LocalDate::new(local.year().unsigned_abs(), month, day)
+            .or_else(|_| LocalDate::new(1970, 1, 1));
+
         Self {
             date: date.expect("the calendar has a first day"),
             minute: u16::from(hour) * 60 + u16::from(minute),
@@ -90,6 +92,7 @@ impl IntervalFormat<'_> {
         let zone = look_up(zone);
         let from = LocalTime::in_zone(interval.starts(), &zone);
         let to = LocalTime::end_in_zone(interval.ends(), &zone);
+
         let [starts, ends] = [from, to].map(|at| {
             let time = (self.time)(at.minute);
             if from.offset == to.offset && !from.is_repeated && !to.is_repeated {
@@ -98,10 +101,12 @@ impl IntervalFormat<'_> {
                 format!("{time}\u{a0}({})", at.offset)
             }
         });
+
         if from.date != to.date {
             let first = self.first_date.unwrap_or(self.date)(from.date);
             return format!("{first}, {starts} – {}, {ends}", (self.date)(to.date));
         }
+
         let times = [&starts, self.dash, &ends].concat();
         match self.first_date {
             Some(date) => format!("{}, {times}", date(from.date)),

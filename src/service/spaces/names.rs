@@ -27,8 +27,12 @@ impl Service {
     }
 }
 
+/// Whether a command was refused because the names that its proposer saw have changed.
 pub(super) fn have_names_changed(failure: &Failure) -> bool {
-    matches!(failure, Failure::Refused(it) if matches!(it.refusal, Refusal::StaleSchedule { .. }))
+    matches!(
+        failure,
+        Failure::Refused(refused) if matches!(refused.refusal, Refusal::StaleSchedule { .. })
+    )
 }
 
 /// The halls that an id or a name means.
@@ -39,7 +43,7 @@ pub(crate) fn halls_named<'a>(
     let id = wanted.parse::<HallId>().ok();
     match halls.clone().into_iter().find(|hall| Some(hall.id) == id) {
         Some(hall) => vec![hall],
-        None => text::named(wanted, halls.into_iter().map(|it| (it.name.as_str(), it))),
+        None => text::named(wanted, halls.into_iter().map(|hall| (hall.name.as_str(), hall))),
     }
 }
 
@@ -53,6 +57,7 @@ pub(crate) fn zones_named<'a>(
     if let Some(zone) = zones.iter().find(|zone| Some(zone.id) == id) {
         return vec![zone.id];
     }
+
     let words = |zone: &&'a Zone| [(zone.name.as_str(), zone.id), (zone.kind.as_str(), zone.id)];
     text::named(wanted, zones.iter().flat_map(words))
 }
@@ -70,22 +75,28 @@ pub(super) fn resolve_halls(
     Names::new(stored.iter().map(|(hall, _)| &hall.name))
         .resolve(halls.iter_mut().map(|hall| &mut hall.name))
         .map_err(|(at, error)| invalid(error, &format!("/halls/{at}/name")))?;
+
     for (number, plan) in halls.iter_mut().enumerate() {
         let found = stored.iter().find(|(hall, _)| hall.name == plan.name);
-        let typed: Vec<_> = plan.zones.iter().map(|zone| zone.name.clone()).collect();
+        let typed_zones: Vec<_> = plan.zones.iter().map(|zone| zone.name.clone()).collect();
         let zones = found.into_iter().flat_map(|(hall, _)| &hall.zones);
         Names::new(zones.map(|zone| &zone.name))
             .resolve(plan.zones.iter_mut().map(|zone| &mut zone.name))
             .map_err(|(at, error)| invalid(error, &format!("/halls/{number}/zones/{at}/name")))?;
+
+        // Desks name their zones as typed, so they must follow the new spelling.
         for zone in plan.desks.iter_mut().filter_map(|desk| desk.zone.as_mut()) {
-            if let Some(at) = typed.iter().position(|name| name == zone) {
+            if let Some(at) = typed_zones.iter().position(|name| name == zone) {
                 *zone = plan.zones[at].name.clone();
             }
         }
+
         let desks = found.into_iter().flat_map(|(_, desks)| desks);
         Names::new(desks.clone().map(|desk| &desk.label))
             .resolve(plan.desks.iter_mut().map(|desk| &mut desk.label))
             .map_err(|(at, error)| invalid(error, &format!("/halls/{number}/desks/{at}/label")))?;
+
+        // Amenities take the spelling that the hall's other desks have.
         let is_left_out = |old: &&Desk| plan.desks.iter().all(|desk| desk.label != old.label);
         let left_out: Vec<&Desk> = desks.filter(is_left_out).collect();
         text::unify_amenities(
@@ -104,45 +115,67 @@ pub(super) fn resolve_floor(
     old: Option<&Hall>,
     old_desks: &[Desk],
 ) -> Result<(), Failure> {
+    resolve_hall_name(floor, halls, old)?;
+    resolve_zone_names(floor, old)?;
+    resolve_desk_names(floor, old_desks)
+}
+
+fn resolve_hall_name(
+    floor: &mut FloorDraft,
+    halls: &[Hall],
+    old: Option<&Hall>,
+) -> Result<(), Failure> {
     let name = &mut floor.hall.name;
-    if old.is_none_or(|old| old.name != *name) {
-        let others = halls.iter().filter(|it| Some(it.id) != old.map(|old| old.id));
-        let mut others = Names::new(others.map(|hall| &hall.name));
-        match others.equal_to(name).first() {
-            Some(taken) => *name = taken.clone(),
-            None => others.add(name).map_err(|error| invalid(error, "/name"))?,
-        }
+    if old.is_some_and(|old| old.name == *name) {
+        return Ok(());
     }
 
+    let others = halls.iter().filter(|hall| Some(hall.id) != old.map(|old| old.id));
+    let mut other_names = Names::new(others.map(|hall| &hall.name));
+    match other_names.equal_to(name).first() {
+        Some(taken) => *name = taken.clone(),
+        None => other_names.add(name).map_err(|error| invalid(error, "/name"))?,
+    }
+    Ok(())
+}
+
+fn resolve_zone_names(floor: &mut FloorDraft, old: Option<&Hall>) -> Result<(), Failure> {
     let old_zones = old.map_or(&[][..], |old| &old.zones);
     let zones = floor.hall.zones.iter_mut().enumerate();
     let (same, new): (Vec<_>, Vec<_>) = zones.partition(|(_, zone)| {
         let is_same = |old: &Zone| Some(old.id) == zone.id && old.name == zone.name;
         old_zones.iter().any(is_same)
     });
+
     let mut names = Names::new(same.iter().map(|(_, zone)| &zone.name));
     for (at, zone) in new {
-        let added = names.add(&mut zone.name);
-        added.map_err(|error| invalid(error, &format!("/zones/{at}/name")))?;
+        names.add(&mut zone.name).map_err(|error| invalid(error, &format!("/zones/{at}/name")))?;
     }
+    Ok(())
+}
 
+/// Prepares the labels and the amenities of a floor's desks.
+fn resolve_desk_names(floor: &mut FloorDraft, old_desks: &[Desk]) -> Result<(), Failure> {
     let is_left_out = |old: &&Desk| floor.desks.iter().all(|desk| desk.id != Some(old.id));
     let left_out: Vec<&Desk> = old_desks.iter().filter(is_left_out).collect();
     text::unify_amenities(
         left_out.iter().flat_map(|desk| &desk.features),
         floor.desks.iter_mut().map(|desk| &mut desk.features),
     );
-    let left_out = Names::new(left_out.iter().map(|it| &it.label));
+
+    let left_out_labels = Names::new(left_out.iter().map(|desk| &desk.label));
     let desks = floor.desks.iter_mut().enumerate();
     let (same, new): (Vec<_>, Vec<_>) = desks.partition(|(_, desk)| {
         let is_same = |old: &Desk| Some(old.id) == desk.id && old.label == desk.label;
         old_desks.iter().any(is_same)
     });
+
     let mut labels = Names::new(same.iter().map(|(_, desk)| &desk.label));
     for (at, desk) in new {
-        let added = labels.add(&mut desk.label);
-        added.map_err(|error| invalid(error, &format!("/desks/{at}/label")))?;
-        if let Some(taken) = left_out.equal_to(&desk.label).first() {
+        labels
+            .add(&mut desk.label)
+            .map_err(|error| invalid(error, &format!("/desks/{at}/label")))?;
+        if let Some(taken) = left_out_labels.equal_to(&desk.label).first() {
             desk.label = taken.clone();
         }
     }

@@ -1,4 +1,6 @@
-//! Whether a desk is free, and until when. Plans, lists, Home, the front desk, displays and the public's page all ask here.
+//! Whether a desk is free, and until when. Floor plans, lists, Home, the front desk, displays and the page for the public all ask here.
+//!
+//! [`Occupancy`] reads the bookings and blocks of many desks at once, and [`DeskOccupancy`] answers for one of them.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +22,7 @@ pub(crate) struct Occupancy {
     now: Instant,
 }
 
-/// Those of one desk.
+/// The bookings and blocks of one desk.
 #[derive(Clone, Copy)]
 pub(crate) struct DeskOccupancy<'a> {
     desk: &'a Desk,
@@ -42,7 +44,7 @@ pub(crate) enum Obstacle {
 }
 
 impl Occupancy {
-    /// For bookings that the caller has read.
+    /// Adds a space's blocks to bookings that the caller has read.
     pub(crate) fn with(
         view: &ReadView<'_>,
         space: SpaceId,
@@ -67,7 +69,7 @@ impl Occupancy {
         mut blocked: BTreeMap<DeskId, Vec<Blocked>>,
     ) -> Self {
         for timetable in blocked.values_mut() {
-            timetable.retain(|it| it.is_in_force(view.now, view.format));
+            timetable.retain(|block| block.is_in_force(view.now, view.format));
         }
         Self { taken, blocked, now: view.now }
     }
@@ -79,6 +81,21 @@ impl Occupancy {
             blocks: self.blocked.get(&desk.id).map_or(&[], Vec::as_slice),
             now: self.now,
         }
+    }
+}
+
+/// Widens an interval by the longest buffer, so that a read finds every booking whose buffer may
+/// reach into it.
+/// Reads the bookings of some desks within a time, as one range of ids. Other desks in that range may be included.
+pub(super) fn taken_at(
+    view: &ReadView<'_>,
+    space: SpaceId,
+    desks: impl Iterator<Item = DeskId> + Clone,
+    within: Interval,
+) -> BTreeMap<DeskId, Vec<Taken>> {
+    match desks.clone().min().zip(desks.max()) {
+        Some((first, last)) => query::occupied_among(view.store, space, &(first..=last), within),
+        None => BTreeMap::new(),
     }
 }
 
@@ -94,41 +111,49 @@ impl DeskOccupancy<'_> {
         buffer_minutes: u16,
         user: Option<UserId>,
     ) -> Option<Obstacle> {
-        if self.blocks.iter().any(|it| it.interval.overlaps(time)) {
+        if self.blocks.iter().any(|block| block.interval.overlaps(time)) {
             return Some(Obstacle::Block);
         }
+
+        // Bookings are in order and never overlap, so a binary search finds the first that can be
+        // in the way.
         let in_the_way = |buffer_minutes| {
             let around = time.widened(u64::from(buffer_minutes) * MINUTE_MS);
             let is_over = |taken: &Taken| taken.interval.ends() <= around.starts();
             let next = self.bookings.get(self.bookings.partition_point(is_over));
             next.filter(|taken| taken.hinders(time, buffer_minutes))
         };
+
         if let Some(taken) = in_the_way(0) {
             Some(Obstacle::Booking(taken.booking))
         } else if buffer_minutes > 0 && in_the_way(buffer_minutes).is_some() {
             Some(Obstacle::Buffer)
         } else {
-            (self.desk.is_reserved_from(self.now, user, time)).then_some(Obstacle::Assignment)
+            self.desk.is_reserved_from(self.now, user, time).then_some(Obstacle::Assignment)
         }
     }
 
-    /// The same for a moment, without buffers.
+    /// As [`Self::obstacle`], for a moment and a person without an account, without buffers.
     pub(crate) fn obstacle_at(&self, at: Instant) -> Option<Obstacle> {
         self.obstacle(Interval::new(at, at.plus_ms(1)).ok()?, 0, None)
     }
 
     /// The end of the bookings that follow each other without a break from now on.
     pub(crate) fn taken_until(&self) -> Option<Instant> {
-        let times = self.bookings.iter().map(|it| it.interval);
-        let end = times.fold(self.now, |end, it| if it.contains(end) { it.ends() } else { end });
+        let mut end = self.now;
+        for taken in self.bookings {
+            if taken.interval.contains(end) {
+                end = taken.interval.ends();
+            }
+        }
         (end > self.now).then_some(end)
     }
 
     /// When the next booking or block begins, or the desk goes back to its owner.
     pub(crate) fn free_until(&self) -> Option<Instant> {
-        let bookings = self.bookings.iter().map(|it| it.interval.starts());
-        let blocks = self.blocks.iter().map(|it| it.interval.starts());
-        let releases = self.desk.releases().iter().map(|it| it.ends());
+        let bookings = self.bookings.iter().map(|taken| taken.interval.starts());
+        let blocks = self.blocks.iter().map(|block| block.interval.starts());
+        let releases = self.desk.releases().iter().map(|release| release.ends());
         bookings.chain(blocks).chain(releases).filter(|at| *at > self.now).min()
     }
 }

@@ -46,17 +46,20 @@ impl Service {
         date: Option<LocalDate>,
         from: Option<DeskId>,
     ) -> Result<Indexed<People>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
-            let whole =
-                query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
-            let whole = whole.ok_or(Failure::NotFound("space"))?;
+        self.read(Some(caller), consistency, |view| {
+            let whole = query::space_id(view.store, space)
+                .and_then(|id| self.whole_space(view, id))
+                .ok_or(Failure::NotFound("space"))?;
             if view.is_stranger {
                 return Err(Failure::Unverified);
             }
+
             let schedule = Schedule::of(&whole.space)?;
             let date =
                 date.or_else(|| schedule.date_of(view.now)).ok_or(Failure::NotFound("day"))?;
             let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
+
+            // The layout has no archived desks, so the people at those are left out.
             let places: BTreeMap<DeskId, (&Desk, &Name)> = whole
                 .halls
                 .iter()
@@ -67,17 +70,19 @@ impl Service {
             let page = query::people(view.store, whole.space.id, day, from, |desk| {
                 places.contains_key(&desk)
             });
+
             let items = page.items.into_iter().map(|presence| {
                 let (desk, hall) = places[&presence.desk];
                 Colleague { presence, desk: desk.clone(), hall: hall.clone() }
             });
             let page = Page { items: items.collect(), next: page.next };
             Ok(People { space: whole.space.clone(), date, page })
-        });
-        indexed.await?.transpose()
+        })
+        .await?
+        .transpose()
     }
 
-    /// The name of whoever has a desk within a time, if they have agreed to be shown. From this node's state.
+    /// The name of the person who has a desk within a time, if they have agreed to be shown. From this node's state.
     #[crate::boxed]
     pub async fn shown_at(
         &self,
@@ -85,12 +90,19 @@ impl Service {
         desk: DeskId,
         within: Interval,
     ) -> Result<Option<String>, Failure> {
-        let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
-            let space = query::desk(view.store, desk).filter(|_| !view.is_stranger)?.space;
-            let people = query::people(view.store, space, within, Some(desk), |it| it == desk);
-            Some(people.items.first()?.name.to_string())
-        });
-        Ok(indexed.await?.value)
+        let indexed = self
+            .read(Some(caller), Consistency::LOCAL, |view| {
+                let space = query::desk(view.store, desk)?.space;
+                if view.is_stranger {
+                    return None;
+                }
+
+                let people =
+                    query::people(view.store, space, within, Some(desk), |other| other == desk);
+                Some(people.items.first()?.name.to_string())
+            })
+            .await?;
+        Ok(indexed.value)
     }
 
     /// Adds to a day who is in one of its halls within a time: the first page, from this node's state.
@@ -102,17 +114,25 @@ impl Service {
         hall: HallId,
         within: Interval,
     ) -> Result<(), Failure> {
-        let desks = day.desks.iter().filter(|(desk, _)| desk.hall == hall);
-        let desks: BTreeSet<DeskId> = desks.map(|(desk, _)| desk.id).collect();
-        let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
-            if view.is_stranger {
-                return Vec::new();
-            }
-            let first = desks.first().copied();
-            let is_wanted = |desk| desks.contains(&desk);
-            query::people(view.store, day.space.id, within, first, is_wanted).items
-        });
-        day.people = indexed.await?.value;
+        let desks: BTreeSet<DeskId> = day
+            .desks
+            .iter()
+            .filter(|(desk, _)| desk.hall == hall)
+            .map(|(desk, _)| desk.id)
+            .collect();
+
+        let indexed = self
+            .read(Some(caller), Consistency::LOCAL, |view| {
+                if view.is_stranger {
+                    return Vec::new();
+                }
+                let first = desks.first().copied();
+                let is_wanted = |desk| desks.contains(&desk);
+                query::people(view.store, day.space.id, within, first, is_wanted).items
+            })
+            .await?;
+
+        day.people = indexed.value;
         Ok(())
     }
 }

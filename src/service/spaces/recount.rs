@@ -14,7 +14,7 @@ use crate::{ReadView, Service};
 
 /// How many bookings, of any space, one step examines.
 const STEP_RECORDS: usize = 1_000;
-/// How many recounts are tried, of which this node may not know the time zone.
+/// How many due recounts are tried for one step. This node may not know the time zone of the first.
 const RECOUNTS_TRIED: usize = 8;
 
 impl Service {
@@ -30,27 +30,38 @@ impl Service {
     }
 }
 
+/// Examines the next bookings, and returns the local starts that the space's time zone changes.
 fn next_step(view: &ReadView<'_>, from: RecountProgress) -> Option<RecountStep> {
     let space = query::space(view.store, from.space)?;
     let schedule = Schedule::of(&space).ok()?;
     let bookings = query::bookings_oldest(view.store, from.done, STEP_RECORDS);
-    let last = bookings.last().filter(|_| bookings.len() == STEP_RECORDS);
-    let mut reached = last.map(|booking| booking.id);
+
+    // After a page that is not full, the recount is finished, which `None` stands for.
+    let is_full_page = bookings.len() == STEP_RECORDS;
+    let mut reached = if is_full_page { bookings.last().map(|booking| booking.id) } else { None };
+
     let mut starts = Vec::new();
     let mut previous = None;
     for booking in &bookings {
-        let places = booking.as_approved().into_iter().chain([booking.clone()]);
-        let places = places.filter(|it| it.space == space.id && !keeps_date(it, view.judged()));
+        // A booking whose change waits also has its approved time.
+        let places = booking
+            .as_approved()
+            .into_iter()
+            .chain([booking.clone()])
+            .filter(|place| place.space == space.id && !keeps_date(place, view.judged()));
         let new = Vec::from_iter(places.filter_map(|place| {
             let at = place.interval.starts();
             let local =
                 schedule.with_clock_change(view.format, place.interval, schedule.clock(at)?);
             (local != place.local).then_some((place.id, at, local))
         }));
+
+        // A booking's starts stay together in one step, so stop before one that does not fit.
         if starts.len() + new.len() > MAX_STEP_BOOKINGS {
             reached = previous;
             break;
         }
+
         starts.extend(new);
         previous = Some(booking.id);
         if starts.len() == MAX_STEP_BOOKINGS {
@@ -58,5 +69,6 @@ fn next_step(view: &ReadView<'_>, from: RecountProgress) -> Option<RecountStep> 
             break;
         }
     }
+
     Some(RecountStep { from, reached, starts })
 }

@@ -43,7 +43,7 @@ pub struct RemovalOptions {
 /// The result of a removal.
 #[derive(Debug, Clone, Copy)]
 pub struct Removed {
-    /// Otherwise it is archived.
+    /// Whether it was deleted, and not archived.
     pub is_deleted: bool,
     pub bookings_cancelled: u32,
 }
@@ -88,15 +88,20 @@ impl Service {
         options: &RemovalOptions,
     ) -> Result<Indexed<Removed>, Failure> {
         let actor = admin.actor();
-        let key = write.dedup(self, admin.actor());
+        let request_key = write.dedup(self, actor);
         let target = self
             .locate(admin, Consistency::Linearizable, name)
             .await
             .map(|found| found.value.target());
+
         let mut progress = RemovalProgress::default();
         let mut cancelled = 0;
         for step in 0..STEPS_MAX {
-            let key = if step == 0 { key } else { key.for_step(&[b"remove", &step.to_be_bytes()]) };
+            let key = if step == 0 {
+                request_key
+            } else {
+                request_key.for_step(&[b"remove", &step.to_be_bytes()])
+            };
             let proposed = match target.clone() {
                 Ok(target) => {
                     let removal = Removal {
@@ -116,7 +121,12 @@ impl Service {
             };
             let proposed =
                 proposed.map_err(|failure| if step == 0 { failure } else { failure.after() })?;
-            let (state, bookings_cancelled) = outcome!(proposed, Removed { state, bookings_cancelled } => (state, bookings_cancelled))?.value;
+
+            let (state, bookings_cancelled) = outcome!(
+                proposed,
+                Removed { state, bookings_cancelled } => (state, bookings_cancelled)
+            )?
+            .value;
             cancelled += bookings_cancelled;
             let RemovalState::Unfinished(next) = state else {
                 let value = Removed {
@@ -127,6 +137,7 @@ impl Service {
             };
             progress = next;
         }
+
         Err(Failure::Busy.after())
     }
 
@@ -144,8 +155,7 @@ impl Service {
         let found = self.locate(admin, Consistency::Linearizable, name).await;
         let command =
             found.map(|found| Command::Restore { since: Since, target: found.value.target() });
-        let proposed = self.propose_or_replay(admin.actor(), write, command);
-        Ok(proposed.await?.index)
+        Ok(self.propose_or_replay(admin.actor(), write, command).await?.index)
     }
 
     /// The space, hall or desk with this name, archived or not.
@@ -156,8 +166,7 @@ impl Service {
         consistency: Consistency,
         name: TargetName<'async_recursion>,
     ) -> Result<Indexed<Located>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| locate(view, name));
-        indexed.await?.transpose()
+        self.read_as_admin_at(admin, consistency, |view| locate(view, name)).await?.transpose()
     }
 
     /// The archived halls and desks of a space, named by id or slug.
@@ -168,8 +177,9 @@ impl Service {
         consistency: Consistency,
         space: &str,
     ) -> Result<Indexed<ArchivedParts>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+        self.read_as_admin_at(admin, consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, space)?;
+
             let mut parts = ArchivedParts::default();
             for (hall, desks) in whole_with_archived(view.store, space).sorted_by_name().halls {
                 if hall.is_archived() {
@@ -179,14 +189,16 @@ impl Service {
                 }
             }
             Some(parts)
-        });
-        indexed.await?.found_or(Failure::NotFound("space"))
+        })
+        .await?
+        .found_or(Failure::NotFound("space"))
     }
 }
 
 fn locate(view: &ReadView<'_>, name: TargetName<'_>) -> Result<Located, Failure> {
     let named =
         |name| query::space_by_id_or_slug(view.store, name).ok_or(Failure::NotFound("space"));
+
     let (space, hall, desk) = match name {
         TargetName::Space(space) => (named(space)?, None, None),
         TargetName::Hall(space, hall) => {

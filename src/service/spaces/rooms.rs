@@ -1,11 +1,10 @@
 //! One room: reading it with its rules and its photo, and changing them.
 
 use bytes::Bytes;
-use mesto_booking::format::Added;
 use mesto_booking::{
     Command,
     branding::image::ImageOwner,
-    format::Since,
+    format::{Added, Since},
     ids::DeskId,
     query,
     spaces::{
@@ -31,6 +30,7 @@ pub struct ShownRoom {
 }
 
 impl Service {
+    /// A room that is not archived, with its hall and its rules.
     #[crate::boxed]
     pub async fn room(
         &self,
@@ -38,22 +38,24 @@ impl Service {
         consistency: Consistency,
         id: DeskId,
     ) -> Result<Indexed<ShownRoom>, Failure> {
-        let read = self.read(viewer, consistency, |view| {
+        self.read(viewer, consistency, |view| {
             let desk = room_in_use(view, id)?;
-            let mut plain = desk.clone();
-            plain.room = Added(None);
+            let mut without_own_rules = desk.clone();
+            without_own_rules.room = Added(None);
+
             Some(ShownRoom {
                 hall: query::hall(view.store, desk.hall)?,
                 space: Space::clone(&*query::space_at_desk(view.store, &desk)?),
-                inherited: query::space_at_desk(view.store, &plain)?.details.rules,
+                inherited: query::space_at_desk(view.store, &without_own_rules)?.details.rules,
                 is_open_to_requests: query::is_open_to_requests(view.store, &desk),
                 desk,
             })
-        });
-        read.await?.found_or(Failure::NotFound("desk"))
+        })
+        .await?
+        .found_or(Failure::NotFound("desk"))
     }
 
-    /// For those who can see the room, and for everybody if the public can ask for it.
+    /// A room's photo, for those who can see the room, and for everybody if the public can ask for it.
     #[crate::boxed]
     pub async fn room_photo(
         &self,
@@ -61,22 +63,27 @@ impl Service {
         consistency: Consistency,
         id: DeskId,
     ) -> Result<Indexed<Image>, Failure> {
-        let is_public = |view: &ReadView<'_>| {
-            room_in_use(view, id).is_some_and(|it| query::is_open_to_requests(view.store, &it))
-        };
-        let is_public = self.read(Viewer::System, consistency, is_public).await?.value;
-        let read = self.read(
-            if is_public { Viewer::System } else { viewer },
-            Consistency::LOCAL,
-            |view| self.image_in(view, room_in_use(view, id)?.room()?.photo?),
-        );
-        read.await?.found_or(Failure::NotFound("image"))
+        let is_public = self
+            .read(Viewer::System, consistency, |view| {
+                room_in_use(view, id)
+                    .is_some_and(|room| query::is_open_to_requests(view.store, &room))
+            })
+            .await?
+            .value;
+
+        // The first read has established the consistency.
+        let reader = if is_public { Viewer::System } else { viewer };
+        self.read(reader, Consistency::LOCAL, |view| {
+            self.image_in(view, room_in_use(view, id)?.room()?.photo?)
+        })
+        .await?
+        .found_or(Failure::NotFound("image"))
     }
 
     /// Changes a room. `photo` is an uploaded file, which replaces its photo.
     ///
     /// # Errors
-    /// Fails if there is no such room, and at the field `/image` if the file is no image that can be used.
+    /// Fails if there is no such room, and at the field `/image` if the file is not a usable image.
     #[crate::boxed]
     pub async fn change_room(
         &self,
@@ -92,14 +99,16 @@ impl Service {
             change.photo = Some(Some(converted.info.id));
             image = Some(converted);
         }
+
         let command = Command::ChangeRoom { since: Since, desk, change };
         let proposed = self.propose_with_image(admin, write, image.as_ref(), command).await?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
     }
 }
 
+/// Returns a desk if it is a room, and neither it nor its space is archived.
 fn room_in_use(view: &ReadView<'_>, id: DeskId) -> Option<Desk> {
     let desk = query::desk(view.store, id)
-        .filter(|it| it.kind() == DeskKind::Room && !it.is_archived())?;
+        .filter(|desk| desk.kind() == DeskKind::Room && !desk.is_archived())?;
     (!query::space(view.store, desk.space)?.is_archived()).then_some(desk)
 }

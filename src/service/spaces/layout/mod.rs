@@ -3,8 +3,7 @@
 pub(crate) mod preflight;
 mod put;
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
 use parking_lot::Mutex;
 use quick_cache::{Weighter, unsync::Cache};
@@ -35,7 +34,7 @@ pub struct WholeSpace {
 pub(crate) struct LayoutCache {
     /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
     spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), LayoutWeight>>,
-    /// Whether not all spaces keep the same time: for members, and for strangers.
+    /// The results of [`Service::has_time_zones`]: for members, and for strangers.
     has_time_zones: [Mutex<Option<(bool, u64)>>; 2],
 }
 
@@ -60,7 +59,7 @@ impl LayoutWeight {
     }
 }
 
-// The largest space fits, with room for others: one that did not would be read again for each look and each refusal.
+// The largest space fits, with room for others: one that did not would be read again for every request.
 const _: () = assert!(
     LayoutWeight::of(MAX_HALLS_PER_SPACE, MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL)
         <= LAYOUT_CACHE_BYTES / 4 * 3
@@ -121,18 +120,20 @@ impl Service {
         let indexed = self.read_local(|view| {
             let changed = query::layouts_changed_at(view.store);
             let mut cached = self.layouts.has_time_zones[usize::from(is_stranger)].lock();
-            if let Some((has, index)) = *cached
+            if let Some((differ, index)) = *cached
                 && changed.is_some_and(|changed| changed <= index)
             {
-                return has;
+                return differ;
             }
-            let has = if is_stranger {
+
+            // A stranger must not learn of a private space from its time zone.
+            let differ = if is_stranger {
                 has_time_zones(&query::PublicStore::over(view.store))
             } else {
                 has_time_zones(view.store)
             };
-            *cached = changed.map(|_| (has, view.index));
-            has
+            *cached = changed.map(|_| (differ, view.index));
+            differ
         });
         Ok(indexed?.value)
     }
@@ -145,11 +146,12 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        let indexed = self.read(viewer, consistency, |view| {
+        self.read(viewer, consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, name)?;
             (!space.is_archived()).then(|| whole(view.store, space))
-        });
-        indexed.await?.found_or(Failure::NotFound("space"))
+        })
+        .await?
+        .found_or(Failure::NotFound("space"))
     }
 
     /// A space that the caller manages, by id or slug. It may be archived.
@@ -170,11 +172,14 @@ impl Service {
         if let Some((cached, index)) = self.layouts.spaces.lock().get(&id)
             && changed.is_some_and(|changed| changed <= *index)
         {
+            // The cache bypasses the store that hides private spaces.
             let is_hidden = view.is_stranger && cached.space.is_private();
             return (!is_hidden).then(|| Arc::clone(cached));
         }
+
         let space = query::space(view.store, id).filter(|space| !space.is_archived())?;
         let whole = Arc::new(whole(view.store, space));
+
         // Not every store reports when layouts changed, and without that the cache could not be invalidated.
         if changed.is_some() {
             let cached = (Arc::clone(&whole), view.index);
@@ -187,6 +192,7 @@ impl Service {
 fn has_time_zones(store: &dyn mesto_booking::Store) -> bool {
     let mut first = None;
     let mut after = None;
+
     loop {
         let page = query::spaces(store, after, query::MAX_PAGE_ITEMS);
         for space in page.items {
@@ -218,8 +224,8 @@ pub(crate) fn whole_with_archived(store: &dyn mesto_booking::Store, space: Space
     for desk in query::desks_of_space(store, space.id) {
         by_hall.entry(desk.hall).or_default().push(desk);
     }
-    let halls = query::halls(store, space.id);
-    let halls = halls.into_iter().map(|hall| {
+
+    let halls = query::halls(store, space.id).into_iter().map(|hall| {
         let desks = by_hall.remove(&hall.id).unwrap_or_default();
         (hall, desks)
     });

@@ -26,25 +26,28 @@ pub(crate) fn hall_too_large(pointer: &str) -> Failure {
     Failure::field(pointer, "out_of_range", why)
 }
 
-/// `stored` is the space with its archived halls and desks, as read at `index`.
+/// Refuses a document of which some step would fail. `stored` is the space with its archived halls and desks, as read at `index`.
 pub(super) fn check(
     halls: &[HallPlan],
     stored: Option<&WholeSpace>,
     index: u64,
 ) -> Result<(), Failure> {
     let stored_halls = stored.map_or(&[][..], |whole| &whole.halls);
-    let mut count = stored_halls.len();
+    let refused = |refusal| Failure::refused(refusal, index);
+
+    let mut hall_count = stored_halls.len();
     for (number, plan) in resolve_halls(halls, stored_halls)?.iter().enumerate() {
         let found = stored_halls.iter().find(|(hall, _)| hall.name == plan.name);
         let hall = found.map(|(hall, _)| hall);
         let desks = found.map_or(&[][..], |(_, desks)| desks);
-        count += usize::from(found.is_none());
-        let fits = if count > MAX_HALLS_PER_SPACE {
-            Err(full(MAX_HALLS_PER_SPACE))
-        } else {
-            check_desks(plan, hall, desks).and_then(|()| hall_fits(plan, stored, hall))
-        };
-        if !fits.map_err(|refusal| Failure::refused(refusal, index))? {
+
+        hall_count += usize::from(found.is_none());
+        if hall_count > MAX_HALLS_PER_SPACE {
+            return Err(refused(full(MAX_HALLS_PER_SPACE)));
+        }
+        check_desks(plan, hall, desks).map_err(refused)?;
+
+        if !hall_fits(plan, stored, hall).map_err(refused)? {
             return Err(hall_too_large(&format!("/halls/{number}/zones")));
         }
         if !desks_fit(plan, desks) {
@@ -68,9 +71,12 @@ fn check_desks(plan: &HallPlan, hall: Option<&Hall>, stored: &[Desk]) -> Result<
     if hall.is_some_and(Hall::is_archived) {
         return Err(Refusal::Archived(RecordKind::Hall));
     }
+
+    // The hall is put before its desks, so its new floor plan must hold them where they are.
     if stored.iter().any(|desk| !desk.is_archived() && !plan.plan.holds(desk.at)) {
         return Err(Refusal::Invalid(Invalid::DeskPosition));
     }
+
     let mut count = stored.len();
     for desk in &plan.desks {
         match stored.iter().find(|stored| stored.label == desk.label) {
@@ -95,10 +101,12 @@ fn hall_fits(
 ) -> Result<bool, Refusal> {
     let rules_of = |zone| stored.map_or_else(ZoneRules::default, |whole| whole.rules_of(zone));
     let draft = plan.draft(hall, rules_of);
+    // An unchanged hall is not proposed.
     if hall.zip(stored).is_some_and(|(hall, whole)| is_as_drafted(hall, whole, &draft)) {
         return Ok(true);
     }
     draft.validate().map_err(Refusal::Invalid)?;
+
     // The largest numbers stand in for those that are not known yet.
     let command = Command::PutHall {
         space: SpaceId::from_number(u64::MAX),
@@ -117,6 +125,7 @@ fn desks_fit(plan: &HallPlan, stored: &[Desk]) -> bool {
         let zone = desk.zone.as_ref().map(|_| ZoneId::from_number(u64::MAX));
         desk_draft(desk, old, zone)
     };
+
     plan.desks.chunks(MAX_DESKS_PER_COMMAND).all(|page| {
         let command = Command::PutDesks {
             hall: HallId::from_number(u64::MAX),

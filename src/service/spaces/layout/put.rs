@@ -74,7 +74,10 @@ impl OptionalSetting {
         match self {
             Self::SlotMinutes => details.slot_minutes = present.slot_minutes,
             Self::Closures => details.closures.clone_from(&present.closures),
-            Self::Rules => (*rules, details.questions) = (old, present.questions.clone()),
+            Self::Rules => {
+                *rules = old;
+                details.questions = present.questions.clone();
+            }
             Self::RunningSlot => rules.book_running_slot = old.book_running_slot,
             Self::ChargeNoShows => rules.charge_no_shows = old.charge_no_shows,
             Self::Approval => rules.approval = old.approval,
@@ -143,6 +146,7 @@ impl HallPlan {
         let present: &[Zone] = hall.map_or(&[], |hall| &hall.zones);
         let id_of =
             |name: &Name| present.iter().find(|zone| zone.name == *name).map(|zone| zone.id);
+
         let mut zones: Vec<ZoneDraft> = self
             .zones
             .iter()
@@ -153,13 +157,15 @@ impl HallPlan {
                 rules: zone.rules.clone().over(id_of(&zone.name).map(&rules_of).as_ref()),
             })
             .collect();
-        let planned = |zone: &Zone| self.zones.iter().any(|planned| planned.name == zone.name);
-        zones.extend(present.iter().filter(|zone| !planned(zone)).map(|zone| ZoneDraft {
+
+        let is_planned = |zone: &Zone| self.zones.iter().any(|planned| planned.name == zone.name);
+        zones.extend(present.iter().filter(|zone| !is_planned(zone)).map(|zone| ZoneDraft {
             id: Some(zone.id),
             name: zone.name.clone(),
             kind: zone.kind.clone(),
             rules: rules_of(zone.id),
         }));
+
         HallDraft { name: self.name.clone(), plan: self.plan.clone(), zones }
     }
 }
@@ -187,14 +193,17 @@ impl Service {
     ) -> Result<(Indexed<WholeSpace>, bool), Failure> {
         let mut work = LayoutUpdate::new(self, admin, write);
         let put = async {
-            let stored = self.read_as_admin(admin, |view| {
-                let space = query::space_by_id_or_slug(view.store, plan.details.slug.as_str());
-                space.map(|space| whole_with_archived(view.store, space))
-            });
-            let Indexed { value, index } = stored.await?;
-            preflight::check(&plan.halls, value.as_ref(), index)?;
+            let Indexed { value: stored, index } = self
+                .read_as_admin(admin, |view| {
+                    let space = query::space_by_id_or_slug(view.store, plan.details.slug.as_str());
+                    space.map(|space| whole_with_archived(view.store, space))
+                })
+                .await?;
+            preflight::check(&plan.halls, stored.as_ref(), index)?;
+
             let (space, is_new) = work.put_details(&plan).await?;
-            let whole = work.finish(space, &plan.halls).await?;
+            let whole = work.put_halls(space, &plan.halls).await?;
+
             self.recount_bookings().await;
             self.review_bookings().await;
             Ok((whole, is_new))
@@ -202,7 +211,7 @@ impl Service {
         put.await.map_err(|failure| work.failed(failure))
     }
 
-    /// Makes a new space. Whether the slug is free is for the state machine to say: of several at once, one makes it.
+    /// Creates a space. The state machine checks that the slug is free, so only one of several concurrent requests succeeds.
     ///
     /// # Errors
     /// As [`Self::put_space`], and [`Refusal::SlugTaken`].
@@ -217,13 +226,14 @@ impl Service {
         let create = async {
             let index = *self.replica.applied().borrow();
             preflight::check(&plan.halls, None, index)?;
+
             let command = Command::PutSpace {
                 space: None,
                 details: plan.details.clone(),
                 expected_revision: None,
             };
             let (space, _) = space_of(&work.step(&[], command).await?)?;
-            work.finish(space, &plan.halls).await
+            work.put_halls(space, &plan.halls).await
         };
         create.await.map_err(|failure| work.failed(failure))
     }
@@ -235,18 +245,19 @@ struct LayoutUpdate<'a> {
     admin: &'a Admin,
     write: &'a Write,
     /// The index of the last step that was decided.
-    done: Option<u64>,
+    last_index: Option<u64>,
     /// The halls that these steps have made since the space was last read.
     made_halls: Vec<Name>,
 }
 
 impl<'a> LayoutUpdate<'a> {
     fn new(service: &'a Service, admin: &'a Admin, write: &'a Write) -> Self {
-        Self { service, admin, write, done: None, made_halls: Vec::new() }
+        Self { service, admin, write, last_index: None, made_halls: Vec::new() }
     }
 
+    /// Marks a failure as one after a change, if an earlier step was decided.
     fn failed(&self, failure: Failure) -> Failure {
-        match self.done {
+        match self.last_index {
             Some(_) => failure.after(),
             None => failure,
         }
@@ -267,13 +278,14 @@ impl<'a> LayoutUpdate<'a> {
             {
                 return Ok((space.id, false));
             }
+
             let command = Command::PutSpace {
                 space: space.as_ref().map(|space| space.id),
                 details,
                 expected_revision: space.as_ref().map(|space| space.schedule_revision),
             };
-            let tried: &[u8] = &[attempt];
-            let step: &[&[u8]] = if attempt == 0 { &[] } else { &[b"space", tried] };
+            let attempt_bytes: &[u8] = &[attempt];
+            let step: &[&[u8]] = if attempt == 0 { &[] } else { &[b"space", attempt_bytes] };
             match self.step(step, command).await {
                 Err(failure) if was_made_meanwhile(&failure) && attempt < ATTEMPTS => attempt += 1,
                 proposed => return space_of(&proposed?),
@@ -281,14 +293,15 @@ impl<'a> LayoutUpdate<'a> {
         }
     }
 
-    /// The halls of a space that is there, and then the space as it is.
-    async fn finish(
+    /// Puts the halls of an existing space, and returns the resulting space.
+    async fn put_halls(
         &mut self,
         space: SpaceId,
         halls: &[HallPlan],
     ) -> Result<Indexed<WholeSpace>, Failure> {
         let mut present = self.present(space).await?;
         let mut resolved = resolve_halls(halls, &present.halls)?;
+
         for number in 0..halls.len() {
             let mut attempt = 0;
             let mut retries = 0;
@@ -302,12 +315,15 @@ impl<'a> LayoutUpdate<'a> {
                     }
                     put => break put?,
                 }
+
+                // A concurrent change got in the way, so read the space again before the next try.
                 present = self.present(space).await?;
                 resolved = resolve_halls(halls, &present.halls)?;
                 self.made_halls.clear();
             }
         }
-        if let Some(index) = self.done {
+
+        if let Some(index) = self.last_index {
             let deadline = self.service.read_deadline();
             self.service.replica.wait_applied(index, deadline).await?;
         }
@@ -317,6 +333,7 @@ impl<'a> LayoutUpdate<'a> {
         indexed.found_or(Failure::NotFound("space"))
     }
 
+    /// Reads the space from the newest state, with its archived halls and desks.
     async fn present(&self, space: SpaceId) -> Result<WholeSpace, Failure> {
         let reader = |view: &ReadView<'_>| {
             query::space(view.store, space).map(|space| whole_with_archived(view.store, space))
@@ -325,34 +342,39 @@ impl<'a> LayoutUpdate<'a> {
         indexed.value.ok_or(Failure::NotFound("space"))
     }
 
+    /// Puts one hall, if it differs from the plan, and then its desks.
     async fn put_hall(
         &mut self,
         planned: &HallPlan,
         whole: &WholeSpace,
         attempt: u8,
     ) -> Result<(), Failure> {
-        let mut halls = whole.halls.iter();
-        let found = halls.find(|(hall, _)| hall.name == planned.name);
+        let found = whole.halls.iter().find(|(hall, _)| hall.name == planned.name);
         let hall = found.map(|(hall, _)| hall);
         let draft = planned.draft(hall, |zone| whole.rules_of(zone));
-        let mut zones: BTreeMap<Name, ZoneId> = hall
-            .iter()
-            .flat_map(|hall| hall.zones.iter().map(|zone| (zone.name.clone(), zone.id)))
-            .collect();
+
+        // Desks name their zones, and a new zone gets its id only with the hall.
+        let mut zones: BTreeMap<Name, ZoneId> = match hall {
+            Some(hall) => hall.zones.iter().map(|zone| (zone.name.clone(), zone.id)).collect(),
+            None => BTreeMap::new(),
+        };
+
         let hall_id = match hall {
             Some(hall) if is_as_drafted(hall, whole, &draft) => hall.id,
             _ => {
-                let (id, put) = self.send_hall(whole, hall, draft, attempt).await?;
+                let (id, zone_ids) = self.send_hall(whole, hall, draft, attempt).await?;
                 // The planned zones come first in every draft, so this holds for the reply to an earlier attempt too.
                 let names = planned.zones.iter().map(|zone| zone.name.clone());
-                zones.extend(names.zip(put));
+                zones.extend(names.zip(zone_ids));
                 id
             }
         };
+
         let present: &[Desk] = found.map_or(&[], |(_, desks)| desks);
         self.put_desks(hall_id, planned, &zones, present, attempt).await
     }
 
+    /// Proposes a hall, and returns its id and the ids of its zones in the draft's order.
     async fn send_hall(
         &mut self,
         whole: &WholeSpace,
@@ -373,13 +395,17 @@ impl<'a> LayoutUpdate<'a> {
                 Some(_) => Added(None),
             },
         };
+
         let step: [&[u8]; 3] = [b"hall", name.as_str().as_bytes(), &[attempt]];
         let proposed = self.step(&step, command).await?;
-        self.made_halls.extend(hall.is_none().then_some(name));
+
+        if hall.is_none() {
+            self.made_halls.push(name);
+        }
         Ok(outcome!(proposed, Hall { id, zones, .. } => (id, zones))?.value)
     }
 
-    /// The desks page by page. The pages are those of the plan, so that a retry cuts them in the same places.
+    /// Puts the desks page by page. The pages are those of the plan, so that a retry cuts them in the same places.
     async fn put_desks(
         &mut self,
         hall: HallId,
@@ -390,53 +416,66 @@ impl<'a> LayoutUpdate<'a> {
     ) -> Result<(), Failure> {
         let mut labels: Vec<Label> = present.iter().map(|desk| desk.label.clone()).collect();
         for (number, page) in (0_u64..).zip(planned.desks.chunks(MAX_DESKS_PER_COMMAND)) {
-            let mut desks = Vec::new();
-            for desk in page {
-                let zone = match &desk.zone {
-                    None => None,
-                    Some(name) => Some(
-                        *zones
-                            .get(name)
-                            .ok_or(Failure::Internal("a zone that was just put is not there"))?,
-                    ),
-                };
-                let existing = present.iter().find(|present| present.label == desk.label);
-                let draft = desk_draft(desk, existing, zone);
-                if !existing.is_some_and(|existing| existing.is_as_drafted(&draft)) {
-                    desks.push(draft);
-                }
-            }
+            let desks = changed_desks(page, zones, present)?;
+
             if desks.is_empty() {
                 continue;
             }
-            let name = planned.name.as_str().as_bytes();
-            let step: [&[u8]; 4] = [b"desks", name, &number.to_be_bytes(), &[attempt]];
-            let new = desks.iter().filter(|desk| desk.id.is_none());
-            let new: Vec<Label> = new.map(|desk| desk.label.clone()).collect();
-            let names_seen = if new.is_empty() {
+
+            let new_labels: Vec<Label> = desks
+                .iter()
+                .filter(|desk| desk.id.is_none())
+                .map(|desk| desk.label.clone())
+                .collect();
+            let names_seen = if new_labels.is_empty() {
                 Added(None)
             } else {
                 self.service.names_seen(|| digest_of_names(labels.iter().map(Label::as_str)))
             };
+
+            let name = planned.name.as_str().as_bytes();
+            let step: [&[u8]; 4] = [b"desks", name, &number.to_be_bytes(), &[attempt]];
             self.step(&step, Command::PutDesks { hall, desks, names_seen }).await?;
-            labels.extend(new);
+            labels.extend(new_labels);
         }
         Ok(())
     }
 
-    /// Proposes one step, under a key of its own made from the client's; the step without a name goes under the
-    /// client's key itself.
+    /// Proposes one step, under a key derived from the request's key and `step`. An empty `step` uses the request's key itself.
     async fn step(&mut self, step: &[&[u8]], command: Command) -> Result<Proposed, Failure> {
         let service = self.service;
         let actor = self.admin.actor();
-        let whole = self.write.dedup(service, actor);
-        let dedup = if step.is_empty() { whole } else { whole.for_step(step) };
+        let request_key = self.write.dedup(service, actor);
+        let dedup = if step.is_empty() { request_key } else { request_key.for_step(step) };
+
         let proposed = service
             .propose_as(&self.write.context, actor, dedup, self.write.fingerprint, command)
             .await?;
-        self.done = self.done.max(Some(proposed.index));
+        self.last_index = self.last_index.max(Some(proposed.index));
         Ok(proposed)
     }
+}
+
+/// Returns the drafts of the planned desks that are new or differ from the present ones.
+fn changed_desks(
+    planned: &[DeskPlan],
+    zones: &BTreeMap<Name, ZoneId>,
+    present: &[Desk],
+) -> Result<Vec<DeskDraft>, Failure> {
+    let zone_id = |name: &Name| {
+        zones.get(name).copied().ok_or(Failure::Internal("a zone that was just put is not there"))
+    };
+
+    let mut changed = Vec::new();
+    for desk in planned {
+        let zone = desk.zone.as_ref().map(zone_id).transpose()?;
+        let existing = present.iter().find(|present| present.label == desk.label);
+        let draft = desk_draft(desk, existing, zone);
+        if !existing.is_some_and(|existing| existing.is_as_drafted(&draft)) {
+            changed.push(draft);
+        }
+    }
+    Ok(changed)
 }
 
 /// Whether the item was created concurrently, in which case a new read finds it and it can be updated.
@@ -456,6 +495,7 @@ fn space_of(proposed: &Proposed) -> Result<(SpaceId, bool), Failure> {
     Ok((id, id == SpaceId::assigned(proposed.index, 0)))
 }
 
+/// Whether putting this draft would change nothing.
 pub(super) fn is_as_drafted(hall: &Hall, whole: &WholeSpace, draft: &HallDraft) -> bool {
     let same_zones = hall.zones.len() == draft.zones.len()
         && draft.zones.iter().all(|wanted| {
