@@ -45,6 +45,7 @@ pub(super) fn check(file: &[u8]) -> Result<ImageFormat, ImageError> {
     if file.len() > IMAGE_FILE_BYTES {
         return Err(ImageError::TooLarge);
     }
+
     let head = &file[..file.len().min(4_096)];
     let head_has = |text: &[u8]| head.windows(text.len()).any(|window| window == text);
     match image::guess_format(file) {
@@ -67,7 +68,10 @@ fn is_complete_jpeg(file: &[u8]) -> bool {
     let mut rest = &file[2..];
     loop {
         rest = match rest {
+            // `ff da` starts a scan, and `ff d9` ends the image.
             [0xff, 0xda, scan @ ..] => return scan.windows(2).any(|pair| pair == [0xff, 0xd9]),
+
+            // Any other segment gives its length, which does not count the marker.
             [0xff, 0xc0..=0xfe, high, low, ..] => {
                 let length = usize::from(u16::from_be_bytes([*high, *low]));
                 rest.get(2 + length..).unwrap_or_default()
@@ -82,22 +86,31 @@ fn is_complete_jpeg(file: &[u8]) -> bool {
 /// The WebP decoder ignores allocation limits. It allocates the length that a chunk claims, and the size that a lossy frame claims
 /// whatever the size of the canvas.
 fn check_webp(file: &[u8]) -> Result<(), ImageError> {
-    let number = |bytes: &[u8]| bytes.iter().rfold(0, |sum, byte| sum << 8 | usize::from(*byte));
+    let little_endian =
+        |bytes: &[u8]| bytes.iter().rfold(0, |sum, byte| sum << 8 | usize::from(*byte));
+
+    // After the RIFF header, each chunk has a name, a length and its data, padded to an even length.
     let mut rest = file.get(12..).unwrap_or_default();
     while let Some((header, after)) = rest.split_first_chunk::<8>() {
         let name = &header[..4];
-        let length = number(&header[4..]);
+        let length = little_endian(&header[4..]);
         let chunk = after.get(..length).ok_or(ImageError::Damaged)?;
+
+        // A frame of an animation.
         if name == b"ANMF" {
             return Err(ImageError::Unsupported);
         }
+
+        // A lossy frame, whose width and height have 14 bits each.
         if name == b"VP8 " {
             let size = chunk.get(6..10).ok_or(ImageError::Damaged)?;
-            let pixels = (number(&size[..2]) & 0x3fff) * (number(&size[2..]) & 0x3fff);
+            let pixels =
+                (little_endian(&size[..2]) & 0x3fff) * (little_endian(&size[2..]) & 0x3fff);
             if pixels as u64 > IMAGE_MEGAPIXELS_MAX * 1_000_000 {
                 return Err(ImageError::TooLarge);
             }
         }
+
         rest = after.get(length + length % 2..).unwrap_or_default();
     }
     Ok(())

@@ -31,6 +31,7 @@ use crate::limits::{
 const DECODER_BYTES: u64 = 32 << 20;
 const JPEG_QUALITY: u8 = 85;
 
+/// Converts a file to an image within the bounds and the size that its owner allows.
 pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageError> {
     let (mut bounds, max_bytes) = match owner {
         ImageOwner::Logo => (LOGO_PIXELS, LOGO_BYTES),
@@ -39,23 +40,28 @@ pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageErro
         }
         ImageOwner::Hall(_) => ((HALL_IMAGE_SIDE_PIXELS, HALL_IMAGE_SIDE_PIXELS), MAX_IMAGE_BYTES),
     };
+
     let source = check(file)?;
     let (pixels, orientation) = decode(file, source)?;
+
     // Turning copies the pixels, so it comes after a first scaling.
     let side = bounds.0.max(bounds.1);
     let mut pixels = scaled(with_8_bits(pixels), (side, side));
     pixels.apply_orientation(orientation);
+
     let is_transparent = pixels.has_alpha();
     let mut format = match source {
         image::ImageFormat::Jpeg => ImageFormat::Jpeg,
         _ => ImageFormat::Png,
     };
+
     // Each round changes to JPEG or takes at least a tenth off each side, so the loop ends.
     loop {
         let fitted = scaled(pixels.clone(), bounds);
         let width = fitted.width();
         let height = fitted.height();
         let bytes = encode(&fitted, format)?;
+
         if bytes.len() <= max_bytes {
             let info = ImageInfo {
                 id: ImageId::of(owner, &bytes),
@@ -68,10 +74,11 @@ pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageErro
             let bytes = bytes.into();
             return Ok(Image { info, bytes });
         }
+
         if format == ImageFormat::Png && !is_transparent {
             format = ImageFormat::Jpeg;
         } else {
-            // The size grows with the area.
+            // The size grows with the area. Aiming at 81% of the limit makes the factor at most 90%.
             let percent = u32::try_from((max_bytes * 8_100 / bytes.len()).isqrt()).unwrap_or(90);
             let side = (width.max(height) * percent / 100).max(1);
             bounds = (side.min(bounds.0), side.min(bounds.1));
@@ -87,9 +94,11 @@ fn decode(
     limits.max_image_width = Some(IMAGE_SIDE_PIXELS);
     limits.max_image_height = Some(IMAGE_SIDE_PIXELS);
     limits.max_alloc = Some(DECODER_BYTES);
+
     let mut reader = ImageReader::with_format(Cursor::new(file), format);
     reader.limits(limits);
     let mut decoder = reader.into_decoder()?;
+
     // So far only the header has been read.
     let (width, height) = decoder.dimensions();
     let pixels = u64::from(width) * u64::from(height);
@@ -100,6 +109,7 @@ fn decode(
     if pixels == 0 {
         return Err(ImageError::Damaged);
     }
+
     let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
     Ok((DynamicImage::from_decoder(decoder)?, orientation))
 }
@@ -135,8 +145,10 @@ fn scaled(mut pixels: DynamicImage, (width, height): (u32, u32)) -> DynamicImage
     if pixels.width() <= width && pixels.height() <= height {
         return pixels;
     }
+
     // Premultiplied alpha: otherwise the colour of invisible pixels would bleed into the edges of lines.
     change_colors(&mut pixels, |color, alpha| (color * alpha + 127) / 255);
+
     // Averaging boxes needs little memory, but makes lines uneven unless each box has several pixels.
     let mut pixels = if pixels.width() >= 2 * width || pixels.height() >= 2 * height {
         pixels.thumbnail(width, height)
@@ -166,6 +178,7 @@ fn encode(pixels: &DynamicImage, format: ImageFormat) -> Result<Vec<u8>, ImageEr
     let color = pixels.color().into();
     let width = pixels.width();
     let height = pixels.height();
+
     let mut bytes = Vec::new();
     match format {
         ImageFormat::Png => {

@@ -3,11 +3,10 @@
 use std::{fmt, sync::Arc};
 
 use bytes::Bytes;
-use mesto_booking::format::Added;
 use mesto_booking::{
     Command,
     branding::image::{ImageId, ImageInfo, ImageOwner, ImagePart},
-    format::Since,
+    format::{Added, Since},
     gate, query,
     spaces::layout::Hall,
 };
@@ -61,7 +60,7 @@ impl Weighter<ImageId, Image> for ImageWeight {
 }
 
 impl Service {
-    /// The picture of a hall; space and hall are given by id or name. Only staff see that of an archived hall.
+    /// The picture of a hall; space and hall are given by id or name. Only staff see the picture of an archived hall.
     #[crate::boxed]
     pub async fn hall_image(
         &self,
@@ -69,21 +68,24 @@ impl Service {
         consistency: Consistency,
         place: (&str, &str),
     ) -> Result<Indexed<Image>, Failure> {
-        let indexed = self.read(viewer, consistency, |view| {
+        self.read(viewer, consistency, |view| {
             let (hall, is_archived) = find_hall(view, place)?;
             let is_staff = viewer == Viewer::System
                 || view.caller.is_some_and(|caller| caller.manages(hall.space));
-            let id = hall.image.filter(|_| is_staff || !is_archived);
-            let image = id.and_then(|id| self.image_in(view, id));
-            image.ok_or(Failure::NotFound("image"))
-        });
-        indexed.await?.transpose()
+            if is_archived && !is_staff {
+                return Err(Failure::NotFound("image"));
+            }
+
+            hall.image.and_then(|id| self.image_in(view, id)).ok_or(Failure::NotFound("image"))
+        })
+        .await?
+        .transpose()
     }
 
     /// Makes an uploaded file the picture of a hall. Returns the updated hall and the stored image.
     ///
     /// # Errors
-    /// Fails if there is no such hall, and at the field `/image` if the file is no image that can be used.
+    /// Fails if there is no such hall, and at the field `/image` if the file is not a usable image.
     #[crate::boxed]
     pub async fn put_hall_image(
         &self,
@@ -92,14 +94,14 @@ impl Service {
         place: (&str, &str),
         file: Bytes,
     ) -> Result<Indexed<(Hall, ImageInfo)>, Failure> {
-        let found = self.read_as_admin(admin, |view| find_hall(view, place));
-        let (mut hall, _) = found.await?.value?;
+        let (mut hall, _) = self.read_as_admin(admin, |view| find_hall(view, place)).await?.value?;
         let image = self.convert_image(ImageOwner::Hall(hall.id), file).await?;
         hall.image = Added(Some(image.info.id));
+
         let command =
             Command::SetHallImage { since: Since, hall: hall.id, image: hall.image.get() };
-        let proposed = self.propose_with_image(admin, write, Some(&image), command);
-        Ok(Indexed { index: proposed.await?.index, value: (hall, image.info) })
+        let proposed = self.propose_with_image(admin, write, Some(&image), command).await?;
+        Ok(Indexed { index: proposed.index, value: (hall, image.info) })
     }
 
     /// Removes the picture of a hall, if it has one. Returns the log index.
@@ -110,9 +112,8 @@ impl Service {
         write: &Write,
         place: (&str, &str),
     ) -> Result<u64, Failure> {
-        let found = self.read_as_admin(admin, |view| find_hall(view, place));
-        let command =
-            Command::SetHallImage { since: Since, hall: found.await?.value?.0.id, image: None };
+        let (hall, _) = self.read_as_admin(admin, |view| find_hall(view, place)).await?.value?;
+        let command = Command::SetHallImage { since: Since, hall: hall.id, image: None };
         Ok(self.propose(admin.actor(), write, command).await?.index)
     }
 
@@ -121,10 +122,15 @@ impl Service {
         if let Some(image) = self.images.cache.lock().get(&id) {
             return Some(image.clone());
         }
+
         let info = query::image(view.store, id)?.info;
         let bytes = Bytes::from(query::image_bytes(view.store, id));
         // A failed read returns fewer bytes, and the view reports the failure afterwards.
-        let image = (bytes.len() == info.size_bytes).then_some(Image { info, bytes })?;
+        if bytes.len() != info.size_bytes {
+            return None;
+        }
+
+        let image = Image { info, bytes };
         self.images.cache.lock().insert(id, image.clone());
         Some(image)
     }
@@ -136,14 +142,16 @@ impl Service {
         file: Bytes,
     ) -> Result<Image, Failure> {
         self.require_format(gate::HAS_IMAGES.format()).await?;
+
         let permit = Arc::clone(&self.images.conversions).acquire_owned().await;
         let converted = tokio::task::spawn_blocking(move || {
             // The work continues if its request is dropped, so it must hold the permit.
             let _permit = permit;
             image_codec::convert(owner, &file)
-        });
-        let converted = converted.await;
-        let converted = converted.map_err(|_| Failure::Internal("an image decoder panicked"))?;
+        })
+        .await
+        .map_err(|_| Failure::Internal("an image decoder panicked"))?;
+
         let pointer = match owner {
             ImageOwner::Logo => "/logo",
             ImageOwner::Hall(_) | ImageOwner::Room(..) => "/image",
@@ -165,8 +173,7 @@ impl Service {
             }
             Ok((command.clone(), ()))
         };
-        let scheduled = self.propose_by_schedule(admin.actor(), write, prepare);
-        scheduled.await.decided
+        self.propose_by_schedule(admin.actor(), write, prepare).await.decided
     }
 
     async fn upload_image(
@@ -175,8 +182,11 @@ impl Service {
         write: &Write,
         image: &Image,
     ) -> Result<(), Failure> {
-        let stored = self.read_as_admin(admin, |view| query::image(view.store, image.info.id));
-        let received = stored.await?.value.map_or(0, |it| it.received_bytes);
+        // An interrupted upload of the same image is continued.
+        let stored =
+            self.read_as_admin(admin, |view| query::image(view.store, image.info.id)).await?;
+        let received = stored.value.map_or(0, |upload| upload.received_bytes);
+
         let unkeyed = Write::unkeyed(&write.context);
         for part in ImagePart::all(image.info, &image.bytes) {
             if part.offset >= received {

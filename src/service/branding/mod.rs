@@ -36,16 +36,17 @@ impl Service {
     /// The logo, which is public: the sign-in page shows it.
     #[crate::boxed]
     pub async fn logo(&self, consistency: Consistency) -> Result<Indexed<Image>, Failure> {
-        let indexed = self.read(Viewer::Stranger, consistency, |view| {
+        self.read(Viewer::Stranger, consistency, |view| {
             self.image_in(view, query::branding(view.store).logo?)
-        });
-        indexed.await?.found_or(Failure::NotFound("logo"))
+        })
+        .await?
+        .found_or(Failure::NotFound("logo"))
     }
 
     /// Changes the branding in one step. A new logo is given as the uploaded file.
     ///
     /// # Errors
-    /// Fails at the field `/logo` if the file is no image that can be used, and if the branding has another version.
+    /// Fails at the field `/logo` if the file is not a usable image, and if the branding has another version.
     #[crate::boxed]
     pub async fn change_branding(
         &self,
@@ -57,16 +58,18 @@ impl Service {
             Some(file) => Some(self.convert_image(ImageOwner::Logo, file).await?),
             None => None,
         };
+
         let command = Command::ChangeBranding {
             since: Since,
             change: BrandingChange {
                 name: change.name,
                 accent: change.accent,
-                logo: change.logo.map(|_| logo.as_ref().map(|it| it.info.id)),
+                // `None` keeps the logo, and `Some(None)` removes it.
+                logo: change.logo.map(|_| logo.as_ref().map(|image| image.info.id)),
                 expected_version: change.expected_version,
             },
         };
-        let proposed = self.propose_with_image(admin, write, logo.as_ref(), command);
-        self.after(&proposed.await?, |view| Some(query::branding(view.store))).await
+        let proposed = self.propose_with_image(admin, write, logo.as_ref(), command).await?;
+        self.after(&proposed, |view| Some(query::branding(view.store))).await
     }
 }

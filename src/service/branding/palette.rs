@@ -55,13 +55,16 @@ impl Palette {
     }
 
     fn of(wanted: Color, theme: &Theme) -> Self {
-        let tint = mix(theme.background, wanted, 14);
-        let tint = adjusted(tint, theme.background, &[theme.worst_text]);
-        let behind = [theme.worst_background, tint];
-        let link = adjusted(wanted, theme.opposite, &behind);
+        let tinted = mix(theme.background, wanted, 14);
+        let tint = adjusted(tinted, theme.background, &[theme.worst_text]);
+        let backgrounds = [theme.worst_background, tint];
+        let link = adjusted(wanted, theme.opposite, &backgrounds);
+
         // A colour that must change anyway looks better as the link's than as a middle tone.
-        let stands_out = behind.iter().all(|it| contrast(wanted, *it) >= CONTROL_CONTRAST);
+        let stands_out =
+            backgrounds.iter().all(|background| contrast(wanted, *background) >= CONTROL_CONTRAST);
         let accent = if stands_out { wanted } else { link };
+
         // Black reaches the contrast wherever white does not.
         let takes_white = contrast(accent, WHITE) >= TEXT_CONTRAST;
         Self { accent, on_accent: if takes_white { WHITE } else { BLACK }, link, tint }
@@ -91,6 +94,7 @@ pub fn contrast(one: Color, other: Color) -> f64 {
     one.max(other) / one.min(other)
 }
 
+/// The relative luminance of WCAG 2, from 0 for black to 1 for white.
 fn luminance(color: Color) -> f64 {
     let [red, green, blue] = color.0.map(|channel| match f64::from(channel) / 255.0 {
         value if value <= 0.04045 => value / 12.92,

@@ -170,24 +170,31 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<ConfigView>, Failure> {
-        let read = self.read_as_admin_at(admin, consistency, |view| {
-            // A new cluster activates the key of its file with its first signing key.
-            let is_new = query::newest_signing_key(view.store).is_none();
-            query::data_key(view.store).is_some() || (is_new && self.data_keys.newest().is_some())
-        });
-        let Indexed { value, index } = read.await?;
+        let Indexed { value: has_data_key, index } = self
+            .read_as_admin_at(admin, consistency, |view| {
+                // A new cluster activates the key of its file with its first signing key.
+                let is_new = query::newest_signing_key(view.store).is_none();
+                query::data_key(view.store).is_some()
+                    || (is_new && self.data_keys.newest().is_some())
+            })
+            .await?;
+
         let mut settings = self.configurator()?.settings();
+        settings
+            .retain(|setting| *admin == Admin::Operator || setting.key.starts_with(ADMIN_TABLE));
+
         let reports = self.node_reports();
-        settings.retain(|it| *admin == Admin::Operator || it.key.starts_with(ADMIN_TABLE));
         for setting in &mut settings {
-            let overriding = reports.iter().filter(|(_, it)| it.overrides.contains(&setting.key));
+            let overriding =
+                reports.iter().filter(|(_, report)| report.overrides.contains(&setting.key));
             setting.overridden_on = overriding.map(|(node, _)| *node).collect();
         }
+
         let value = ConfigView {
             node: self.replica.cluster().node,
             settings,
             needs_upgrade: !self.is_enabled(gate::HAS_CLUSTER_CONFIG),
-            has_data_key: value,
+            has_data_key,
         };
         Ok(Indexed { value, index })
     }
@@ -210,12 +217,16 @@ impl Service {
     ) -> Result<Indexed<ConfigView>, Failure> {
         let view = self.cluster_config(admin, Consistency::Linearizable).await?;
         self.require_format(gate::HAS_CLUSTER_CONFIG.format()).await?;
+
         if *admin != Admin::Operator {
             if !changes.keys().all(|key| key.starts_with(ADMIN_TABLE)) {
                 return Err(Failure::Forbidden);
             }
-            changes.retain(|key, _| view.value.get(key).is_none_or(|it| !it.source.is_local()));
+            changes.retain(|key, _| {
+                view.value.get(key).is_none_or(|setting| !setting.source.is_local())
+            });
         }
+
         let write = Write {
             terms_start: Default::default(),
             fingerprint: fingerprint(&changes),
@@ -225,10 +236,14 @@ impl Service {
         if change.values.is_empty() && change.secrets.is_empty() {
             return Ok(view);
         }
+
         let index = match self.check_change(admin, change).await {
             Ok(change) => self.store_change(admin, &write, &change).await?,
             Err(failure) => self.replay_or(admin.actor(), &write, failure).await?.index,
         };
+
+        // The response shows this node's settings, so it waits until the node has applied the
+        // change.
         let shown = async {
             self.replica.wait_applied(index, self.read_deadline()).await?;
             self.cluster_config(admin, Consistency::LOCAL).await
@@ -264,21 +279,25 @@ impl Service {
             Admin::Operator => Consistency::LOCAL,
             Admin::User(_) => Consistency::Linearizable,
         };
-        let language = self.read_as_admin_at(admin, consistency, |view| {
-            let own = admin.caller().map(|it| query::preferences(view.store, it.user));
-            let own = own.and_then(|preferences| preferences.language);
-            own.unwrap_or_else(|| query::settings(view.store).language)
-        });
-        let Indexed { value, index } = language.await?;
+        let Indexed { value: language, index } = self
+            .read_as_admin_at(admin, consistency, |view| {
+                let preferred = admin
+                    .caller()
+                    .and_then(|caller| query::preferences(view.store, caller.user).language);
+                preferred.unwrap_or_else(|| query::settings(view.store).language)
+            })
+            .await?;
+
         let configurator = self.configurator()?;
-        let id = self.new_message_id(&configurator.origin());
-        let at = Instant::from_ms(self.now_ms());
-        let email = Email::test(to.as_str(), value.tag(), &id, at);
-        let value = configurator.send_now(&email).await;
-        let value = value.map_err(ControlError::Refused)?;
-        Ok(Indexed { value, index })
+        let message_id = self.new_message_id(&configurator.origin());
+        let now = Instant::from_ms(self.now_ms());
+        let email = Email::test(to.as_str(), language.tag(), &message_id, now);
+
+        let reply = configurator.send_now(&email).await.map_err(ControlError::Refused)?;
+        Ok(Indexed { value: reply, index })
     }
 
+    /// Parses every value, and reports the errors of all keys together.
     fn parse_changes(
         &self,
         changes: SettingChanges,
@@ -287,29 +306,38 @@ impl Service {
         let mut change = ParsedChange::default();
         let mut errors = Vec::new();
         let configurator = self.configurator()?;
+
         for (key, value) in changes {
-            let parsed = match ConfigSecret::of_key(&key) {
-                Some(secret) => parse_secret(secret, &value, has_data_key).map(|text| {
-                    change.secrets.insert(secret, text);
-                }),
-                None => configurator.parse(&key, &value).map(|value| {
-                    let json = (!value.is_null()).then(|| value.to_string());
-                    change.values.insert(key, json);
-                }),
-            };
-            errors.extend(parsed.err());
+            match ConfigSecret::of_key(&key) {
+                Some(secret) => match parse_secret(secret, &value, has_data_key) {
+                    Ok(text) => {
+                        change.secrets.insert(secret, text);
+                    }
+                    Err(error) => errors.push(error),
+                },
+                None => match configurator.parse(&key, &value) {
+                    Ok(parsed) => {
+                        let json = (!parsed.is_null()).then(|| parsed.to_string());
+                        change.values.insert(key, json);
+                    }
+                    Err(error) => errors.push(error),
+                },
+            }
         }
+
         if errors.is_empty() { Ok(change) } else { Err(Failure::Fields(errors)) }
     }
 
+    /// Has the node check the configuration that would result, and notes the version that the
+    /// check was based on.
     async fn check_change(
         &self,
         admin: &Admin,
         mut change: ParsedChange,
     ) -> Result<ParsedChange, Failure> {
-        let old = self.read_local(|view| StoredConfig::read(view.store, &self.data_keys));
-        let old = old?.value;
+        let old = self.read_local(|view| StoredConfig::read(view.store, &self.data_keys))?.value;
         let by_admin = *admin != Admin::Operator;
+
         // The operator who names the host is responsible for its port too, which lifts the address guard.
         if !by_admin
             && change.values.contains_key("mail.smtp_host")
@@ -318,38 +346,43 @@ impl Service {
             let port = Some(port.json.clone());
             change.values.entry(key.clone()).or_insert(port);
         }
+
         change.version = old.config.version;
         let new = old.changed(&change.values, &change.secrets, by_admin);
-        let secrets = change.secrets.keys().map(|it| it.key().to_owned());
+        let secrets = change.secrets.keys().map(|secret| secret.key().to_owned());
         let changed = change.values.keys().cloned().chain(secrets).collect();
-        let checked = self.configurator()?.check(&new, &changed).await;
-        checked.map_err(Failure::Fields)?;
+        self.configurator()?.check(&new, &changed).await.map_err(Failure::Fields)?;
         Ok(change)
     }
 
+    /// Wraps the secrets with the data key and proposes the change. Returns the log index.
     async fn store_change(
         &self,
         admin: &Admin,
         write: &Write,
         change: &ParsedChange,
     ) -> Result<u64, Failure> {
-        let proposed = self.propose_wrapped(admin.actor(), write, |active| {
-            let mut secrets = BTreeMap::new();
-            for (secret, text) in &change.secrets {
-                let wrap = |text: &String| {
-                    let key = active.ok_or_else(|| Failure::Fields(vec![no_data_key(*secret)]))?;
-                    self.data_keys.wrap(key, &stored::bytes(text), self.entropy())
+        let proposed = self
+            .propose_wrapped(admin.actor(), write, |active| {
+                let mut secrets = BTreeMap::new();
+                for (secret, text) in &change.secrets {
+                    let wrap = |text: &String| {
+                        let key =
+                            active.ok_or_else(|| Failure::Fields(vec![no_data_key(*secret)]))?;
+                        self.data_keys.wrap(key, &stored::bytes(text), self.entropy())
+                    };
+                    secrets.insert(*secret, text.as_ref().map(wrap).transpose()?);
+                }
+
+                let command = ConfigChange {
+                    expected_version: change.version,
+                    values: change.values.clone(),
+                    secrets,
                 };
-                secrets.insert(*secret, text.as_ref().map(wrap).transpose()?);
-            }
-            let command = ConfigChange {
-                expected_version: change.version,
-                values: change.values.clone(),
-                secrets,
-            };
-            Ok(command.into())
-        });
-        Ok(proposed.await?.index)
+                Ok(command.into())
+            })
+            .await?;
+        Ok(proposed.index)
     }
 }
 

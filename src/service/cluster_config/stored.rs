@@ -12,7 +12,7 @@ use mesto_booking::{
 
 use crate::data_keys::DataKeys;
 
-/// It has no `Debug`, because it holds secrets.
+/// The stored configuration and its secrets in clear, which is why it has no `Debug`.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct StoredConfig {
     pub config: ClusterConfig,
@@ -41,6 +41,7 @@ impl StoredConfig {
     ) -> Self {
         let (config, removed) = self.config.changed(values, by_admin, u64::MAX);
         self.config = config;
+
         self.secrets.retain(|secret, _| !removed.contains(secret) && !secrets.contains_key(secret));
         let set = secrets.iter().filter(|(_, text)| text.is_some());
         self.secrets.extend(set.map(|(secret, text)| (*secret, text.clone())));
