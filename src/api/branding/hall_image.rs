@@ -19,16 +19,36 @@ use crate::{
 /// The picture of a hall
 ///
 /// It is fitted into the hall's plan and centred. Without a token, a private space is not found.
-#[utoipa::path(get, path = "/api/v1/spaces/{space}/halls/{hall}/image", tag = "spaces", operation_id = "show_hall_image", security((), ("bearer" = [])),
+#[utoipa::path(
+    get,
+    path = "/api/v1/spaces/{space}/halls/{hall}/image",
+    tag = "spaces",
+    operation_id = "show_hall_image",
+    security((), ("bearer" = [])),
     params(
-        ("space" = String, Path, description = "The space's slug or id"), ("hall" = String, Path, description = "The hall's id or name"),
-        ("v" = Option<String>, Query, description = "As in the hall's `image_url`; with it the response may be cached for good"),
-        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the image that the client has"),
+        ("space" = String, Path, description = "The space's slug or id"),
+        ("hall" = String, Path, description = "The hall's id or name"),
+        (
+            "v" = Option<String>,
+            Query,
+            description = "As in the hall's `image_url`; with it the response may be cached for \
+                good",
+        ),
+        (
+            "If-None-Match" = Option<String>,
+            Header,
+            description = "The `ETag` of the image that the client has",
+        ),
     ),
     responses(
-        (status = 200, description = "The picture", content((ImageFile = "image/png"), (ImageFile = "image/jpeg"))),
+        (
+            status = 200,
+            description = "The picture",
+            content((ImageFile = "image/png"), (ImageFile = "image/jpeg")),
+        ),
         (status = 304, description = "The client has it"),
-))]
+    ),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
@@ -36,41 +56,57 @@ pub(crate) async fn show(
     headers: HeaderMap,
     query: Query<ImageVersion>,
 ) -> Result<Response<Body>, Problem> {
-    let image = app.service.hall_image(viewer, query.consistency, (&space, &hall));
-    Ok(image_response(image.await?, &query.value, &headers))
+    let image = app.service.hall_image(viewer, query.consistency, (&space, &hall)).await?;
+    Ok(image_response(image, &query.value, &headers))
 }
 
 /// Upload the picture of a hall
 ///
 /// The body is a PNG, JPEG or WebP file of at most 20 MiB and 50 megapixels. It is recognised by its content, scaled down and
 /// encoded anew, and replaces the hall's picture in one step. The hall's version stays.
-#[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}/halls/{hall}/image", tag = "admin", operation_id = "put_hall_image",
-    params(("slug" = String, Path, description = "The space's slug or id"), ("hall" = String, Path, description = "The hall's id or name")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/admin/spaces/{slug}/halls/{hall}/image",
+    tag = "admin",
+    operation_id = "put_hall_image",
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("hall" = String, Path, description = "The hall's id or name"),
+    ),
     request_body(content = ImageFile, content_type = "application/octet-stream"),
     responses(
         (status = 200, description = "The picture as it is stored", body = ImageBody),
         (status = 409, description = "`archived`"),
-))]
+    ),
+)]
 pub(crate) async fn put(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathTexts(space, hall): PathTexts,
     ImageUpload { file, write }: ImageUpload,
 ) -> Result<JsonResponse<ImageBody>, Problem> {
-    let result = app.service.put_hall_image(&admin, &write, (&space, &hall), file);
-    Ok(JsonResponse::ok(result.await?, |(hall, info)| ImageBody::show(&hall, info)))
+    let result = app.service.put_hall_image(&admin, &write, (&space, &hall), file).await?;
+    Ok(JsonResponse::ok(result, |(hall, info)| ImageBody::show(&hall, info)))
 }
 
 /// Remove the picture of a hall
-#[utoipa::path(delete, path = "/api/v1/admin/spaces/{slug}/halls/{hall}/image", tag = "admin", operation_id = "remove_hall_image",
-    params(("slug" = String, Path, description = "The space's slug or id"), ("hall" = String, Path, description = "The hall's id or name")),
-    responses((status = 204, description = "The hall has no picture")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/spaces/{slug}/halls/{hall}/image",
+    tag = "admin",
+    operation_id = "remove_hall_image",
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("hall" = String, Path, description = "The hall's id or name"),
+    ),
+    responses((status = 204, description = "The hall has no picture")),
+)]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathTexts(space, hall): PathTexts,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app.service.remove_hall_image(&admin, &write, (&space, &hall));
-    Ok(NoContent { index: index.await? })
+    let index = app.service.remove_hall_image(&admin, &write, (&space, &hall)).await?;
+    Ok(NoContent { index })
 }

@@ -46,25 +46,43 @@ pub struct BrandingDocument {
 impl BrandingDocument {
     pub fn parse(&self, expected_version: Option<u32>) -> Result<BrandingChange<Bytes>, Failure> {
         let mut fields = Fields::new();
-        let name = self.name.as_ref().filter(|it| !text::clean(it).is_empty());
-        let name = name.and_then(|name| fields.text("/name", name));
-        let accent = self.accent_color.as_deref().map(text::clean);
-        let accent = accent.filter(|accent| !accent.is_empty());
-        let accent = accent.and_then(|accent| fields.parse("/accent_color", &accent));
-        let logo = self.logo.as_ref().map(|logo| {
-            let logo = logo.as_deref()?;
-            let encoded = logo.split_once(";base64,").map_or(logo, |(_, data)| data);
-            let encoded: String = encoded.split_ascii_whitespace().collect();
-            let file = BASE64_STANDARD.decode(encoded).map(Bytes::from);
-            let why = "must be an image file in Base64";
-            file.map_err(|_| fields.refuse("/logo", "malformed", why)).ok()
-        });
+
+        // A name or a colour that is blank or left out resets it to the default.
+        let name = self
+            .name
+            .as_ref()
+            .filter(|name| !text::clean(name).is_empty())
+            .and_then(|name| fields.text("/name", name));
+        let accent = self
+            .accent_color
+            .as_deref()
+            .map(text::clean)
+            .filter(|accent| !accent.is_empty())
+            .and_then(|accent| fields.parse("/accent_color", &accent));
+
+        // A logo that is left out stays (`None`), and `null` removes it (`Some(None)`).
+        let logo = self.logo.as_ref().map(|logo| decode_logo(&mut fields, logo.as_deref()?));
+
         fields.finish(Some(BrandingChange {
             name: Some(name),
             accent: Some(accent),
             logo,
             expected_version,
         }))
+    }
+}
+
+/// Decodes a file that is given in Base64 or as a `data:` URL. Whitespace is ignored.
+fn decode_logo(fields: &mut Fields, logo: &str) -> Option<Bytes> {
+    let base64 = logo.split_once(";base64,").map_or(logo, |(_, data)| data);
+    let compact: String = base64.split_ascii_whitespace().collect();
+
+    match BASE64_STANDARD.decode(compact) {
+        Ok(file) => Some(Bytes::from(file)),
+        Err(_) => {
+            fields.refuse("/logo", "malformed", "must be an image file in Base64");
+            None
+        }
     }
 }
 
@@ -148,7 +166,8 @@ impl Parameters for ImageVersion {
     }
 }
 
-/// The image, or 304 if the client has it. Under a URL that names this very image, the client may keep it for good.
+/// Responds with the image, or with 304 if the client has it. If the URL names the image's id, the
+/// client may cache it for good.
 #[must_use]
 pub fn image_response(
     image: Indexed<Image>,
@@ -156,9 +175,10 @@ pub fn image_response(
     request_headers: &HeaderMap,
 ) -> Response<Body> {
     let Image { info, bytes } = image.value;
-    let index = image.index;
     let id = info.id.to_string();
-    let cache = match (info.owner, version.0.as_ref() == Some(&id)) {
+
+    let url_has_id = version.0.as_ref() == Some(&id);
+    let cache_control = match (info.owner, url_has_id) {
         (ImageOwner::Logo, true) => "public, max-age=31536000, immutable",
         // A shared cache must not show strangers the hall of a private space.
         (ImageOwner::Hall(_) | ImageOwner::Room(..), true) => {
@@ -166,6 +186,7 @@ pub fn image_response(
         }
         (_, false) => "private, no-cache",
     };
+
     let tag = HeaderValue::try_from(format!("\"{id}\"")).expect("an id is visible ASCII");
     let mut response = Response::new(Body::empty());
     if etag::is_known(request_headers, &tag) {
@@ -175,9 +196,10 @@ pub fn image_response(
         let media_type = HeaderValue::from_static(info.format.media_type());
         response.headers_mut().insert(header::CONTENT_TYPE, media_type);
     }
-    response.extensions_mut().insert(ResponseIndex(index));
+
+    response.extensions_mut().insert(ResponseIndex(image.index));
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
-    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache));
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache_control));
     response
 }

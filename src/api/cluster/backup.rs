@@ -31,10 +31,21 @@ const CHUNKS_AHEAD: usize = 2;
 /// was acknowledged before the call, or with `consistency=local` what this node has, which needs no quorum. The node builds it
 /// before the first byte comes. The file has checksums and an end marker, so truncation is detected. It holds the keys that sign
 /// access tokens, so this call needs the operator's token.
-#[utoipa::path(get, path = "/api/v1/cluster/backup", tag = "cluster", operation_id = "take_backup", responses(
-    (status = 200, description = "The backup; `Mesto-Index` is an index that it contains", body = Vec<u8>, content_type = "application/octet-stream"),
-    (status = 409, description = "`cluster_refused`"),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/cluster/backup",
+    tag = "cluster",
+    operation_id = "take_backup",
+    responses(
+        (
+            status = 200,
+            description = "The backup; `Mesto-Index` is an index that it contains",
+            body = Vec<u8>,
+            content_type = "application/octet-stream",
+        ),
+        (status = 409, description = "`cluster_refused`"),
+    ),
+)]
 pub(crate) async fn take(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -44,25 +55,32 @@ pub(crate) async fn take(
     let permit = Arc::clone(&app.backups).try_acquire_owned().map_err(|_| {
         Problem::new(Code::Overloaded, "too many backups are being fetched from this node")
     })?;
+
+    // The read returns nothing. It waits until this node is as current as `consistency` asks.
     let reached = app.service.read(None, query.consistency, |_| ()).await?;
+
+    // The task holds the permit until it has sent the last chunk, or given up.
     let (sender, mut receiver) = mpsc::channel(CHUNKS_AHEAD);
     tokio::spawn(async move {
         send_chunks(control.as_ref(), &sender).await;
         drop(permit);
     });
+
     let body = Body::from_stream(stream::poll_fn(move |context| receiver.poll_recv(context)));
-    let kind = HeaderValue::from_static("application/octet-stream");
-    let mut response = (StatusCode::OK, [(header::CONTENT_TYPE, kind)], body).into_response();
+    let content_type = HeaderValue::from_static("application/octet-stream");
+    let mut response =
+        (StatusCode::OK, [(header::CONTENT_TYPE, content_type)], body).into_response();
     response.extensions_mut().insert(ResponseIndex(reached.index));
     Ok(response)
 }
 
-/// Sends the chunks. A failure is sent as the last item, which cuts the connection.
+/// Takes a backup and sends its chunks. A failure is sent as the last item, which cuts the connection.
 async fn send_chunks(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
     let mut chunks = match control.backup().await {
         Ok(chunks) => chunks,
         Err(error) => stream::iter([Err(io::Error::other(error))]).boxed(),
     };
+
     let stall_timeout = Duration::from_millis(limits::BACKUP_STALL_MS);
     while let Some(chunk) = chunks.next().await {
         if let Err(error) = &chunk {

@@ -21,7 +21,9 @@ use crate::{
 
 /// New values by their keys in `cluster.toml`, either as `mail.smtp_host` or in an object for each table. `null` removes a value.
 #[derive(Deserialize, ToSchema)]
-#[schema(example = json!({"mail.transport": "smtp", "mail.smtp_host": "smtp.example.com", "backup.keep_days": null}))]
+#[schema(example = json!({
+    "mail.transport": "smtp", "mail.smtp_host": "smtp.example.com", "backup.keep_days": null
+}))]
 pub(crate) struct ConfigPatch(BTreeMap<String, Value>);
 
 /// The configuration on the responding node.
@@ -65,16 +67,18 @@ pub(crate) struct TestEmailBody {
 }
 
 impl ConfigPatch {
+    /// Flattens the patch, so that `{"mail": {"from": …}}` and `{"mail.from": …}` give the same
+    /// key.
     fn into_changes(self) -> Result<SettingChanges, Problem> {
         let mut changes = SettingChanges::new();
         for (name, value) in self.0 {
             let values = match value {
                 Value::Object(table) => {
-                    let table = table.into_iter();
-                    table.map(|(key, value)| (format!("{name}.{key}"), value)).collect()
+                    table.into_iter().map(|(key, value)| (format!("{name}.{key}"), value)).collect()
                 }
                 value => vec![(name, value)],
             };
+
             for (key, value) in values {
                 if changes.contains_key(&key) {
                     return Err(Problem::field(&pointer(&key), "malformed", "is given twice"));
@@ -82,6 +86,7 @@ impl ConfigPatch {
                 changes.insert(key, value);
             }
         }
+
         Ok(changes)
     }
 }
@@ -104,27 +109,41 @@ impl From<ConfigView> for ConfigBody {
 /// The stored configuration
 ///
 /// The keys of `[mail]`, `[backup]` and `[webhooks]`: what the cluster stores, and what is in effect on this node.
-#[utoipa::path(get, path = "/api/v1/cluster/config", tag = "cluster", operation_id = "show_config", responses(
-    (status = 200, description = "The configuration", body = ConfigBody),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/cluster/config",
+    tag = "cluster",
+    operation_id = "show_config",
+    responses((status = 200, description = "The configuration", body = ConfigBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     _: Operator,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<ConfigBody>, Problem> {
-    let view = app.service.cluster_config(&Admin::Operator, query.consistency);
-    Ok(JsonResponse::ok(view.await?, ConfigBody::from))
+    let view = app.service.cluster_config(&Admin::Operator, query.consistency).await?;
+    Ok(JsonResponse::ok(view, ConfigBody::from))
 }
 
 /// Change the stored configuration
 ///
 /// All values are stored, or none, and take effect without a restart. The node first tests the mail server and the archive, if
 /// the change concerns them, which can take ten seconds. A secret needs a data key.
-#[utoipa::path(patch, path = "/api/v1/cluster/config", tag = "cluster", operation_id = "change_config", request_body = ConfigPatch, responses(
-    (status = 200, description = "The configuration afterwards", body = ConfigBody),
-    (status = 409, description = "`upgrade_pending`"),
-    (status = 412, description = "`version_mismatch`: another change came between the check and this one"),
-))]
+#[utoipa::path(
+    patch,
+    path = "/api/v1/cluster/config",
+    tag = "cluster",
+    operation_id = "change_config",
+    request_body = ConfigPatch,
+    responses(
+        (status = 200, description = "The configuration afterwards", body = ConfigBody),
+        (status = 409, description = "`upgrade_pending`"),
+        (
+            status = 412,
+            description = "`version_mismatch`: another change came between the check and this one",
+        ),
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -132,34 +151,55 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<ConfigBody>, Problem> {
     let write = request.write;
     let changes = request.value.into_changes()?;
-    let view = Box::pin(app.service.change_cluster_config(&Admin::Operator, &write, changes));
-    Ok(JsonResponse::ok(view.await?, ConfigBody::from))
+    let view =
+        Box::pin(app.service.change_cluster_config(&Admin::Operator, &write, changes)).await?;
+    Ok(JsonResponse::ok(view, ConfigBody::from))
 }
 
 /// Adopt this node's configuration
 ///
 /// Stores the values of this node's file in the cluster, and with a data key the secrets in its environment too.
-#[utoipa::path(post, path = "/api/v1/cluster/config/adopt", tag = "cluster", operation_id = "adopt_config", responses(
-    (status = 200, description = "The configuration afterwards", body = ConfigBody),
-    (status = 409, description = "`upgrade_pending`"),
-    (status = 412, description = "`version_mismatch`: another change came between the check and this one"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/config/adopt",
+    tag = "cluster",
+    operation_id = "adopt_config",
+    responses(
+        (status = 200, description = "The configuration afterwards", body = ConfigBody),
+        (status = 409, description = "`upgrade_pending`"),
+        (
+            status = 412,
+            description = "`version_mismatch`: another change came between the check and this one",
+        ),
+    ),
+)]
 pub(crate) async fn adopt(
     State(app): State<Arc<App>>,
     _: Operator,
     request: NoBody,
 ) -> Result<JsonResponse<ConfigBody>, Problem> {
-    let view = Box::pin(app.service.adopt_cluster_config(&request.write));
-    Ok(JsonResponse::ok(view.await?, ConfigBody::from))
+    let view = Box::pin(app.service.adopt_cluster_config(&request.write)).await?;
+    Ok(JsonResponse::ok(view, ConfigBody::from))
 }
 
 /// Send a test email
 ///
 /// This node sends it at once. A repeated request sends another.
-#[utoipa::path(post, path = "/api/v1/cluster/test-email", tag = "cluster", operation_id = "send_test_email", request_body = TestEmailRequest, responses(
-    (status = 200, description = "The mail server has accepted it", body = TestEmailBody),
-    (status = 409, description = "`cluster_refused`: it was not sent, and `detail` has the cause and the server's reply"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/test-email",
+    tag = "cluster",
+    operation_id = "send_test_email",
+    request_body = TestEmailRequest,
+    responses(
+        (status = 200, description = "The mail server has accepted it", body = TestEmailBody),
+        (
+            status = 409,
+            description = "`cluster_refused`: it was not sent, and `detail` has the cause and the \
+                server's reply",
+        ),
+    ),
+)]
 pub(crate) async fn test_email(
     State(app): State<Arc<App>>,
     _: Operator,

@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// How long a probe waits for the cluster.
-const PROBE: Duration = Duration::from_millis(1_000);
+const PROBE_TIMEOUT: Duration = Duration::from_millis(1_000);
 
 /// The probes again under `/api/v1`, for clients that know only that prefix. The OpenAPI document lists each probe once.
 pub(crate) fn prefixed_probes() -> Router<Arc<App>> {
@@ -47,7 +47,14 @@ pub(crate) fn is_probe(path: &str) -> bool {
 /// Liveness
 ///
 /// The process is up and its event loop turns.
-#[utoipa::path(get, path = "/livez", tag = "health", operation_id = "check_alive", security(()), responses((status = 200, description = "The process is alive")))]
+#[utoipa::path(
+    get,
+    path = "/livez",
+    tag = "health",
+    operation_id = "check_alive",
+    security(()),
+    responses((status = 200, description = "The process is alive")),
+)]
 pub(crate) async fn livez() -> Response {
     axum::Json(json!({"status": "live"})).into_response()
 }
@@ -56,21 +63,34 @@ pub(crate) async fn livez() -> Response {
 ///
 /// This node can serve a booking: it knows of nothing that prevents it, and a linearizable read goes through now. Otherwise the
 /// status is 503, with the cause in `detail`. Either way `problems` names the kinds of problems that the node has.
-#[utoipa::path(get, path = "/readyz", tag = "health", operation_id = "check_ready", security(()), responses((status = 200, description = "The node is ready")))]
+#[utoipa::path(
+    get,
+    path = "/readyz",
+    tag = "health",
+    operation_id = "check_ready",
+    security(()),
+    responses((status = 200, description = "The node is ready")),
+)]
 pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Problem> {
     let replica = app.service.replica();
     let read = match replica.refuses_clients() {
         Some(_) => Err(ReadError::Unavailable),
-        None => replica.read_barrier(PROBE).await,
+        None => replica.read_barrier(PROBE_TIMEOUT).await,
     };
+
     let problems = replica.cluster().problems;
     let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
+
     // Anybody may ask. Problems that never make a node unready name paths and other hosts, so only `GET /cluster` describes them.
-    let causes =
-        problems.iter().filter(|problem| !matches!(problem.kind, "backup" | "certificate"));
-    let messages: Vec<&str> = causes.map(|problem| &*problem.message).collect();
+    let messages: Vec<&str> = problems
+        .iter()
+        .filter(|problem| !matches!(problem.kind, "backup" | "certificate"))
+        .map(|problem| &*problem.message)
+        .collect();
     let causes = without_addresses(&messages.join(". Also, "));
+
     let problem = match read {
+        // A blocking problem makes the node unready even if the read went through.
         _ if problems.iter().any(|problem| problem.blocking) => {
             Problem::new(Code::Unavailable, causes)
         }
@@ -91,10 +111,10 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     Err(problem.with("problems", kinds))
 }
 
-/// Replaces each URL and each `host:port`.
+/// Replaces each URL and each `host:port` with `ADDRESS`.
 fn without_addresses(text: &str) -> String {
     let words = text.split(' ').map(|word| {
-        let inner = word.trim_matches(|it| "`(),.:;\"".contains(it));
+        let inner = word.trim_matches(|character| "`(),.:;\"".contains(character));
         let has_port = inner.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
         if has_port || inner.contains("://") {
             word.replace(inner, "ADDRESS")
@@ -111,6 +131,7 @@ pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let Some(kind) = app.service.replica().refuses_clients() else {
         return Ok(());
     };
+
     let is_allowed = match uri.path() {
         "/api/v1/cluster" | "/api/v1/cluster/doctor" | "/api/v1/cluster/unfence" => true,
         "/api/v1/cluster/backup" => uri.query() == Some("consistency=local"),
@@ -119,6 +140,7 @@ pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     if is_allowed {
         return Ok(());
     }
+
     let detail = format!("this node does not serve ({kind}); ask another, and see its /readyz");
     Err(Problem::new(Code::Unavailable, detail))
 }

@@ -42,10 +42,17 @@ pub struct JoinTokenBody {
 /// Make a join token
 ///
 /// It lets one node join. Its holder gets the cluster secret and the operator token, so only the operator may ask.
-#[utoipa::path(post, path = "/api/v1/cluster/join-tokens", tag = "cluster", operation_id = "create_join_token", request_body = JoinTokenRequest, responses(
-    (status = 200, description = "The token", body = JoinTokenBody),
-    (status = 409, description = "`cluster_refused`, `upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/join-tokens",
+    tag = "cluster",
+    operation_id = "create_join_token",
+    request_body = JoinTokenRequest,
+    responses(
+        (status = 200, description = "The token", body = JoinTokenBody),
+        (status = 409, description = "`cluster_refused`, `upgrade_pending`"),
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -56,8 +63,10 @@ pub(crate) async fn create(
         let detail = format!("a token is valid for 1 to {MAX_TTL_S} seconds");
         return Err(Problem::field("/ttl_s", "out_of_range", detail));
     }
+
     let control = control(&app)?;
     check_admissions_format(&app)?;
-    let token = control.join_token(request.value.read_only, Duration::from_secs(ttl_s));
-    Ok(respond(&app, JoinTokenBody { token: token.await? }))
+
+    let token = control.join_token(request.value.read_only, Duration::from_secs(ttl_s)).await?;
+    Ok(respond(&app, JoinTokenBody { token }))
 }

@@ -40,11 +40,12 @@ impl fmt::Debug for MetricsToken {
     }
 }
 
-/// Digests of this type are compared in constant time.
+/// Hashes a token. Values of `blake3::Hash` are compared in constant time.
 fn digest(token: &str) -> blake3::Hash {
     blake3::hash(token.as_bytes())
 }
 
+/// Requires the metrics token or the operator's token, if a metrics token is set.
 fn authorize(app: &App, headers: &HeaderMap) -> Result<(), Problem> {
     let Some(wanted) = *app.settings.metrics_token.0.read() else {
         return Ok(());
@@ -60,19 +61,31 @@ fn authorize(app: &App, headers: &HeaderMap) -> Result<(), Problem> {
 
 /// This node's metrics as a response. The caller decides who may see them.
 pub fn exposition(app: &App) -> Response {
-    let kind =
+    let content_type =
         HeaderValue::from_static("application/openmetrics-text; version=1.0.0; charset=utf-8");
-    ([(header::CONTENT_TYPE, kind)], app.metrics.encode(app)).into_response()
+    ([(header::CONTENT_TYPE, content_type)], app.metrics.encode(app)).into_response()
 }
 
 /// Metrics
 ///
 /// In the text format of OpenMetrics, for Prometheus. If the node is configured with a metrics token, send that or the operator's
 /// token as a bearer token.
-#[utoipa::path(get, path = "/metrics", tag = "health", operation_id = "show_metrics", security(()), responses(
-    (status = 200, description = "The metrics", body = String, content_type = "application/openmetrics-text"),
-    (status = 401, description = "`unauthenticated`"),
-))]
+#[utoipa::path(
+    get,
+    path = "/metrics",
+    tag = "health",
+    operation_id = "show_metrics",
+    security(()),
+    responses(
+        (
+            status = 200,
+            description = "The metrics",
+            body = String,
+            content_type = "application/openmetrics-text",
+        ),
+        (status = 401, description = "`unauthenticated`"),
+    ),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     headers: HeaderMap,

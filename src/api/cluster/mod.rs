@@ -11,7 +11,11 @@ pub(crate) mod secrets;
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::StatusCode};
+use axum::{
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
 use mesto_booking::gate;
 use mesto_service::{
     Indexed,
@@ -26,6 +30,9 @@ use crate::{
     problem::{Code, Problem},
     response::JsonResponse,
 };
+
+/// The longest `host:port` of a node.
+const ADDRESS_MAX_BYTES: usize = 261;
 
 /// The target of a leadership transfer.
 #[derive(Debug, Default, Deserialize, ToSchema)]
@@ -110,28 +117,48 @@ pub struct Confirmation {
 ///
 /// Returns this node's current view, regardless of the requested consistency: the leader, each node's progress and build, and
 /// any problems.
-#[utoipa::path(get, path = "/api/v1/cluster", tag = "cluster", operation_id = "show_cluster", responses(
-    (status = 200, description = "The cluster", body = serde_json::Value, example = json!({
-        "leader": 2, "term": 5, "node": 1, "format": 7, "version": "0.2.0", "formats": [6, 7], "problems": [],
-        "nodes": [{"id": 1, "http": "127.0.0.1:8101", "state": "follower", "up": true, "applied": 812}]
-    })),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/cluster",
+    tag = "cluster",
+    operation_id = "show_cluster",
+    responses(
+        (
+            status = 200,
+            description = "The cluster",
+            body = serde_json::Value,
+            example = json!({
+                "leader": 2, "term": 5, "node": 1, "format": 7, "version": "0.2.0",
+                "formats": [6, 7], "problems": [],
+                "nodes": [{
+                    "id": 1, "http": "127.0.0.1:8101", "state": "follower", "up": true,
+                    "applied": 812
+                }]
+            }),
+        ),
+    ),
+)]
 pub(super) async fn show(
     State(app): State<Arc<App>>,
     _: Administrator,
     _: Query<NoParameters>,
-) -> Result<axum::response::Response, Problem> {
-    use axum::response::IntoResponse;
+) -> Result<Response, Problem> {
     Ok((StatusCode::OK, axum::Json(app.service.replica().cluster())).into_response())
 }
 
 /// Initialize the cluster
 ///
 /// Once, on one node.
-#[utoipa::path(post, path = "/api/v1/cluster/init", tag = "cluster", operation_id = "init_cluster", responses(
-    (status = 200, description = "The cluster is initialized", body = ClusterId),
-    (status = 409, description = "`already_initialized`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/init",
+    tag = "cluster",
+    operation_id = "init_cluster",
+    responses(
+        (status = 200, description = "The cluster is initialized", body = ClusterId),
+        (status = 409, description = "`already_initialized`"),
+    ),
+)]
 pub(super) async fn init(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -142,10 +169,16 @@ pub(super) async fn init(
 }
 
 /// Hand over leadership
-#[utoipa::path(post, path = "/api/v1/cluster/transfer-leader", tag = "cluster", request_body = Transfer, responses(
-    (status = 200, description = "Another node leads, or is about to", body = Confirmation),
-    (status = 409, description = "`cluster_refused`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/transfer-leader",
+    tag = "cluster",
+    request_body = Transfer,
+    responses(
+        (status = 200, description = "Another node leads, or is about to", body = Confirmation),
+        (status = 409, description = "`cluster_refused`"),
+    ),
+)]
 pub(super) async fn transfer_leader(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -158,10 +191,16 @@ pub(super) async fn transfer_leader(
 /// Take a snapshot
 ///
 /// On this node.
-#[utoipa::path(post, path = "/api/v1/cluster/snapshot", tag = "cluster", operation_id = "take_snapshot", responses(
-    (status = 200, description = "The snapshot is taken", body = SnapshotBody),
-    (status = 409, description = "`cluster_refused`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/snapshot",
+    tag = "cluster",
+    operation_id = "take_snapshot",
+    responses(
+        (status = 200, description = "The snapshot is taken", body = SnapshotBody),
+        (status = 409, description = "`cluster_refused`"),
+    ),
+)]
 pub(super) async fn snapshot(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -174,10 +213,20 @@ pub(super) async fn snapshot(
 /// Add a node
 ///
 /// It must be running, with an empty data directory.
-#[utoipa::path(post, path = "/api/v1/cluster/nodes", tag = "cluster", request_body = NodeRequest, responses(
-    (status = 200, description = "The node has caught up, and votes unless it is read-only", body = Confirmation),
-    (status = 409, description = "`cluster_refused`, `upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/nodes",
+    tag = "cluster",
+    request_body = NodeRequest,
+    responses(
+        (
+            status = 200,
+            description = "The node has caught up, and votes unless it is read-only",
+            body = Confirmation,
+        ),
+        (status = 409, description = "`cluster_refused`, `upgrade_pending`"),
+    ),
+)]
 pub(super) async fn add_node(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -185,22 +234,28 @@ pub(super) async fn add_node(
 ) -> Result<JsonResponse<Confirmation>, Problem> {
     let NodeRequest { id, http, peer, read_only } = request.value;
     check_addresses(Some(&http), Some(&peer))?;
+
     let control = control(&app)?;
     if read_only {
         check_admissions_format(&app)?;
     }
+
     control.add_node(NewNode { id, http, peer, read_only }).await?;
     Ok(respond(&app, Confirmation { done: true }))
 }
 
 /// Remove a node
 /// Permanently: its id is never used again.
-#[utoipa::path(delete, path = "/api/v1/cluster/nodes/{id}", tag = "cluster",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/cluster/nodes/{id}",
+    tag = "cluster",
     params(("id" = u64, Path, description = "Its id")),
     responses(
         (status = 200, description = "The node is no longer a member", body = Confirmation),
         (status = 409, description = "`cluster_refused`"),
-))]
+    ),
+)]
 pub(super) async fn remove_node(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -215,12 +270,17 @@ pub(super) async fn remove_node(
 /// Change a node's addresses
 ///
 /// It must be running at the new ones, with the data directory that it had.
-#[utoipa::path(patch, path = "/api/v1/cluster/nodes/{id}", tag = "cluster", request_body = NodeChange,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/cluster/nodes/{id}",
+    tag = "cluster",
+    request_body = NodeChange,
     params(("id" = u64, Path, description = "Its id")),
     responses(
         (status = 200, description = "The membership has these addresses", body = Confirmation),
         (status = 409, description = "`cluster_refused`"),
-))]
+    ),
+)]
 pub(super) async fn update_node(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -238,10 +298,21 @@ pub(super) async fn update_node(
 ///
 /// Lets this cluster serve although another one at its addresses outranks it. It needs the operator token but no majority, and the
 /// other members learn it from this node. The problem `other_cluster` stays for as long as the rival runs.
-#[utoipa::path(post, path = "/api/v1/cluster/unfence", tag = "cluster", operation_id = "unfence_cluster", request_body = Unfence, responses(
-    (status = 200, description = "The rival no longer fences this cluster", body = Confirmation),
-    (status = 409, description = "`cluster_refused`: there is no such rival, or it can book"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/unfence",
+    tag = "cluster",
+    operation_id = "unfence_cluster",
+    request_body = Unfence,
+    responses(
+        (
+            status = 200,
+            description = "The rival no longer fences this cluster",
+            body = Confirmation,
+        ),
+        (status = 409, description = "`cluster_refused`: there is no such rival, or it can book"),
+    ),
+)]
 pub(super) async fn unfence(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -255,10 +326,16 @@ pub(super) async fn unfence(
 /// Raise the format
 ///
 /// To the highest that every member can run. Afterwards older builds no longer start on the members' disks. Asking again changes nothing.
-#[utoipa::path(post, path = "/api/v1/cluster/upgrade", tag = "cluster", operation_id = "upgrade_cluster", responses(
-    (status = 200, description = "The format is as high as it can be", body = FormatBody),
-    (status = 409, description = "`cluster_refused`: a member is down or has an older build"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/upgrade",
+    tag = "cluster",
+    operation_id = "upgrade_cluster",
+    responses(
+        (status = 200, description = "The format is as high as it can be", body = FormatBody),
+        (status = 409, description = "`cluster_refused`: a member is down or has an older build"),
+    ),
+)]
 pub(super) async fn upgrade(
     State(app): State<Arc<App>>,
     _: Administrator,
@@ -269,12 +346,13 @@ pub(super) async fn upgrade(
     Ok(respond(&app, FormatBody { format }))
 }
 
+/// Refuses if the cluster is initialized, and its format has no join tokens or read-only members.
 fn check_admissions_format(app: &App) -> Result<(), Problem> {
     let view = app.service.replica().cluster();
     if view.cluster.is_some() && !gate::HAS_ADMISSIONS.is_enabled(view.format) {
         let detail = format!(
-            "join tokens and read-only members need format {}, and the cluster has format {}: upgrade every node, then \
-             run `mesto cluster upgrade`",
+            "join tokens and read-only members need format {}, and the cluster has format {}: \
+             upgrade every node, then run `mesto cluster upgrade`",
             gate::HAS_ADMISSIONS.format(),
             view.format
         );
@@ -293,22 +371,30 @@ fn check_addresses(http: Option<&str>, peer: Option<&str>) -> Result<(), Problem
     Ok(())
 }
 
+/// Returns the operator's interface to the cluster, or refuses if this node has none.
 pub fn control(app: &App) -> Result<&Arc<dyn Control>, Problem> {
     let refused = || Problem::new(Code::ClusterRefused, "this node is not part of a cluster");
     app.control.as_ref().ok_or_else(refused)
 }
 
+/// Responds with 200 and `value`, at the index that this node has applied.
 fn respond<T>(app: &App, value: T) -> JsonResponse<T> {
     JsonResponse::ok(Indexed { value, index: *app.applied.borrow() }, |value| value)
 }
 
-/// A host and a port.
+/// Whether the text has the form `host:port`.
 fn is_address(text: &str) -> bool {
-    let split = text.rsplit_once(':').filter(|_| text.len() <= 261 && text.is_ascii());
-    split.is_some_and(|(host, port)| {
-        let good = |byte: u8| {
-            byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'[' | b']' | b':')
-        };
-        !host.is_empty() && host.bytes().all(good) && port.parse::<u16>().is_ok_and(|port| port > 0)
-    })
+    if text.len() > ADDRESS_MAX_BYTES || !text.is_ascii() {
+        return false;
+    }
+    let Some((host, port)) = text.rsplit_once(':') else {
+        return false;
+    };
+
+    // Brackets and colons belong to IPv6 addresses.
+    let is_host_byte =
+        |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'[' | b']' | b':');
+    !host.is_empty()
+        && host.bytes().all(is_host_byte)
+        && port.parse::<u16>().is_ok_and(|port| port > 0)
 }

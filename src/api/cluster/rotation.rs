@@ -56,10 +56,17 @@ pub struct DataKeyBody {
 /// Rotate the signing key
 ///
 /// A new key signs access tokens. Older tokens stay valid until they expire; with `revoke`, they get `token_expired` at once.
-#[utoipa::path(post, path = "/api/v1/cluster/rotate/signing-key", tag = "cluster", operation_id = "rotate_signing_key", request_body = SigningKeyRequest, responses(
-    (status = 200, description = "The new key signs", body = SigningKeyBody),
-    (status = 409, description = "`upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/rotate/signing-key",
+    tag = "cluster",
+    operation_id = "rotate_signing_key",
+    request_body = SigningKeyRequest,
+    responses(
+        (status = 200, description = "The new key signs", body = SigningKeyBody),
+        (status = 409, description = "`upgrade_pending`"),
+    ),
+)]
 pub(crate) async fn signing_key(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -77,10 +84,16 @@ pub(crate) async fn signing_key(
 /// Rotate the desk codes
 ///
 /// Every desk gets a new check-in code, and the printed ones stop working.
-#[utoipa::path(post, path = "/api/v1/cluster/rotate/desk-codes", tag = "cluster", operation_id = "rotate_desk_codes", responses(
-    (status = 200, description = "The desks have new codes", body = Confirmation),
-    (status = 409, description = "`upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/rotate/desk-codes",
+    tag = "cluster",
+    operation_id = "rotate_desk_codes",
+    responses(
+        (status = 200, description = "The desks have new codes", body = Confirmation),
+        (status = 409, description = "`upgrade_pending`"),
+    ),
+)]
 pub(crate) async fn desk_codes(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -94,10 +107,16 @@ pub(crate) async fn desk_codes(
 /// Rotate the webhook key
 ///
 /// The secret of every webhook changes at once. An administrator then rotates each webhook's secret to get one for its receiver.
-#[utoipa::path(post, path = "/api/v1/cluster/rotate/webhook-key", tag = "cluster", operation_id = "rotate_webhook_key", responses(
-    (status = 200, description = "The old secrets no longer sign", body = WebhookKeyBody),
-    (status = 409, description = "`upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/rotate/webhook-key",
+    tag = "cluster",
+    operation_id = "rotate_webhook_key",
+    responses(
+        (status = 200, description = "The old secrets no longer sign", body = WebhookKeyBody),
+        (status = 409, description = "`upgrade_pending`"),
+    ),
+)]
 pub(crate) async fn webhook_key(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -110,22 +129,32 @@ pub(crate) async fn webhook_key(
 /// Rotate the data key
 ///
 /// Every member stores a new data key in its key file. That key then wraps the keys in the state, and a new signing key signs.
-#[utoipa::path(post, path = "/api/v1/cluster/rotate/data-key", tag = "cluster", operation_id = "rotate_data_key", responses(
-    (status = 200, description = "The new key wraps all stored keys", body = DataKeyBody),
-    (status = 409, description = "`cluster_refused`: a member is down or cannot store the key; `upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/cluster/rotate/data-key",
+    tag = "cluster",
+    operation_id = "rotate_data_key",
+    responses(
+        (status = 200, description = "The new key wraps all stored keys", body = DataKeyBody),
+        (
+            status = 409,
+            description = "`cluster_refused`: a member is down or cannot store the key; \
+                `upgrade_pending`",
+        ),
+    ),
+)]
 pub(crate) async fn data_key(
     State(app): State<Arc<App>>,
     _: Operator,
     request: NoBody,
 ) -> Result<JsonResponse<DataKeyBody>, Problem> {
     let service = &app.service;
-    let rotated = service.rotate_data_key(&request.write, control(&app)?.as_ref());
+    let rotated = service.rotate_data_key(&request.write, control(&app)?.as_ref()).await?;
     let body = |RotatedDataKey { active, rewrapped }| DataKeyBody {
         key_id: active.id.to_string(),
         generation: active.generation,
         rewrapped,
         old_keys_valid_s: service.retired_key_valid_s(),
     };
-    Ok(JsonResponse::ok(rotated.await?, body))
+    Ok(JsonResponse::ok(rotated, body))
 }

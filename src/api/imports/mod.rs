@@ -25,19 +25,50 @@ use crate::{
 ///
 /// The body is a CSV, TSV or XLSX file of at most 20 MiB and 200,000 rows, under any media type. Columns: `email`, `name`, and
 /// optionally `role` and `plan`. New members have no password. Importing the same file again changes nothing.
-#[utoipa::path(post, path = "/api/v1/admin/imports/members", tag = "admin", operation_id = "import_members_file",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/imports/members",
+    tag = "admin",
+    operation_id = "import_members_file",
     params(
-        ("dry_run" = Option<bool>, Query, description = "Reports what would happen, and changes nothing"),
-        ("sheet" = Option<String>, Query, description = "The sheet of a workbook; needed if several have such a list"),
-        ("column" = Option<Vec<String>>, Query, description = "Assigns a column by its header or letter, as in `Who=email` or `C=ignore`; may be repeated"),
-        ("invite" = Option<bool>, Query, description = "Emails an invitation to each member who cannot sign in yet and has not been sent one"),
+        (
+            "dry_run" = Option<bool>,
+            Query,
+            description = "Reports what would happen, and changes nothing",
+        ),
+        (
+            "sheet" = Option<String>,
+            Query,
+            description = "The sheet of a workbook; needed if several have such a list",
+        ),
+        (
+            "column" = Option<Vec<String>>,
+            Query,
+            description = "Assigns a column by its header or letter, as in `Who=email` or \
+                `C=ignore`; may be repeated",
+        ),
+        (
+            "invite" = Option<bool>,
+            Query,
+            description = "Emails an invitation to each member who cannot sign in yet and has not \
+                been sent one",
+        ),
     ),
     request_body(content = ImportFile, content_type = "application/octet-stream"),
     responses(
-        (status = 200, description = "The result, with the problems of refused rows", body = ImportReportBody),
+        (
+            status = 200,
+            description = "The result, with the problems of refused rows",
+            body = ImportReportBody,
+        ),
         (status = 409, description = "`upgrade_pending`"),
-        (status = 422, description = "`invalid_file`: the file cannot be read or is ambiguous, and nothing has changed"),
-    ))]
+        (
+            status = 422,
+            description = "`invalid_file`: the file cannot be read or is ambiguous, and nothing \
+                has changed",
+        ),
+    ),
+)]
 pub(crate) async fn members(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -50,20 +81,57 @@ pub(crate) async fn members(
 ///
 /// The body is a CSV, TSV or XLSX file of at most 20 MiB, under any media type. Columns: `hall`, `label`, and optionally `zone`,
 /// `kind`, `capacity`, `features`, `x` and `y`. Missing halls and zones are made, and desks that the file does not list stay.
-#[utoipa::path(post, path = "/api/v1/admin/imports/desks", tag = "admin", operation_id = "import_desks_file",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/imports/desks",
+    tag = "admin",
+    operation_id = "import_desks_file",
     params(
-        ("space" = Option<String>, Query, description = "By id or slug; needed unless there is only one space"),
-        ("dry_run" = Option<bool>, Query, description = "Reports what would happen, and changes nothing"),
-        ("sheet" = Option<String>, Query, description = "The sheet of a workbook; needed if several have such a list"),
-        ("column" = Option<Vec<String>>, Query, description = "Assigns a column by its header or letter, as in `Who=email` or `C=ignore`; may be repeated"),
+        (
+            "space" = Option<String>,
+            Query,
+            description = "By id or slug; needed unless there is only one space",
+        ),
+        (
+            "dry_run" = Option<bool>,
+            Query,
+            description = "Reports what would happen, and changes nothing",
+        ),
+        (
+            "sheet" = Option<String>,
+            Query,
+            description = "The sheet of a workbook; needed if several have such a list",
+        ),
+        (
+            "column" = Option<Vec<String>>,
+            Query,
+            description = "Assigns a column by its header or letter, as in `Who=email` or \
+                `C=ignore`; may be repeated",
+        ),
     ),
     request_body(content = ImportFile, content_type = "application/octet-stream"),
     responses(
-        (status = 200, description = "The result, with the problems of refused rows", body = ImportReportBody),
-        (status = 409, description = "`stale_schedule`: somebody added a hall meanwhile, so import again; `upgrade_pending`"),
-        (status = 412, description = "`version_mismatch`: somebody changed a hall meanwhile, so import again"),
-        (status = 422, description = "`invalid_file`: the file cannot be read or is ambiguous, and nothing has changed"),
-    ))]
+        (
+            status = 200,
+            description = "The result, with the problems of refused rows",
+            body = ImportReportBody,
+        ),
+        (
+            status = 409,
+            description = "`stale_schedule`: somebody added a hall meanwhile, so import again; \
+                `upgrade_pending`",
+        ),
+        (
+            status = 412,
+            description = "`version_mismatch`: somebody changed a hall meanwhile, so import again",
+        ),
+        (
+            status = 422,
+            description = "`invalid_file`: the file cannot be read or is ambiguous, and nothing \
+                has changed",
+        ),
+    ),
+)]
 pub(crate) async fn desks(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -77,21 +145,64 @@ pub(crate) async fn desks(
 /// The body is a CSV, TSV, XLSX or iCalendar file of at most 20 MiB and 200,000 rows, under any media type. Columns: `email` or
 /// `name`, `desk`, `start`, `end`, and optionally `hall` and `title`. Times without an offset are the space's local time. Past
 /// bookings are taken too, and no email is sent. Importing the same file again changes nothing.
-#[utoipa::path(post, path = "/api/v1/admin/imports/bookings", tag = "admin", operation_id = "import_bookings_file",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/imports/bookings",
+    tag = "admin",
+    operation_id = "import_bookings_file",
     params(
-        ("space" = Option<String>, Query, description = "By id or slug; needed unless there is only one space"),
-        ("dry_run" = Option<bool>, Query, description = "Reports what would happen, and changes nothing"),
-        ("sheet" = Option<String>, Query, description = "The sheet of a workbook; needed if several have such a list"),
-        ("column" = Option<Vec<String>>, Query, description = "Assigns a column by its header or letter, as in `Who=email` or `C=ignore`; may be repeated"),
-        ("date_order" = Option<String>, Query, description = "Whether `04/05/2027` begins with the day or with the month", pattern = "^(dmy|mdy)$"),
-        ("email" = Option<String>, Query, description = "The member for rows that name nobody, as in a personal calendar"),
+        (
+            "space" = Option<String>,
+            Query,
+            description = "By id or slug; needed unless there is only one space",
+        ),
+        (
+            "dry_run" = Option<bool>,
+            Query,
+            description = "Reports what would happen, and changes nothing",
+        ),
+        (
+            "sheet" = Option<String>,
+            Query,
+            description = "The sheet of a workbook; needed if several have such a list",
+        ),
+        (
+            "column" = Option<Vec<String>>,
+            Query,
+            description = "Assigns a column by its header or letter, as in `Who=email` or \
+                `C=ignore`; may be repeated",
+        ),
+        (
+            "date_order" = Option<String>,
+            Query,
+            description = "Whether `04/05/2027` begins with the day or with the month",
+            pattern = "^(dmy|mdy)$",
+        ),
+        (
+            "email" = Option<String>,
+            Query,
+            description = "The member for rows that name nobody, as in a personal calendar",
+        ),
     ),
     request_body(content = ImportFile, content_type = "application/octet-stream"),
     responses(
-        (status = 200, description = "The result, with the problems of refused rows", body = ImportReportBody),
-        (status = 409, description = "`stale_schedule`: the schedule kept changing meanwhile; `upgrade_pending`"),
-        (status = 422, description = "`invalid_file`: the file cannot be read or is ambiguous, and nothing has changed"),
-    ))]
+        (
+            status = 200,
+            description = "The result, with the problems of refused rows",
+            body = ImportReportBody,
+        ),
+        (
+            status = 409,
+            description = "`stale_schedule`: the schedule kept changing meanwhile; \
+                `upgrade_pending`",
+        ),
+        (
+            status = 422,
+            description = "`invalid_file`: the file cannot be read or is ambiguous, and nothing \
+                has changed",
+        ),
+    ),
+)]
 pub(crate) async fn bookings(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -103,17 +214,23 @@ pub(crate) async fn bookings(
 /// The progress of an import
 ///
 /// The import that this node is running, if any. Ask the node that has the file.
-#[utoipa::path(get, path = "/api/v1/admin/imports", tag = "admin", operation_id = "show_import_progress",
-    responses((status = 200, description = "The running import", body = ImportProgressBody)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/imports",
+    tag = "admin",
+    operation_id = "show_import_progress",
+    responses((status = 200, description = "The running import", body = ImportProgressBody)),
+)]
 pub(crate) async fn progress(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<ImportProgressBody>, Problem> {
-    let result = app.service.import_progress(&admin, query.consistency);
-    Ok(JsonResponse::ok(result.await?, ImportProgressBody::show))
+    let result = app.service.import_progress(&admin, query.consistency).await?;
+    Ok(JsonResponse::ok(result, ImportProgressBody::show))
 }
 
+/// Reads the query and the file from the request, and imports the file as a list of `kind`.
 async fn import(
     app: &Arc<App>,
     admin: &Admin,
@@ -123,15 +240,19 @@ async fn import(
     let (mut parts, body) = request.into_parts();
     let query = Query::<ImportParameters>::from_request_parts(&mut parts, app).await;
     let context = context_of(&parts.extensions);
-    // Many clients read the response only once they have sent the whole body.
+
+    // The file is read even if the query is bad, because many clients read the response only once
+    // they have sent the whole body.
     let bytes = read_upload(Request::from_parts(parts, body), MAX_FILE_BYTES).await;
     let query = query?.value;
     let bytes = bytes?;
-    let mut fields = query.columns.iter().filter_map(|it| it.1);
-    if let Some(field) = fields.find(|it| !kind.fields().contains(it)) {
+
+    let mut assigned_fields = query.columns.iter().filter_map(|(_, field)| *field);
+    if let Some(field) = assigned_fields.find(|field| !kind.fields().contains(field)) {
         let why = format!("{} have no field `{}`", kind.name(), field.name());
         return Err(bad_query("column", &why));
     }
+
     let import = Import { kind, space: query.space, dry_run: query.dry_run, invite: query.invite };
     let options = Options {
         date_order: query.date_order,
@@ -140,9 +261,8 @@ async fn import(
         named_columns: query.columns,
         ..Options::default()
     };
-    let service = &app.service;
-    let report = service.import_file(admin, &context, &import, (bytes, &options));
-    Ok(JsonResponse::ok(report.await?, ImportReportBody::show))
+    let report = app.service.import_file(admin, &context, &import, (bytes, &options)).await?;
+    Ok(JsonResponse::ok(report, ImportReportBody::show))
 }
 
 impl From<FileError> for Problem {

@@ -31,7 +31,7 @@ pub(super) struct ImportParameters {
     pub(super) date_order: Option<DateOrder>,
     pub(super) email: Option<String>,
     pub(super) sheet: Option<String>,
-    /// Each as its header or letter, and its field.
+    /// The assigned columns: each one's header or letter, and its field; `None` ignores the column.
     pub(super) columns: Vec<(String, Option<Field>)>,
 }
 
@@ -50,6 +50,7 @@ impl Parameters for ImportParameters {
         for name in ["space", "date_order", "email", "sheet", "column"] {
             query.skip_empty(name);
         }
+
         let mut flag = |name: &str| match query.one(name).as_deref() {
             Some("true") => Ok(true),
             Some("false") | None => Ok(false),
@@ -57,16 +58,19 @@ impl Parameters for ImportParameters {
         };
         let dry_run = flag("dry_run")?;
         let invite = flag("invite")?;
+
         let date_order = query.one("date_order").map(|name| {
             DateOrder::from_name(&name).ok_or_else(|| bad_query("date_order", "it is dmy or mdy"))
         });
+
         let columns = query.all("column");
         if columns.len() > MAX_COLUMNS {
             return Err(bad_query("column", "it is given more often than a file can have columns"));
         }
+
         Ok(Self {
             sheet: query.one("sheet"),
-            columns: columns.iter().map(|it| assignment(it)).collect::<Result<_, _>>()?,
+            columns: columns.iter().map(|text| parse_assignment(text)).collect::<Result<_, _>>()?,
             space: query.one("space"),
             dry_run,
             invite,
@@ -76,7 +80,8 @@ impl Parameters for ImportParameters {
     }
 }
 
-fn assignment(text: &str) -> Result<(String, Option<Field>), Problem> {
+/// Parses one `column` parameter, such as `Who=email` or `C=ignore`.
+fn parse_assignment(text: &str) -> Result<(String, Option<Field>), Problem> {
     let parsed = text.rsplit_once('=').and_then(|(column, field)| match field {
         "ignore" => Some((column.to_owned(), None)),
         field => Some((column.to_owned(), Some(Field::from_name(field)?))),
@@ -116,13 +121,9 @@ pub struct ImportRowBody {
 
 impl ImportRowBody {
     fn show(stored: &imports::StoredRow) -> Self {
-        let values = stored.values.iter();
-        Self {
-            row: stored.row,
-            values: values
-                .map(|(field, value)| (field.name().to_owned(), value.to_string()))
-                .collect(),
-        }
+        let values =
+            stored.values.iter().map(|(field, value)| (field.name().to_owned(), value.to_string()));
+        Self { row: stored.row, values: values.collect() }
     }
 }
 
@@ -143,9 +144,11 @@ pub struct ImportProblemBody {
 impl ImportReportBody {
     #[must_use]
     pub fn show(report: ImportReport) -> Self {
-        let columns = report.problems.len() - report.refused;
-        let listed = report.problems.into_iter().take(columns + PROBLEMS_MAX);
-        let listed = listed.chain(report.warnings.into_iter().take(PROBLEMS_MAX));
+        // `problems` begins with the ignored sheets and columns, which do not count towards the limit.
+        let ignored = report.problems.len() - report.refused;
+        let problems = report.problems.into_iter().take(ignored + PROBLEMS_MAX);
+        let warnings = report.warnings.into_iter().take(PROBLEMS_MAX);
+
         let show = |problem: imports::ImportProblem| ImportProblemBody {
             row: problem.row,
             column: problem.column,
@@ -161,7 +164,7 @@ impl ImportReportBody {
             invited: report.invited,
             sheet: report.sheet,
             preview: report.preview.iter().map(ImportRowBody::show).collect(),
-            problems: listed.map(show).collect(),
+            problems: problems.chain(warnings).map(show).collect(),
         }
     }
 }
@@ -181,9 +184,9 @@ impl ImportProgressBody {
     #[must_use]
     pub fn show(progress: Option<ImportProgress>) -> Self {
         Self {
-            kind: progress.map(|it| it.kind.name().to_owned()),
-            rows: progress.map_or(0, |it| it.rows),
-            done: progress.map_or(0, |it| it.done),
+            kind: progress.map(|running| running.kind.name().to_owned()),
+            rows: progress.map_or(0, |running| running.rows),
+            done: progress.map_or(0, |running| running.done),
         }
     }
 }

@@ -6,13 +6,14 @@ use prometheus_client::{
     registry::Registry,
 };
 
-type ByState = Family<[(&'static str, &'static str); 1], Gauge>;
+/// Gauges with the one label `state`.
+type GaugesByState = Family<[(&'static str, &'static str); 1], Gauge>;
 
 #[derive(Debug, Default)]
 pub(crate) struct MailMetrics {
     outage: Gauge,
-    booking_emails: ByState,
-    token_emails: ByState,
+    booking_emails: GaugesByState,
+    token_emails: GaugesByState,
 }
 
 impl MailMetrics {
@@ -39,6 +40,7 @@ impl MailMetrics {
     pub(crate) fn set(&self, status: &MailStatus) {
         let MailStatus { outbox, queue, outage } = status;
         self.outage.set(outage.is_some().into());
+
         for (family, state, count) in [
             (&self.booking_emails, "waiting", outbox.waiting.into()),
             (&self.booking_emails, "failed", outbox.dead.into()),

@@ -21,43 +21,62 @@ use crate::{
 };
 
 /// My notification preferences
-#[utoipa::path(get, path = "/api/v1/me/notifications", tag = "me", operation_id = "show_notifications", responses(
-    (status = 200, description = "Which emails are sent, and in which language", body = NotificationsBody),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/notifications",
+    tag = "me",
+    operation_id = "show_notifications",
+    responses(
+        (
+            status = 200,
+            description = "Which emails are sent, and in which language",
+            body = NotificationsBody,
+        ),
+    ),
+)]
 pub(super) async fn preferences(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<NotificationsBody>, Problem> {
     let result = app.service.preferences(&caller, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |wanted| NotificationsBody::show(&wanted)))
+    Ok(JsonResponse::ok(result, |preferences| NotificationsBody::show(&preferences)))
 }
 
 /// Set my notification preferences
 ///
 /// A field that is left out gets its default: the email is sent, in the cluster's language.
-#[utoipa::path(put, path = "/api/v1/me/notifications", tag = "me", operation_id = "set_notifications", request_body = NotificationsBody, responses(
-    (status = 200, description = "As it is now", body = NotificationsBody),
-))]
+#[utoipa::path(
+    put,
+    path = "/api/v1/me/notifications",
+    tag = "me",
+    operation_id = "set_notifications",
+    request_body = NotificationsBody,
+    responses((status = 200, description = "As it is now", body = NotificationsBody)),
+)]
 pub(super) async fn set_preferences(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<NotificationsBody>,
 ) -> Result<JsonResponse<NotificationsBody>, Problem> {
-    let wanted = request.value.parse();
-    let value = wanted.clone();
-    let index = app.service.set_preferences(&caller, &request.write, wanted).await?;
-    let result = Indexed { value, index };
-    Ok(JsonResponse::ok(result, |wanted| NotificationsBody::show(&wanted)))
+    let preferences = request.value.parse();
+    let index = app.service.set_preferences(&caller, &request.write, preferences.clone()).await?;
+    let result = Indexed { value: preferences, index };
+    Ok(JsonResponse::ok(result, |preferences| NotificationsBody::show(&preferences)))
 }
 
 /// Failed emails
 ///
 /// How far the mailer has processed the ledger, and a page of the emails that could not be sent, oldest first: those that will be
 /// retried, and those that were given up. Also shows a mail outage, and lists the failing webhooks.
-#[utoipa::path(get, path = "/api/v1/admin/outbox", tag = "admin", operation_id = "show_outbox",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/outbox",
+    tag = "admin",
+    operation_id = "show_outbox",
     params(Paging),
-    responses((status = 200, description = "The outbox", body = OutboxBody)))]
+    responses((status = 200, description = "The outbox", body = OutboxBody)),
+)]
 pub(super) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -71,9 +90,14 @@ pub(super) async fn show(
 /// Retry a failed email
 ///
 /// Retries at once, and resets the count of attempts.
-#[utoipa::path(post, path = "/api/v1/admin/outbox/{id}/retry", tag = "admin", operation_id = "retry_letter",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/outbox/{id}/retry",
+    tag = "admin",
+    operation_id = "retry_letter",
     params(("id" = String, Path, description = "The email's id")),
-    responses((status = 204, description = "It will be tried")))]
+    responses((status = 204, description = "It will be tried")),
+)]
 pub(super) async fn retry(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -86,9 +110,14 @@ pub(super) async fn retry(
 }
 
 /// Discard a failed email
-#[utoipa::path(delete, path = "/api/v1/admin/outbox/{id}", tag = "admin", operation_id = "drop_letter",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/outbox/{id}",
+    tag = "admin",
+    operation_id = "drop_letter",
     params(("id" = String, Path, description = "The email's id")),
-    responses((status = 204, description = "It is gone")))]
+    responses((status = 204, description = "It is gone")),
+)]
 pub(super) async fn discard(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

@@ -132,6 +132,7 @@ impl NotificationsBody {
             // Reminders are turned off through `reminder_minutes`.
             Topic::Reminder => true,
         };
+
         let language = self.language.map(|body| body.0);
         let silent = Topic::ALL.into_iter().filter(|topic| !wanted(topic));
         Preferences { language, silent: silent.collect(), reminder_minutes: self.reminder_minutes }
@@ -182,13 +183,13 @@ impl OutboxBody {
 impl FailedEmailBody {
     fn show(shown: &ShownEmail) -> Self {
         let failed = &shown.failed;
-        let subject = shown.event.as_ref();
-        let subject = subject.and_then(|event| mail::subject(&event.kind));
+        let subject = shown.event.as_ref().and_then(|event| mail::subject(&event.kind));
         let trouble = match failed.trouble {
             MailFailure::Postponed { .. } => "postponed",
             MailFailure::Refused { .. } => "refused",
             MailFailure::Malformed => "malformed",
         };
+
         Self {
             id: failed.email.to_string(),
             topic: subject.map(|(topic, _)| topic.name()),
