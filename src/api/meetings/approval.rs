@@ -23,14 +23,23 @@ use crate::{
 /// Approve a booking
 ///
 /// For staff of its space. Approving again changes nothing. Send `If-Match` to approve only the version that you have seen.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/approve", tag = "meetings", operation_id = "approve_booking",
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/approve",
+    tag = "meetings",
+    operation_id = "approve_booking",
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: only staff decide"),
-        (status = 409, description = "`not_pending`: it was withdrawn or declined, has expired, or needs no approval"),
+        (
+            status = 409,
+            description = "`not_pending`: it was withdrawn or declined, has expired, or needs no \
+                approval",
+        ),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn approve(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -39,20 +48,28 @@ pub(crate) async fn approve(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    Ok(shown(app.service.approve(&staff, &request.write, id, if_match.version()?).await?))
+    let version = if_match.version()?;
+    let result = app.service.approve(&staff, &request.write, id, version).await?;
+    Ok(shown(result))
 }
 
 /// Decline a booking
 ///
 /// For staff of its space. The booking is cancelled, or returns to `approved_as`, and its user is told the `reason`. Declining again changes nothing.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/decline", tag = "meetings", operation_id = "decline_booking", request_body = Option<CancelRequest>,
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/decline",
+    tag = "meetings",
+    operation_id = "decline_booking",
+    request_body = Option<CancelRequest>,
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: only staff decide"),
         (status = 409, description = "`not_pending`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn decline(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -62,22 +79,31 @@ pub(crate) async fn decline(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let version = if_match.version()?;
-    Ok(shown(
-        app.service.decline(&staff, &request.write, id, version, request.value.parse()?).await?,
-    ))
+    let reason = request.value.parse()?;
+    let result = app.service.decline(&staff, &request.write, id, version, reason).await?;
+    Ok(shown(result))
 }
 
 /// Approve a series
 ///
 /// For staff of its space. Approves its pending bookings, all or those between `from` and `until`, with one email to each person.
 /// The body is optional.
-#[utoipa::path(post, path = "/api/v1/bookings/series/{id}/approve", tag = "meetings", operation_id = "approve_series", request_body = Option<SeriesCancelRequest>,
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/series/{id}/approve",
+    tag = "meetings",
+    operation_id = "approve_series",
+    request_body = Option<SeriesCancelRequest>,
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 403, description = "`forbidden`: only staff decide"),
-        (status = 409, description = "`not_pending`: none of those bookings is pending, or has this decision"),
-))]
+        (
+            status = 409,
+            description = "`not_pending`: none of those bookings is pending, or has this decision",
+        ),
+    ),
+)]
 pub(crate) async fn approve_series(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -96,13 +122,22 @@ pub(crate) async fn approve_series(
 ///
 /// For staff of its space. Declines its pending bookings, all or those between `from` and `until`, with one email to each person.
 /// The body is optional.
-#[utoipa::path(post, path = "/api/v1/bookings/series/{id}/decline", tag = "meetings", operation_id = "decline_series", request_body = Option<SeriesDeclineRequest>,
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/series/{id}/decline",
+    tag = "meetings",
+    operation_id = "decline_series",
+    request_body = Option<SeriesDeclineRequest>,
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 403, description = "`forbidden`: only staff decide"),
-        (status = 409, description = "`not_pending`: none of those bookings is pending, or has this decision"),
-))]
+        (
+            status = 409,
+            description = "`not_pending`: none of those bookings is pending, or has this decision",
+        ),
+    ),
+)]
 pub(crate) async fn decline_series(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,

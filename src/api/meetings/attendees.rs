@@ -18,32 +18,43 @@ use crate::{
 /// Decline an invitation
 ///
 /// For a member who is an attendee of this booking. Declining again changes nothing.
-#[utoipa::path(delete, path = "/api/v1/bookings/{id}/attendance", tag = "meetings", operation_id = "decline_attendance",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/bookings/{id}/attendance",
+    tag = "meetings",
+    operation_id = "decline_attendance",
     params(("id" = String, Path, description = "The booking's id")),
-    responses((status = 204, description = "The caller does not attend")))]
+    responses((status = 204, description = "The caller does not attend")),
+)]
 pub(crate) async fn decline(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .decline_attendance(&caller, &request.write, id_in_path(&id, "booking")?)
-        .await?;
+    let id = id_in_path(&id, "booking")?;
+    let index = app.service.decline_attendance(&caller, &request.write, id).await?;
     Ok(NoContent { index })
 }
 
 /// Check an attendee in
 ///
 /// For staff of the space. The organiser is told by email, and the booking is checked in, so that the room is kept.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/attendees/{number}/check-in", tag = "meetings", operation_id = "check_in_attendee",
-    params(("id" = String, Path, description = "The booking's id"), ("number" = u16, Path, description = "The attendee's `number`")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/attendees/{number}/check-in",
+    tag = "meetings",
+    operation_id = "check_in_attendee",
+    params(
+        ("id" = String, Path, description = "The booking's id"),
+        ("number" = u16, Path, description = "The attendee's `number`"),
+    ),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: only staff check attendees in"),
         (status = 409, description = "`booking_cancelled`"),
-))]
+    ),
+)]
 pub(crate) async fn check_in(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -58,12 +69,28 @@ pub(crate) async fn check_in(
 /// Reply to an invitation
 ///
 /// For members and outsiders, by the link in their invitation. The organiser is emailed about a decline. Replying again changes nothing.
-#[utoipa::path(post, path = "/api/v1/attendance", tag = "meetings", operation_id = "respond_to_invitation", security(()), request_body = AttendanceRequest, responses(
-    (status = 200, description = "The invitation as it is now", body = AttendanceBody),
-    (status = 409, description = "`booking_cancelled`; `already_started`: the meeting is over; `over_capacity`: a seat that was declined has gone to another"),
-    (status = 422, description = "`token_invalid`: the link is not valid, or its holder is no longer invited"),
-    (status = 429, description = "`too_many_attempts`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/attendance",
+    tag = "meetings",
+    operation_id = "respond_to_invitation",
+    security(()),
+    request_body = AttendanceRequest,
+    responses(
+        (status = 200, description = "The invitation as it is now", body = AttendanceBody),
+        (
+            status = 409,
+            description = "`booking_cancelled`; `already_started`: the meeting is over; \
+                `over_capacity`: a seat that was declined has gone to another",
+        ),
+        (
+            status = 422,
+            description = "`token_invalid`: the link is not valid, or its holder is no longer \
+                invited",
+        ),
+        (status = 429, description = "`too_many_attempts`"),
+    ),
+)]
 pub(crate) async fn respond(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
@@ -72,19 +99,31 @@ pub(crate) async fn respond(
     let token = &request.value.token;
     let action = request.value.parse()?;
     let result = app.service.use_invitation(&context, token, action).await?;
-    Ok(JsonResponse::ok(result, |it| AttendanceBody::show(&it)))
+    Ok(JsonResponse::ok(result, |invitation| AttendanceBody::show(&invitation)))
 }
 
 /// Check in by an invitation
 ///
 /// Records that the attendee has come to the next date, which keeps the room. It opens with the booking's check-in window, or else
 /// half an hour before the start.
-#[utoipa::path(post, path = "/api/v1/attendance/check-in", tag = "meetings", operation_id = "check_in_by_invitation", security(()), request_body = AttendanceToken, responses(
-    (status = 200, description = "The invitation as it is now", body = AttendanceBody),
-    (status = 409, description = "`check_in_too_early`, `approval_pending`, `booking_cancelled`; `already_started`: the meeting is over"),
-    (status = 422, description = "`token_invalid`"),
-    (status = 429, description = "`too_many_attempts`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/attendance/check-in",
+    tag = "meetings",
+    operation_id = "check_in_by_invitation",
+    security(()),
+    request_body = AttendanceToken,
+    responses(
+        (status = 200, description = "The invitation as it is now", body = AttendanceBody),
+        (
+            status = 409,
+            description = "`check_in_too_early`, `approval_pending`, `booking_cancelled`; \
+                `already_started`: the meeting is over",
+        ),
+        (status = 422, description = "`token_invalid`"),
+        (status = 429, description = "`too_many_attempts`"),
+    ),
+)]
 pub(crate) async fn arrive(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
@@ -92,5 +131,5 @@ pub(crate) async fn arrive(
 ) -> Result<JsonResponse<AttendanceBody>, Problem> {
     let result =
         app.service.use_invitation(&context, &request.value.token, LinkAction::CheckIn).await?;
-    Ok(JsonResponse::ok(result, |it| AttendanceBody::show(&it)))
+    Ok(JsonResponse::ok(result, |invitation| AttendanceBody::show(&invitation)))
 }

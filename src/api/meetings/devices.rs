@@ -19,11 +19,18 @@ use crate::{
 /// Add a device
 ///
 /// A `display` or a `door`. Its `token` is shown this once, and works as long as the caller is an administrator.
-#[utoipa::path(post, path = "/api/v1/admin/devices", tag = "admin", operation_id = "create_device", request_body = DeviceRequest, responses(
-    (status = 201, description = "The device, with its token", body = DeviceBody),
-    (status = 404, description = "`not_found`: there is no such space"),
-    (status = 409, description = "`full`, `upgrade_pending`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/devices",
+    tag = "admin",
+    operation_id = "create_device",
+    request_body = DeviceRequest,
+    responses(
+        (status = 201, description = "The device, with its token", body = DeviceBody),
+        (status = 404, description = "`not_found`: there is no such space"),
+        (status = 409, description = "`full`, `upgrade_pending`"),
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -37,68 +44,97 @@ pub(crate) async fn create(
 }
 
 /// Devices
-#[utoipa::path(get, path = "/api/v1/admin/devices", tag = "admin", operation_id = "list_devices", params(Paging),
-    responses((status = 200, description = "A page of devices, oldest first", body = ListBody<DeviceBody>)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/devices",
+    tag = "admin",
+    operation_id = "list_devices",
+    params(Paging),
+    responses(
+        (
+            status = 200,
+            description = "A page of devices, oldest first",
+            body = ListBody<DeviceBody>,
+        ),
+    ),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<DeviceId>>,
 ) -> Result<JsonResponse<ListBody<DeviceBody>>, Problem> {
     let result = app.service.devices(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.device.id, DeviceBody::show)))
+    Ok(JsonResponse::ok(result, |all| {
+        query.value.cut(&all, |shown| shown.device.id, DeviceBody::show)
+    }))
 }
 
 /// Change a device
-#[utoipa::path(patch, path = "/api/v1/admin/devices/{id}", tag = "admin", operation_id = "change_device", request_body = DeviceChangeRequest,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/devices/{id}",
+    tag = "admin",
+    operation_id = "change_device",
+    request_body = DeviceChangeRequest,
     params(("id" = String, Path, description = "Its id")),
-    responses((status = 200, description = "The device as it is now", body = DeviceBody)))]
+    responses((status = 200, description = "The device as it is now", body = DeviceBody)),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
     Json { value, write }: Json<DeviceChangeRequest>,
 ) -> Result<JsonResponse<DeviceBody>, Problem> {
-    let result = app
-        .service
-        .change_device(&admin, &write, id_in_path(&id, "device")?, &value.parse()?)
-        .await?;
-    Ok(JsonResponse::ok(result, |it| DeviceBody::show(&it)))
+    let id = id_in_path(&id, "device")?;
+    let change = value.parse()?;
+    let result = app.service.change_device(&admin, &write, id, &change).await?;
+    Ok(JsonResponse::ok(result, |shown| DeviceBody::show(&shown)))
 }
 
 /// Revoke a device
 ///
 /// Its token stops working at once.
-#[utoipa::path(delete, path = "/api/v1/admin/devices/{id}", tag = "admin", operation_id = "delete_device",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/devices/{id}",
+    tag = "admin",
+    operation_id = "delete_device",
     params(("id" = String, Path, description = "Its id")),
-    responses((status = 204, description = "The device is gone")))]
+    responses((status = 204, description = "The device is gone")),
+)]
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index =
-        app.service.delete_device(&admin, &request.write, id_in_path(&id, "device")?).await?;
+    let id = id_in_path(&id, "device")?;
+    let index = app.service.delete_device(&admin, &request.write, id).await?;
     Ok(NoContent { index })
 }
 
 /// Get a pairing code
 ///
 /// Type it on a tablet at `/display`, within ten minutes. The tablet then gets a new token, and the display's old one stops working.
-#[utoipa::path(post, path = "/api/v1/admin/devices/{id}/pairing", tag = "admin", operation_id = "pair_device",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/devices/{id}/pairing",
+    tag = "admin",
+    operation_id = "pair_device",
     params(("id" = String, Path, description = "The id of a display")),
-    responses((status = 201, description = "The code", body = PairingBody)))]
+    responses((status = 201, description = "The code", body = PairingBody)),
+)]
 pub(crate) async fn offer_pairing(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<JsonResponse<PairingBody>, Problem> {
-    let result =
-        app.service.offer_pairing(&admin, &request.write, id_in_path(&id, "device")?).await?;
-    Ok(JsonResponse::created(result, |it| PairingBody {
-        code: it.code.reveal().to_owned(),
-        expires_at: show_utc(it.expires_at),
+    let id = id_in_path(&id, "device")?;
+    let result = app.service.offer_pairing(&admin, &request.write, id).await?;
+    Ok(JsonResponse::created(result, |pairing| PairingBody {
+        code: pairing.code.reveal().to_owned(),
+        expires_at: show_utc(pairing.expires_at),
     }))
 }
 
@@ -106,9 +142,18 @@ pub(crate) async fn offer_pairing(
 ///
 /// With a door's token. Allowed is who has or attends a booking in the space that is not pending and runs now or within 30 minutes, or
 /// has an assigned desk while it is open. Their bookings are checked in. An unknown address is not allowed.
-#[utoipa::path(post, path = "/api/v1/spaces/{space}/entries", tag = "meetings", operation_id = "create_entry", request_body = EntryRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/spaces/{space}/entries",
+    tag = "meetings",
+    operation_id = "create_entry",
+    request_body = EntryRequest,
     params(("space" = String, Path, description = "Its id or slug")),
-    responses((status = 200, description = "The decision", body = EntryBody), (status = 403, description = "`forbidden`: the device is not a door of this space")))]
+    responses(
+        (status = 200, description = "The decision", body = EntryBody),
+        (status = 403, description = "`forbidden`: the device is not a door of this space"),
+    ),
+)]
 pub(crate) async fn enter(
     State(app): State<Arc<App>>,
     AtDevice(door): AtDevice,

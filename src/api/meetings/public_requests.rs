@@ -18,13 +18,28 @@ use crate::{
 /// Ask for a room
 ///
 /// For people without an account, and rooms with the rule `public_requests`. It emails a link with a `token`, and holds nothing.
-#[utoipa::path(post, path = "/api/v1/spaces/{space}/requests", tag = "meetings", operation_id = "request_room", security(()), request_body = RoomRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/spaces/{space}/requests",
+    tag = "meetings",
+    operation_id = "request_room",
+    security(()),
+    request_body = RoomRequest,
     params(("space" = String, Path, description = "Its id or slug")),
     responses(
         (status = 202, description = "An email is on its way", body = AcceptedBody),
-        (status = 409, description = "As for a booking, without alternatives; `full`: too many requests are pending; `mail_off`"),
-        (status = 429, description = "`too_many_attempts`: too many requests for this address, from this client, or in all"),
-))]
+        (
+            status = 409,
+            description = "As for a booking, without alternatives; `full`: too many requests are \
+                pending; `mail_off`",
+        ),
+        (
+            status = 429,
+            description = "`too_many_attempts`: too many requests for this address, from this \
+                client, or in all",
+        ),
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
@@ -32,61 +47,91 @@ pub(crate) async fn create(
     PathText(space): PathText,
     request: Json<RoomRequest>,
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
-    let index = app
-        .service
-        .request_room(&context, client, Channel::Api, &space, &request.value.parse()?)
-        .await?;
+    let wanted = request.value.parse()?;
+    let index = app.service.request_room(&context, client, Channel::Api, &space, &wanted).await?;
     Ok(JsonResponse::accepted(Indexed { value: (), index }, |()| AcceptedBody::new()))
 }
 
 /// Confirm a request
 ///
 /// Makes the pending booking, within an hour of the request. With the same token it returns that booking again, as it is now.
-#[utoipa::path(post, path = "/api/v1/requests/confirm", tag = "meetings", operation_id = "confirm_request", security(()), request_body = RequestToken, responses(
-    (status = 201, description = "The booking", body = BookingBody),
-    (status = 409, description = "As for a booking, without alternatives; `full`: too many requests are pending"),
-    (status = 422, description = "`token_invalid`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/requests/confirm",
+    tag = "meetings",
+    operation_id = "confirm_request",
+    security(()),
+    request_body = RequestToken,
+    responses(
+        (status = 201, description = "The booking", body = BookingBody),
+        (
+            status = 409,
+            description = "As for a booking, without alternatives; `full`: too many requests are \
+                pending",
+        ),
+        (status = 422, description = "`token_invalid`"),
+    ),
+)]
 pub(crate) async fn confirm(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let result = app.service.confirm_request(&context, &request.value.token).await?;
-    Ok(JsonResponse::created(result, |it| BookingBody::show(&it)))
+    Ok(JsonResponse::created(result, |booking| BookingBody::show(&booking)))
 }
 
 /// Withdraw a request
 ///
 /// Cancels the booking that this token has made. Once it is approved, the cancellation deadline applies.
-#[utoipa::path(post, path = "/api/v1/requests/withdraw", tag = "meetings", operation_id = "withdraw_request", security(()), request_body = RequestToken, responses(
-    (status = 200, description = "The booking as it is now", body = BookingBody),
-    (status = 409, description = "`already_started`, `too_late_to_cancel`"),
-    (status = 422, description = "`token_invalid`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/requests/withdraw",
+    tag = "meetings",
+    operation_id = "withdraw_request",
+    security(()),
+    request_body = RequestToken,
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 409, description = "`already_started`, `too_late_to_cancel`"),
+        (status = 422, description = "`token_invalid`"),
+    ),
+)]
 pub(crate) async fn withdraw(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let result = app.service.withdraw_request(&context, &request.value.token).await?;
-    Ok(JsonResponse::ok(result, |it| BookingBody::show(&it)))
+    Ok(JsonResponse::ok(result, |booking| BookingBody::show(&booking)))
 }
 
 /// Check in to a request
 ///
 /// Checks in to the approved booking that this token has made.
-#[utoipa::path(post, path = "/api/v1/requests/check-in", tag = "meetings", operation_id = "check_in_request", security(()), request_body = RequestToken, responses(
-    (status = 200, description = "The booking as it is now", body = BookingBody),
-    (status = 409, description = "`approval_pending`, `booking_cancelled`, `check_in_off`, `check_in_too_early`, `check_in_too_late`"),
-    (status = 422, description = "`token_invalid`"),
-    (status = 429, description = "`too_many_attempts`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/requests/check-in",
+    tag = "meetings",
+    operation_id = "check_in_request",
+    security(()),
+    request_body = RequestToken,
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (
+            status = 409,
+            description = "`approval_pending`, `booking_cancelled`, `check_in_off`, \
+                `check_in_too_early`, `check_in_too_late`",
+        ),
+        (status = 422, description = "`token_invalid`"),
+        (status = 429, description = "`too_many_attempts`"),
+    ),
+)]
 pub(crate) async fn check_in(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let result = app.service.check_in_request(&context, &request.value.token).await?;
-    Ok(JsonResponse::ok(result, |it| BookingBody::show(&it)))
+    Ok(JsonResponse::ok(result, |booking| BookingBody::show(&booking)))
 }

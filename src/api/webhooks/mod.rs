@@ -25,10 +25,17 @@ use crate::{
 ///
 /// It receives events from now on. docs/api/webhooks.md describes the messages and how to check the signature. The signing secret
 /// is shown only once; a retry with the same `Idempotency-Key` shows it again.
-#[utoipa::path(post, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "create_webhook", request_body = NewWebhookBody, responses(
-    (status = 201, description = "The webhook with its secret", body = MadeWebhookBody),
-    (status = 409, description = "`full`: the limit is reached"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/webhooks",
+    tag = "admin",
+    operation_id = "create_webhook",
+    request_body = NewWebhookBody,
+    responses(
+        (status = 201, description = "The webhook with its secret", body = MadeWebhookBody),
+        (status = 409, description = "`full`: the limit is reached"),
+    ),
+)]
 pub(super) async fn create(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -46,9 +53,14 @@ pub(super) async fn create(
 /// Webhooks
 ///
 /// Oldest first, each with its progress and its last error.
-#[utoipa::path(get, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "list_webhooks",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/webhooks",
+    tag = "admin",
+    operation_id = "list_webhooks",
     params(Paging),
-    responses((status = 200, description = "A page of webhooks", body = ListBody<WebhookBody>)))]
+    responses((status = 200, description = "A page of webhooks", body = ListBody<WebhookBody>)),
+)]
 pub(super) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -60,9 +72,21 @@ pub(super) async fn list(
 }
 
 /// A webhook
-#[utoipa::path(get, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "show_webhook",
-    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
-    responses((status = 200, description = "The webhook", body = WebhookBody)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/webhooks/{id}",
+    tag = "admin",
+    operation_id = "show_webhook",
+    params(
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+    ),
+    responses((status = 200, description = "The webhook", body = WebhookBody)),
+)]
 pub(super) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -77,15 +101,26 @@ pub(super) async fn show(
 /// Change a webhook
 ///
 /// Omitted fields keep their values. A webhook that is enabled again resumes immediately where it stopped.
-#[utoipa::path(patch, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "change_webhook", request_body = WebhookPatch,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/webhooks/{id}",
+    tag = "admin",
+    operation_id = "change_webhook",
+    request_body = WebhookPatch,
     params(
-        ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
         IfMatch,
     ),
     responses(
         (status = 200, description = "The webhook as it is now", body = WebhookBody),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(super) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -100,9 +135,21 @@ pub(super) async fn change(
 }
 
 /// Remove a webhook
-#[utoipa::path(delete, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "remove_webhook",
-    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
-    responses((status = 204, description = "The webhook is gone")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/webhooks/{id}",
+    tag = "admin",
+    operation_id = "remove_webhook",
+    params(
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+    ),
+    responses((status = 204, description = "The webhook is gone")),
+)]
 pub(super) async fn remove(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -118,9 +165,24 @@ pub(super) async fn remove(
 ///
 /// The new secret signs at once. The old one also signs during the overlap, so that the receiver can switch. The secret is shown
 /// only once, as on creation.
-#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/rotate-secret", tag = "admin", operation_id = "rotate_webhook_secret", request_body = Option<RotateBody>,
-    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
-    responses((status = 200, description = "The webhook with its new secret", body = MadeWebhookBody)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/webhooks/{id}/rotate-secret",
+    tag = "admin",
+    operation_id = "rotate_webhook_secret",
+    request_body = Option<RotateBody>,
+    params(
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+    ),
+    responses(
+        (status = 200, description = "The webhook with its new secret", body = MadeWebhookBody),
+    ),
+)]
 pub(super) async fn rotate(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -137,12 +199,24 @@ pub(super) async fn rotate(
 /// Ping a webhook
 ///
 /// Queues a test message of the kind `ping` behind the pending messages. Read the webhook to see the result.
-#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/ping", tag = "admin", operation_id = "ping_webhook",
-    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/webhooks/{id}/ping",
+    tag = "admin",
+    operation_id = "ping_webhook",
+    params(
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+    ),
     responses(
         (status = 202, description = "It will be delivered", body = PingBody),
         (status = 409, description = "`webhook_off`: it delivers nothing now"),
-))]
+    ),
+)]
 pub(super) async fn ping(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -158,9 +232,22 @@ pub(super) async fn ping(
 ///
 /// An earlier index delivers the messages since then again, under the same ids. A later index skips the messages before it. An
 /// index that does not exist yet means the end.
-#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/replay", tag = "admin", operation_id = "replay_webhook", request_body = ReplayBody,
-    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
-    responses((status = 202, description = "The webhook as it is now", body = WebhookBody)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/webhooks/{id}/replay",
+    tag = "admin",
+    operation_id = "replay_webhook",
+    request_body = ReplayBody,
+    params(
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+    ),
+    responses((status = 202, description = "The webhook as it is now", body = WebhookBody)),
+)]
 pub(super) async fn replay(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -176,15 +263,30 @@ pub(super) async fn replay(
 /// Replay one message
 ///
 /// Delivers it before the pending messages, under the same id.
-#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/messages/{message}/replay", tag = "admin", operation_id = "replay_webhook_message",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/webhooks/{id}/messages/{message}/replay",
+    tag = "admin",
+    operation_id = "replay_webhook_message",
     params(
-        ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
-        ("message" = String, Path, description = "The `webhook-id` of the message", pattern = "^msg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        (
+            "id" = String,
+            Path,
+            description = "The webhook's id",
+            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+        (
+            "message" = String,
+            Path,
+            description = "The `webhook-id` of the message",
+            pattern = "^msg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
     ),
     responses(
         (status = 202, description = "The webhook as it is now", body = WebhookBody),
         (status = 409, description = "`full`: too many messages are queued for replay"),
-))]
+    ),
+)]
 pub(super) async fn replay_message(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

@@ -52,7 +52,12 @@ pub struct WebhookPatch {
     pub url: Option<String>,
     /// The event kinds; `null` for all.
     #[serde(default, deserialize_with = "given")]
-    #[schema(value_type = Option<Vec<String>>, min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
+    #[schema(
+        value_type = Option<Vec<String>>,
+        min_items = 1,
+        max_items = 64,
+        example = json!(["booked", "moved", "cancelled"]),
+    )]
     pub events: Option<Option<Vec<String>>>,
     /// Whether it delivers.
     #[serde(default)]
@@ -154,8 +159,8 @@ pub struct MadeWebhookBody {
 impl NewWebhookBody {
     pub fn parse(&self) -> Result<NewWebhook, Failure> {
         let mut fields = Fields::new();
-        let url = address(&mut fields, &self.url);
-        let kinds = kinds(&mut fields, self.events.as_deref());
+        let url = parse_url(&mut fields, &self.url);
+        let kinds = parse_kinds(&mut fields, self.events.as_deref());
         fields.finish(url.zip(kinds).map(|(url, kinds)| NewWebhook {
             space: self.space.clone(),
             url,
@@ -167,14 +172,17 @@ impl NewWebhookBody {
 impl WebhookPatch {
     pub fn parse(&self, expected_version: Option<u32>) -> Result<WebhookChange, Failure> {
         let mut fields = Fields::new();
+
+        // `Some(None)` is a field that is left out, and `None` one that is invalid.
         let url = match &self.url {
             None => Some(None),
-            Some(url) => address(&mut fields, url).map(Some),
+            Some(url) => parse_url(&mut fields, url).map(Some),
         };
         let kinds = match &self.events {
             None => Some(None),
-            Some(names) => kinds(&mut fields, names.as_deref()).map(Some),
+            Some(names) => parse_kinds(&mut fields, names.as_deref()).map(Some),
         };
+
         fields.finish(url.zip(kinds).map(|(url, kinds)| WebhookChange {
             url,
             kinds,
@@ -197,9 +205,9 @@ impl ReplayBody {
 impl RotateBody {
     pub fn parse(&self) -> Result<u16, Failure> {
         let hours = self.overlap_hours.unwrap_or(WEBHOOK_OVERLAP_HOURS_DEFAULT);
-        let most = MAX_OVERLAP_MS / HOUR_MS;
-        if u64::from(hours) > most {
-            let why = format!("it is 0 to {most} hours");
+        let max_hours = MAX_OVERLAP_MS / HOUR_MS;
+        if u64::from(hours) > max_hours {
+            let why = format!("it is 0 to {max_hours} hours");
             return Err(Failure::field("/overlap_hours", "out_of_range", &why));
         }
         Ok(hours)
@@ -264,10 +272,9 @@ fn show_state(state: WebhookState) -> &'static str {
     }
 }
 
-/// A URL that both the domain and the HTTP client can parse, in the client's normalized form.
-fn address(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
-    let parsed: Option<WebhookUrl> = fields.parse("/url", &mesto_service::text::clean(text));
-    let parsed = parsed?;
+/// Parses a URL that both the domain and the HTTP client accept, into the client's normalized form.
+fn parse_url(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
+    let parsed: WebhookUrl = fields.parse("/url", &mesto_service::text::clean(text))?;
     match url::Url::parse(parsed.as_str()) {
         Ok(url) => fields.parse("/url", url.as_str()),
         Err(_) => {
@@ -277,7 +284,9 @@ fn address(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
     }
 }
 
-fn kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<EventKinds>> {
+/// Parses the field `events`. Returns `Some(None)`, which means all kinds, if there is no list,
+/// and `None` if the list is invalid.
+fn parse_kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<EventKinds>> {
     let Some(names) = names else {
         return Some(None);
     };
@@ -291,7 +300,7 @@ fn kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<EventKi
     }
 }
 
-/// A field that is there, even if it is null.
+/// Deserializes a field that is present as `Some`, even if it is `null`.
 fn given<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Option<Vec<String>>>, D::Error> {

@@ -62,7 +62,7 @@ pub struct InvitedDateBody {
 
 #[must_use]
 pub fn parse_response(text: &str) -> Option<Response> {
-    [Response::Accepted, Response::Declined].into_iter().find(|it| it.name() == text)
+    [Response::Accepted, Response::Declined].into_iter().find(|response| response.name() == text)
 }
 
 impl AttendanceRequest {
@@ -72,9 +72,11 @@ impl AttendanceRequest {
         if response.is_none() {
             fields.refuse("/response", "malformed", "it is accepted or declined");
         }
-        let only = optional(self.booking.as_deref(), |it| fields.parse("/booking", it));
-        fields
-            .finish(response.zip(only).map(|(response, only)| LinkAction::Respond(response, only)))
+        let booking = optional(self.booking.as_deref(), |id| fields.parse("/booking", id));
+
+        let action =
+            response.zip(booking).map(|(response, booking)| LinkAction::Respond(response, booking));
+        fields.finish(action)
     }
 }
 
@@ -82,15 +84,16 @@ impl AttendanceBody {
     #[must_use]
     pub fn show(shown: &ShownInvitation) -> Self {
         let dates = Vec::from_iter(shown.dates.iter().map(|(date, details)| {
-            let at = |it| show_instant(it, &details.time_zone);
+            let local = |instant| show_instant(instant, &details.time_zone);
             InvitedDateBody {
                 booking: date.booking.id.to_string(),
-                starts_at: at(date.booking.interval.starts()),
-                ends_at: at(date.booking.interval.ends()),
-                response: date.attendee.response().map(|it| it.name().to_owned()),
-                arrived_at: date.attendee.arrived_at.map(at),
+                starts_at: local(date.booking.interval.starts()),
+                ends_at: local(date.booking.interval.ends()),
+                response: date.attendee.response().map(|response| response.name().to_owned()),
+                arrived_at: date.attendee.arrived_at.map(local),
             }
         }));
-        Self { response: dates.first().and_then(|it| it.response.clone()), dates }
+
+        Self { response: dates.first().and_then(|date| date.response.clone()), dates }
     }
 }

@@ -50,22 +50,20 @@ impl AttendeeBody {
             email: attendee.person.email.clone().map(String::from),
             name: attendee.person.name.clone().map(String::from),
             declined: !attendee.is_invited(),
-            response: attendee.response().map(|it| it.name().to_owned()),
+            response: attendee.response().map(|response| response.name().to_owned()),
             emailed: attendee.emailed && !attendee.missed_change,
             arrived_at: attendee.arrived_at.map(|at| show_instant(at, zone)),
         }
     }
 }
 
-/// A person who is listed twice counts once.
+/// Parses the field `attendees`. A person who is listed twice counts once.
 pub fn parse_attendees(list: &[AttendeeRequest]) -> Result<Vec<Person>, Failure> {
     if list.len() > MAX_ATTENDEES {
-        return Err(Failure::field(
-            "/attendees",
-            "too_many",
-            format!("there are at most {MAX_ATTENDEES} attendees"),
-        ));
+        let why = format!("there are at most {MAX_ATTENDEES} attendees");
+        return Err(Failure::field("/attendees", "too_many", why));
     }
+
     let mut fields = Fields::new();
     let mut people = Vec::<Person>::new();
     for (number, AttendeeRequest { email, name }) in list.iter().enumerate() {
@@ -73,14 +71,16 @@ pub fn parse_attendees(list: &[AttendeeRequest]) -> Result<Vec<Person>, Failure>
         if email.is_none() && name.is_none() {
             fields.refuse(&at, "missing", "give an email address or a name");
         }
+
         let person = Person {
-            email: email.as_ref().and_then(|it| fields.text(&format!("{at}/email"), it)),
-            name: name.as_ref().and_then(|it| fields.text(&format!("{at}/name"), it)),
+            email: email.as_ref().and_then(|text| fields.text(&format!("{at}/email"), text)),
+            name: name.as_ref().and_then(|text| fields.text(&format!("{at}/name"), text)),
             is_picked: Added(None),
         };
-        if !people.iter().any(|it| it.is(&person)) {
+        if !people.iter().any(|listed| listed.is(&person)) {
             people.push(person);
         }
     }
+
     fields.finish(Some(people))
 }

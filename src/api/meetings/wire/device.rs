@@ -106,21 +106,28 @@ pub struct EntryBody {
     pub allowed: bool,
 }
 
-fn desks(fields: &mut Fields, ids: &[String]) -> BTreeSet<DeskId> {
-    let ids = ids.iter().take(MAX_DESKS_PER_DEVICE + 1).enumerate();
-    ids.filter_map(|(number, id)| fields.parse(&format!("/desks/{number}"), id)).collect()
+/// Parses the field `desks`. Ids that are malformed are noted in `fields`, and left out.
+fn parse_desks(fields: &mut Fields, ids: &[String]) -> BTreeSet<DeskId> {
+    // One id beyond the limit is kept, so that the domain can refuse a list that is too long.
+    ids.iter()
+        .take(MAX_DESKS_PER_DEVICE + 1)
+        .enumerate()
+        .filter_map(|(number, id)| fields.parse(&format!("/desks/{number}"), id))
+        .collect()
 }
 
 impl DeviceRequest {
     pub fn parse(&self) -> Result<NewDevice, Failure> {
         let mut fields = Fields::new();
-        let kind =
-            [DeviceKind::Display, DeviceKind::Door].into_iter().find(|it| it.name() == self.kind);
+        let kind = [DeviceKind::Display, DeviceKind::Door]
+            .into_iter()
+            .find(|kind| kind.name() == self.kind);
         if kind.is_none() {
             fields.refuse("/kind", "malformed", "it is display or door");
         }
         let name = fields.text("/name", &self.name);
-        let desks = desks(&mut fields, &self.desks);
+        let desks = parse_desks(&mut fields, &self.desks);
+
         fields.finish(name.zip(kind).map(|(name, kind)| NewDevice {
             name,
             kind,
@@ -135,8 +142,8 @@ impl DeviceChangeRequest {
     pub fn parse(&self) -> Result<DeviceChange, Failure> {
         let mut fields = Fields::new();
         let change = DeviceChange {
-            name: self.name.as_ref().and_then(|it| fields.text("/name", it)),
-            desks: self.desks.as_ref().map(|it| desks(&mut fields, it)),
+            name: self.name.as_ref().and_then(|name| fields.text("/name", name)),
+            desks: self.desks.as_ref().map(|ids| parse_desks(&mut fields, ids)),
             shows_titles: self.show_titles,
         };
         fields.finish(Some(change))

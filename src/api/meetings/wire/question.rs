@@ -31,38 +31,40 @@ pub struct QuestionBody {
 
 impl QuestionBody {
     pub(crate) fn show_all(questions: &[Question]) -> Vec<Self> {
-        let show = |it: &Question| Self {
-            key: it.key.to_string(),
-            label: it.label.to_string(),
-            kind: it.kind.name().to_owned(),
-            options: it.options.iter().map(ToString::to_string).collect(),
-            required: it.is_required,
+        let show = |question: &Question| Self {
+            key: question.key.to_string(),
+            label: question.label.to_string(),
+            kind: question.kind.name().to_owned(),
+            options: question.options.iter().map(ToString::to_string).collect(),
+            required: question.is_required,
         };
         questions.iter().map(show).collect()
     }
 
     fn parse(&self, fields: &mut Fields, at: &str) -> Option<Question> {
-        let kind = QuestionKind::ALL.into_iter().find(|it| it.name() == self.kind);
+        let kind = QuestionKind::ALL.into_iter().find(|kind| kind.name() == self.kind);
         if kind.is_none() {
-            fields.refuse(
-                &format!("{at}/type"),
-                "malformed",
-                "it is text, number, checkbox or choice",
-            );
+            let why = "it is text, number, checkbox or choice";
+            fields.refuse(&format!("{at}/type"), "malformed", why);
         }
+
         let key = self.key.parse().ok();
         if key.is_none() {
-            fields.refuse(
-                &format!("{at}/key"),
-                "malformed",
-                "it is 1 to 40 ASCII letters, digits, hyphens and underscores",
-            );
+            let why = "it is 1 to 40 ASCII letters, digits, hyphens and underscores";
+            fields.refuse(&format!("{at}/key"), "malformed", why);
         }
+
         let label = fields.text(&format!("{at}/label"), &self.label);
-        let options = self.options.iter().take(MAX_OPTIONS + 1).enumerate();
-        let options = options
-            .filter_map(|(number, it)| fields.text(&format!("{at}/options/{number}"), it))
+
+        // One option beyond the limit is kept, so that the domain can refuse a list that is too long.
+        let options = self
+            .options
+            .iter()
+            .take(MAX_OPTIONS + 1)
+            .enumerate()
+            .filter_map(|(number, option)| fields.text(&format!("{at}/options/{number}"), option))
             .collect();
+
         Some(Question {
             key: key?,
             label: label?,
@@ -73,8 +75,13 @@ impl QuestionBody {
     }
 }
 
-/// Questions that are wrong are noted in `fields`, and left out. The domain checks the list as a whole.
+/// Parses the questions at the pointer `at`. Invalid ones are noted in `fields`, and left out.
+///
+/// The domain checks the list as a whole, so one question beyond the limit is kept.
 pub fn parse_questions(fields: &mut Fields, at: &str, list: &[QuestionBody]) -> Vec<Question> {
-    let list = list.iter().take(MAX_QUESTIONS + 1).enumerate();
-    list.filter_map(|(number, it)| it.parse(fields, &format!("{at}/{number}"))).collect()
+    list.iter()
+        .take(MAX_QUESTIONS + 1)
+        .enumerate()
+        .filter_map(|(number, question)| question.parse(fields, &format!("{at}/{number}")))
+        .collect()
 }

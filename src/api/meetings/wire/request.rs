@@ -55,9 +55,10 @@ impl RoomRequest {
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
         let starts_at = fields.instant("/starts_at", &self.starts_at);
-        let ends_at = self.ends_at.as_ref().and_then(|it| fields.instant("/ends_at", it));
+        let ends_at = self.ends_at.as_ref().and_then(|text| fields.instant("/ends_at", text));
         let name = fields.text("/name", &self.name);
         let email = fields.text("/email", &self.email);
+
         let request = || {
             Some(NewRequest {
                 language: None,

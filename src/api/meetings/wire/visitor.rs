@@ -56,9 +56,10 @@ impl VisitorRequest {
     pub fn parse(&self) -> Result<NewVisitor, Failure> {
         let mut fields = Fields::new();
         let name = fields.text("/name", &self.name);
-        let email = self.email.as_ref().and_then(|it| fields.text("/email", it));
+        let email = self.email.as_ref().and_then(|text| fields.text("/email", text));
         let expected_at = fields.bound("/expected_at", &self.expected_at);
         let host = self.host.clone();
+
         fields.finish(name.zip(expected_at).map(|(name, expected_at)| NewVisitor {
             person: Guest { name, email },
             expected_at,
@@ -75,7 +76,7 @@ impl VisitorBody {
             space: visitor.space.to_string(),
             name: visitor.person.name.to_string(),
             email: visitor.person.email.clone().map(String::from),
-            host: visitor.host.map(|it| it.to_string()),
+            host: visitor.host.map(|host| host.to_string()),
             expected_at: show_instant(visitor.expected_at, time_zone),
             arrived_at: visitor.arrived_at.map(|at| show_instant(at, time_zone)),
         }
