@@ -14,8 +14,15 @@ use crate::{
 };
 
 /// My assigned desks
-#[utoipa::path(get, path = "/api/v1/me/desks", tag = "me", operation_id = "list_my_desks",
-    responses((status = 200, description = "The desks with their releases", body = AssignedDesksBody)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/desks",
+    tag = "me",
+    operation_id = "list_my_desks",
+    responses(
+        (status = 200, description = "The desks with their releases", body = AssignedDesksBody),
+    ),
+)]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -31,14 +38,24 @@ pub(crate) async fn mine(
 ///
 /// Others can book it during that time, and the waitlist gets it first. The owner's own bookings of the desk stay. For the owner, and
 /// for staff of the space.
-#[utoipa::path(post, path = "/api/v1/desks/{id}/release", tag = "bookings", operation_id = "release_desk", request_body = ReleaseRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/desks/{id}/release",
+    tag = "bookings",
+    operation_id = "release_desk",
+    request_body = ReleaseRequest,
     params(("id" = String, Path, description = "The desk's id")),
     responses(
         (status = 200, description = "The desk with its releases", body = AssignedDeskBody),
         (status = 403, description = "`forbidden`: the desk is not the caller's"),
-        (status = 409, description = "`desk_not_assigned`; `full`: the desk has 64 separate releases; `upgrade_pending`"),
+        (
+            status = 409,
+            description = "`desk_not_assigned`; `full`: the desk has 64 separate releases; \
+                `upgrade_pending`",
+        ),
         (status = 422, description = "`in_the_past`: the time has ended"),
-))]
+    ),
+)]
 pub(crate) async fn release(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -51,14 +68,28 @@ pub(crate) async fn release(
 /// Take a released desk back
 ///
 /// For all or part of its releases. Refused if another user has booked the desk during that time.
-#[utoipa::path(post, path = "/api/v1/desks/{id}/take-back", tag = "bookings", operation_id = "take_back_desk", request_body = ReleaseRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/desks/{id}/take-back",
+    tag = "bookings",
+    operation_id = "take_back_desk",
+    request_body = ReleaseRequest,
     params(("id" = String, Path, description = "The desk's id")),
     responses(
-        (status = 200, description = "The desk with its remaining releases", body = AssignedDeskBody),
+        (
+            status = 200,
+            description = "The desk with its remaining releases",
+            body = AssignedDeskBody,
+        ),
         (status = 403, description = "`forbidden`: the desk is not the caller's"),
-        (status = 409, description = "`slot_taken` with `taken`; `desk_not_assigned`, `full`, `upgrade_pending`"),
+        (
+            status = 409,
+            description = "`slot_taken` with `taken`; `desk_not_assigned`, `full`, \
+                `upgrade_pending`",
+        ),
         (status = 422, description = "`in_the_past`: the time has ended"),
-))]
+    ),
+)]
 pub(crate) async fn take_back(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -68,6 +99,7 @@ pub(crate) async fn take_back(
     change(&app, &caller, &id, ReleaseAction::TakeBack, &request).await
 }
 
+/// Releases a desk or takes it back, for the time that the request names.
 async fn change(
     app: &App,
     caller: &Caller,
@@ -77,6 +109,6 @@ async fn change(
 ) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
     let desk = id_in_path(desk, "desk")?;
     let absence = request.value.parse()?;
-    let changed = app.service.change_release(caller, &request.write, desk, action, absence);
-    Ok(JsonResponse::ok(changed.await?, |it| AssignedDeskBody::show(&it)))
+    let result = app.service.change_release(caller, &request.write, desk, action, absence).await?;
+    Ok(JsonResponse::ok(result, |assigned| AssignedDeskBody::show(&assigned)))
 }

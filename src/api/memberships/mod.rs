@@ -25,7 +25,11 @@ pub(crate) fn month(query: &mut RawQuery) -> Result<Option<Month>, Problem> {
 #[into_params(parameter_in = Query)]
 pub(crate) struct MonthQuery {
     /// `YYYY-MM`; the current month if left out
-    #[param(value_type = Option<String>, nullable = false, pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$")]
+    #[param(
+        value_type = Option<String>,
+        nullable = false,
+        pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+    )]
     month: Option<Month>,
 }
 

@@ -3,7 +3,10 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::ids::{BookingId, TeamInvitationId};
+use mesto_booking::{
+    ids::{BookingId, TeamInvitationId},
+    statistics::Month,
+};
 use mesto_service::Failure;
 
 use super::{
@@ -25,9 +28,17 @@ use crate::{
 /// My team
 ///
 /// With what is used and left of its allowances in a month. A manager also gets its members with their use, and its invitations.
-#[utoipa::path(get, path = "/api/v1/me/team", tag = "me", operation_id = "show_my_team",
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/team",
+    tag = "me",
+    operation_id = "show_my_team",
     params(MonthQuery),
-    responses((status = 200, description = "The team", body = MyTeamBody), (status = 404, description = "`not_found`: the caller is in no team")))]
+    responses(
+        (status = 200, description = "The team", body = MyTeamBody),
+        (status = 404, description = "`not_found`: the caller is in no team"),
+    ),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -39,14 +50,17 @@ pub(crate) async fn show(
 }
 
 #[derive(Debug)]
-pub(crate) struct BookingsQuery(MonthQuery, PageOf<BookingId>);
+pub(crate) struct BookingsQuery {
+    month: Option<Month>,
+    page: PageOf<BookingId>,
+}
 
 impl Parameters for BookingsQuery {
     const NAMES: &'static [(&'static str, bool)] =
         &[("month", false), ("cursor", false), ("limit", false)];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        Ok(Self(MonthQuery::take(query)?, PageOf::take(query)?))
+        Ok(Self { month: MonthQuery::take(query)?.month, page: PageOf::take(query)? })
     }
 }
 
@@ -54,28 +68,44 @@ impl Parameters for BookingsQuery {
 ///
 /// For a manager: the bookings of the team's members in a month, since each of them joined, in the order they were made. Titles and guests' names
 /// are left out.
-#[utoipa::path(get, path = "/api/v1/me/team/bookings", tag = "me", operation_id = "list_team_bookings",
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/team/bookings",
+    tag = "me",
+    operation_id = "list_team_bookings",
     params(MonthQuery, Paging),
-    responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>), (status = 403, description = "`forbidden`: the caller manages no team")))]
+    responses(
+        (status = 200, description = "A page of bookings", body = ListBody<BookingBody>),
+        (status = 403, description = "`forbidden`: the caller manages no team"),
+    ),
+)]
 pub(crate) async fn bookings(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     query: Query<BookingsQuery>,
 ) -> Result<JsonResponse<ListBody<BookingBody>>, Problem> {
-    let BookingsQuery(MonthQuery { month }, page) = query.value;
+    let BookingsQuery { month, page } = query.value;
     let result = app.service.team_bookings(&caller, query.consistency, month).await?;
     Ok(JsonResponse::ok(result, |mut all| {
-        all.sort_unstable_by_key(|(_, it)| it.details.booking.id);
-        page.cut(&all, |(_, it)| it.details.booking.id, |(_, it)| BookingBody::show(it))
+        all.sort_unstable_by_key(|(_, shown)| shown.details.booking.id);
+        page.cut(&all, |(_, shown)| shown.details.booking.id, |(_, shown)| BookingBody::show(shown))
     }))
 }
 
 /// Remove a member from my team
 ///
 /// For a manager. The member's bookings stay, and so do their charges to the team. Only an administrator can remove a manager.
-#[utoipa::path(delete, path = "/api/v1/me/team/members/{user}", tag = "me", operation_id = "remove_team_member",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/team/members/{user}",
+    tag = "me",
+    operation_id = "remove_team_member",
     params(("user" = String, Path, description = "The member's id or email address")),
-    responses((status = 204, description = "The member is removed"), (status = 403, description = "`forbidden`")))]
+    responses(
+        (status = 204, description = "The member is removed"),
+        (status = 403, description = "`forbidden`"),
+    ),
+)]
 pub(crate) async fn remove_member(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -90,30 +120,45 @@ pub(crate) async fn remove_member(
 ///
 /// For a manager. The address is emailed, and the account that has it can accept within 14 days. The invitation makes no account, and
 /// the response does not say whether there is one.
-#[utoipa::path(post, path = "/api/v1/me/team/invitations", tag = "me", operation_id = "invite_to_team", request_body = NewTeamInvitation,
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/team/invitations",
+    tag = "me",
+    operation_id = "invite_to_team",
+    request_body = NewTeamInvitation,
     responses(
         (status = 201, description = "The invitation", body = TeamInvitationBody),
         (status = 403, description = "`forbidden`: the caller manages no team"),
         (status = 409, description = "`already_in_team`, `full`, `upgrade_pending`"),
         (status = 429, description = "`rate_limited`"),
-))]
+    ),
+)]
 pub(crate) async fn invite(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<NewTeamInvitation>,
 ) -> Result<JsonResponse<TeamInvitationBody>, Problem> {
     let mut fields = Fields::new();
-    let email = fields.text("/email", &request.value.email);
-    let invited = app.service.invite_to_team(&caller, &request.write, fields.finish(email)?);
-    Ok(JsonResponse::created(invited.await?, |it| TeamInvitationBody::show(&it, None)))
+    let parsed = fields.text("/email", &request.value.email);
+    let email = fields.finish(parsed)?;
+
+    let result = app.service.invite_to_team(&caller, &request.write, email).await?;
+    Ok(JsonResponse::created(result, |invitation| TeamInvitationBody::show(&invitation, None)))
 }
 
 /// Invitations to me
 ///
 /// The open invitations of teams to the caller's address, oldest first.
-#[utoipa::path(get, path = "/api/v1/me/team/invitations", tag = "me", operation_id = "list_my_team_invitations",
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/team/invitations",
+    tag = "me",
+    operation_id = "list_my_team_invitations",
     params(Paging),
-    responses((status = 200, description = "A page of invitations", body = ListBody<TeamInvitationBody>)))]
+    responses(
+        (status = 200, description = "A page of invitations", body = ListBody<TeamInvitationBody>),
+    ),
+)]
 pub(crate) async fn invitations(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -123,8 +168,8 @@ pub(crate) async fn invitations(
     Ok(JsonResponse::ok(result, |all| {
         query.value.cut(
             &all,
-            |(it, _)| it.id,
-            |(it, team)| TeamInvitationBody::show(it, Some(team)),
+            |(invitation, _)| invitation.id,
+            |(invitation, team)| TeamInvitationBody::show(invitation, Some(team)),
         )
     }))
 }
@@ -132,13 +177,18 @@ pub(crate) async fn invitations(
 /// Accept an invitation to a team
 ///
 /// The team's managers then see the caller's bookings, and can book for the caller.
-#[utoipa::path(post, path = "/api/v1/me/team/invitations/{id}/accept", tag = "me", operation_id = "accept_team_invitation",
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/team/invitations/{id}/accept",
+    tag = "me",
+    operation_id = "accept_team_invitation",
     params(("id" = String, Path, description = "The invitation's id")),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 403, description = "`email_unverified`"),
         (status = 409, description = "`already_in_team`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn accept(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -153,9 +203,14 @@ pub(crate) async fn accept(
 /// Decline or withdraw an invitation to a team
 ///
 /// For the invited user, or the team's manager.
-#[utoipa::path(delete, path = "/api/v1/me/team/invitations/{id}", tag = "me", operation_id = "delete_team_invitation",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/team/invitations/{id}",
+    tag = "me",
+    operation_id = "delete_team_invitation",
     params(("id" = String, Path, description = "The invitation's id")),
-    responses((status = 204, description = "The invitation is deleted")))]
+    responses((status = 204, description = "The invitation is deleted")),
+)]
 pub(crate) async fn delete_invitation(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,

@@ -18,13 +18,19 @@ use crate::{
 ///
 /// Bookings that are made from now on spend it, where an allowance of the user's plan or team limits their kind and does not cover
 /// them. The user is emailed. The front desk may call this where the setting `front_desk_sees_members` is on.
-#[utoipa::path(post, path = "/api/v1/admin/users/{user}/passes", tag = "admin", operation_id = "give_pass", request_body = NewPass,
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/users/{user}/passes",
+    tag = "admin",
+    operation_id = "give_pass",
+    request_body = NewPass,
     params(("user" = String, Path, description = "The user's id or email address")),
     responses(
         (status = 201, description = "The pass", body = PassBody),
         (status = 403, description = "`email_unverified`: the address must be verified first"),
         (status = 409, description = "`full`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn give(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -32,16 +38,21 @@ pub(crate) async fn give(
     request: Json<NewPass>,
 ) -> Result<JsonResponse<PassBody>, Problem> {
     let pass = request.value.parse()?;
-    let given = app.service.give_pass(&staff, &request.write, &user, &pass);
-    Ok(JsonResponse::created(given.await?, |pass| PassBody::show(&pass)))
+    let given = app.service.give_pass(&staff, &request.write, &user, &pass).await?;
+    Ok(JsonResponse::created(given, |pass| PassBody::show(&pass)))
 }
 
 /// A user's passes
 ///
 /// Oldest first, with the spent and expired ones. The front desk may call this where the setting `front_desk_sees_members` is on.
-#[utoipa::path(get, path = "/api/v1/admin/users/{user}/passes", tag = "admin", operation_id = "list_passes",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/users/{user}/passes",
+    tag = "admin",
+    operation_id = "list_passes",
     params(("user" = String, Path, description = "The user's id or email address"), Paging),
-    responses((status = 200, description = "A page of passes", body = ListBody<PassBody>)))]
+    responses((status = 200, description = "A page of passes", body = ListBody<PassBody>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -49,15 +60,23 @@ pub(crate) async fn list(
     query: Query<PageOf<PassId>>,
 ) -> Result<JsonResponse<ListBody<PassBody>>, Problem> {
     let result = app.service.passes(&staff, query.consistency, &user).await?;
-    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.id, PassBody::show)))
+    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |pass| pass.id, PassBody::show)))
 }
 
 /// Remove a pass
 ///
 /// The bookings that it covers stay covered. An unused pass that has not expired also leaves the statement. The front desk may call this where the setting `front_desk_sees_members` is on.
-#[utoipa::path(delete, path = "/api/v1/admin/users/{user}/passes/{pass}", tag = "admin", operation_id = "remove_pass",
-    params(("user" = String, Path, description = "The user's id or email address"), ("pass" = String, Path, description = "The id of the pass")),
-    responses((status = 204, description = "The pass is removed")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/users/{user}/passes/{pass}",
+    tag = "admin",
+    operation_id = "remove_pass",
+    params(
+        ("user" = String, Path, description = "The user's id or email address"),
+        ("pass" = String, Path, description = "The id of the pass"),
+    ),
+    responses((status = 204, description = "The pass is removed")),
+)]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,

@@ -1,13 +1,13 @@
 //! Endpoints for membership plans, and for a member's own allowance.
 
-use super::MonthQuery;
 use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::ids::MembershipPlanId;
 
-use super::wire::plan::{
-    AllowanceBody, MembershipPlanBody, MembershipPlanChange, NewMembershipPlan,
+use super::{
+    MonthQuery,
+    wire::plan::{AllowanceBody, MembershipPlanBody, MembershipPlanChange, NewMembershipPlan},
 };
 use crate::{
     App,
@@ -23,42 +23,60 @@ use crate::{
 /// Create a membership plan
 ///
 /// A member who has the plan can book a desk only if it matches each of `spaces`, `zones` and `kinds`. An empty list matches every desk.
-#[utoipa::path(post, path = "/api/v1/admin/plans", tag = "admin", operation_id = "create_plan", request_body = NewMembershipPlan,
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/plans",
+    tag = "admin",
+    operation_id = "create_plan",
+    request_body = NewMembershipPlan,
     responses(
         (status = 201, description = "The plan", body = MembershipPlanBody),
         (status = 409, description = "`plan_name_taken`, `full`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Json<NewMembershipPlan>,
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
     let wanted = MembershipPlanChange::from(request.value).parse()?;
-    let saved = app.service.save_plan(&admin, &request.write, None, &wanted, None);
-    let response = JsonResponse::created(saved.await?, |plan| MembershipPlanBody::show(&plan));
-    let response = response.at(|plan| format!("/api/v1/admin/plans/{}", plan.id));
-    Ok(response.version(|plan| plan.version))
+    let saved = app.service.save_plan(&admin, &request.write, None, &wanted, None).await?;
+    Ok(JsonResponse::created(saved, |plan| MembershipPlanBody::show(&plan))
+        .at(|plan| format!("/api/v1/admin/plans/{}", plan.id))
+        .version(|plan| plan.version))
 }
 
 /// Membership plans
 ///
 /// Oldest first.
-#[utoipa::path(get, path = "/api/v1/admin/plans", tag = "admin", operation_id = "list_plans",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/plans",
+    tag = "admin",
+    operation_id = "list_plans",
     params(Paging),
-    responses((status = 200, description = "A page of plans", body = ListBody<MembershipPlanBody>)))]
+    responses((status = 200, description = "A page of plans", body = ListBody<MembershipPlanBody>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<MembershipPlanId>>,
 ) -> Result<JsonResponse<ListBody<MembershipPlanBody>>, Problem> {
     let result = app.service.plans(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.id, MembershipPlanBody::show)))
+    Ok(JsonResponse::ok(result, |all| {
+        query.value.cut(&all, |plan| plan.id, MembershipPlanBody::show)
+    }))
 }
 
 /// A membership plan
-#[utoipa::path(get, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "show_plan",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/plans/{plan}",
+    tag = "admin",
+    operation_id = "show_plan",
     params(("plan" = String, Path, description = "The plan's id or name")),
-    responses((status = 200, description = "The plan", body = MembershipPlanBody)))]
+    responses((status = 200, description = "The plan", body = MembershipPlanBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -73,13 +91,19 @@ pub(crate) async fn show(
 /// Change a membership plan
 ///
 /// A field that is left out stays as it is. Existing bookings stay.
-#[utoipa::path(patch, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "change_plan", request_body = MembershipPlanChange,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/plans/{plan}",
+    tag = "admin",
+    operation_id = "change_plan",
+    request_body = MembershipPlanChange,
     params(("plan" = String, Path, description = "The plan's id or name"), IfMatch),
     responses(
         (status = 200, description = "The plan as it is now", body = MembershipPlanBody),
         (status = 409, description = "`plan_name_taken`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -89,41 +113,56 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
     let wanted = request.value.parse()?;
     let version = if_match.version()?;
-    let saved = app.service.save_plan(&admin, &request.write, Some(&plan), &wanted, version);
-    let response = JsonResponse::ok(saved.await?, |plan| MembershipPlanBody::show(&plan));
+    let saved =
+        app.service.save_plan(&admin, &request.write, Some(&plan), &wanted, version).await?;
+    let response = JsonResponse::ok(saved, |plan| MembershipPlanBody::show(&plan));
     Ok(response.version(|plan| plan.version))
 }
 
 /// Delete a membership plan
-#[utoipa::path(delete, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "delete_plan",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/plans/{plan}",
+    tag = "admin",
+    operation_id = "delete_plan",
     params(("plan" = String, Path, description = "The plan's id or name")),
     responses(
         (status = 204, description = "The plan is deleted"),
-        (status = 409, description = "`plan_in_use` with `members`, the number of users who have it now or next; also for the default plan"),
-))]
+        (
+            status = 409,
+            description = "`plan_in_use` with `members`, the number of users who have it now or \
+                next; also for the default plan",
+        ),
+    ),
+)]
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(plan): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let deleted = app.service.delete_plan(&admin, &request.write, &plan);
-    let index = deleted.await?;
+    let index = app.service.delete_plan(&admin, &request.write, &plan).await?;
     Ok(NoContent { index })
 }
 
 /// My membership plan
 ///
 /// The plan of a month, with what is used and left of each allowance of the plan, the team and the passes.
-#[utoipa::path(get, path = "/api/v1/me/plan", tag = "me", operation_id = "show_my_plan",
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/plan",
+    tag = "me",
+    operation_id = "show_my_plan",
     params(MonthQuery),
-    responses((status = 200, description = "The plan and what is left of it", body = AllowanceBody)))]
+    responses(
+        (status = 200, description = "The plan and what is left of it", body = AllowanceBody),
+    ),
+)]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     query: Query<MonthQuery>,
 ) -> Result<JsonResponse<AllowanceBody>, Problem> {
-    let month = query.value.month;
-    let result = app.service.allowance(&caller, query.consistency, month);
-    Ok(JsonResponse::ok(result.await?, |it| AllowanceBody::show(&it)))
+    let result = app.service.allowance(&caller, query.consistency, query.value.month).await?;
+    Ok(JsonResponse::ok(result, |allowance| AllowanceBody::show(&allowance)))
 }

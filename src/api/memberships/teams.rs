@@ -19,44 +19,60 @@ use crate::{
 /// Create a team
 ///
 /// Its members share its allowances. A user joins through `team` of `PATCH /admin/users/{user}`, or by a manager's invitation.
-#[utoipa::path(post, path = "/api/v1/admin/teams", tag = "admin", operation_id = "create_team", request_body = NewTeam,
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/teams",
+    tag = "admin",
+    operation_id = "create_team",
+    request_body = NewTeam,
     responses(
         (status = 201, description = "The team", body = TeamBody),
         (status = 409, description = "`team_name_taken`, `full`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Json<NewTeam>,
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let wanted = TeamPatch::from(request.value).parse()?;
-    let saved = app.service.save_team(&admin, &request.write, None, &wanted, None);
-    let response = JsonResponse::created(saved.await?, |team| TeamBody::show(&team));
-    let response = response.at(|team| format!("/api/v1/admin/teams/{}", team.id));
-    Ok(response.version(|team| team.version))
+    let saved = app.service.save_team(&admin, &request.write, None, &wanted, None).await?;
+    Ok(JsonResponse::created(saved, |team| TeamBody::show(&team))
+        .at(|team| format!("/api/v1/admin/teams/{}", team.id))
+        .version(|team| team.version))
 }
 
 /// Teams
 ///
 /// Oldest first.
-#[utoipa::path(get, path = "/api/v1/admin/teams", tag = "admin", operation_id = "list_teams",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/teams",
+    tag = "admin",
+    operation_id = "list_teams",
     params(Paging),
-    responses((status = 200, description = "A page of teams", body = ListBody<TeamBody>)))]
+    responses((status = 200, description = "A page of teams", body = ListBody<TeamBody>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<TeamId>>,
 ) -> Result<JsonResponse<ListBody<TeamBody>>, Problem> {
     let result = app.service.teams(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.id, TeamBody::show)))
+    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |team| team.id, TeamBody::show)))
 }
 
 /// A team
 ///
 /// `GET /admin/users?team=` lists its members.
-#[utoipa::path(get, path = "/api/v1/admin/teams/{team}", tag = "admin", operation_id = "show_team",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/teams/{team}",
+    tag = "admin",
+    operation_id = "show_team",
     params(("team" = String, Path, description = "The team's id or name")),
-    responses((status = 200, description = "The team", body = TeamBody)))]
+    responses((status = 200, description = "The team", body = TeamBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -70,13 +86,19 @@ pub(crate) async fn show(
 /// Change a team
 ///
 /// A field that is left out stays as it is. Existing bookings stay, and past months keep their figures.
-#[utoipa::path(patch, path = "/api/v1/admin/teams/{team}", tag = "admin", operation_id = "change_team", request_body = TeamPatch,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/teams/{team}",
+    tag = "admin",
+    operation_id = "change_team",
+    request_body = TeamPatch,
     params(("team" = String, Path, description = "The team's id or name"), IfMatch),
     responses(
         (status = 200, description = "The team as it is now", body = TeamBody),
         (status = 409, description = "`team_name_taken`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -86,17 +108,23 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let wanted = request.value.parse()?;
     let version = if_match.version()?;
-    let saved = app.service.save_team(&admin, &request.write, Some(&team), &wanted, version);
-    Ok(JsonResponse::ok(saved.await?, |team| TeamBody::show(&team)).version(|team| team.version))
+    let saved =
+        app.service.save_team(&admin, &request.write, Some(&team), &wanted, version).await?;
+    Ok(JsonResponse::ok(saved, |team| TeamBody::show(&team)).version(|team| team.version))
 }
 
 /// Delete a team
-#[utoipa::path(delete, path = "/api/v1/admin/teams/{team}", tag = "admin", operation_id = "delete_team",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/teams/{team}",
+    tag = "admin",
+    operation_id = "delete_team",
     params(("team" = String, Path, description = "The team's id or name")),
     responses(
         (status = 204, description = "The team is deleted"),
         (status = 409, description = "`team_in_use` with `members`, the number of users in it"),
-))]
+    ),
+)]
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

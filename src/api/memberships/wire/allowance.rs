@@ -100,22 +100,27 @@ pub struct OverageBody {
     pub days: u64,
 }
 
-/// Minutes or days as a number of the unit. A whole number has no fraction.
+/// Converts minutes or days to a JSON number in `unit`, rounded to two decimals.
 pub(crate) fn quantity(unit: Unit, quantity: impl Into<u64>) -> Number {
     let scale = u64::from(unit.scale());
     let hundredths = (quantity.into() * 100 + scale / 2) / scale;
     decimal(hundredths.cast_signed())
 }
 
-/// A whole number if it can be one.
+/// Converts hundredths to a JSON number. A whole number is written without a fraction, and so is
+/// one whose hundredths exceed an `i32`.
 pub(crate) fn decimal(hundredths: i64) -> Number {
-    let fraction = i32::try_from(hundredths).ok().filter(|it| it % 100 != 0);
-    let fraction = fraction.and_then(|it| Number::from_f64(f64::from(it) / 100.0));
-    fraction.unwrap_or_else(|| (hundredths / 100).into())
+    if hundredths % 100 != 0
+        && let Ok(hundredths) = i32::try_from(hundredths)
+        && let Some(number) = Number::from_f64(f64::from(hundredths) / 100.0)
+    {
+        return number;
+    }
+    (hundredths / 100).into()
 }
 
 pub(crate) fn kind_names(kinds: DeskKinds) -> Vec<String> {
-    kinds.listed().map(|it| it.name().to_owned()).collect()
+    kinds.listed().map(|kind| kind.name().to_owned()).collect()
 }
 
 impl From<Unit> for UnitBody {
@@ -128,15 +133,16 @@ impl From<Unit> for UnitBody {
 }
 
 impl AllowanceTermsBody {
-    /// `at` is its JSON pointer.
+    /// Parses the allowance at the JSON pointer `at`. Errors are noted in `fields`.
     pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Allowance {
-        let amount = self.amount.map(|it| u32::try_from(it).unwrap_or(u32::MAX));
+        // A negative or huge amount becomes `u32::MAX`, and so is out of range.
+        let amount = self.amount.map(|amount| u32::try_from(amount).unwrap_or(u32::MAX));
         if amount > Some(MAX_AMOUNT) {
             let why = format!("it is 0 to {MAX_AMOUNT}, or null for no limit");
             fields.refuse(&format!("{at}/amount"), "out_of_range", why);
         }
-        let kinds = self.kinds.iter().flatten().enumerate();
-        let kinds = kinds.filter_map(|(number, kind)| {
+
+        let kinds = self.kinds.iter().flatten().enumerate().filter_map(|(number, kind)| {
             fields.parse::<DeskKind>(&format!("{at}/kinds/{number}"), kind)
         });
         Allowance {
@@ -152,8 +158,13 @@ impl AllowanceTermsBody {
 
     /// Parses the field `allowances` of a plan or a team.
     pub(super) fn parse_all(all: &[Self], fields: &mut Fields) -> Vec<Allowance> {
-        let bounded = all.iter().take(DeskKind::ALL.len() + 1).enumerate();
-        bounded.map(|(number, it)| it.parse(fields, &format!("/allowances/{number}"))).collect()
+        // A kind may have only one allowance, so one more than there are kinds is enough for the domain
+        // to refuse the list.
+        all.iter()
+            .take(DeskKind::ALL.len() + 1)
+            .enumerate()
+            .map(|(number, terms)| terms.parse(fields, &format!("/allowances/{number}")))
+            .collect()
     }
 
     #[must_use]
@@ -184,7 +195,7 @@ impl BalanceBody {
             left: balance.left().map(|left| quantity(unit, left)),
             overage,
             overage_used: quantity(unit, balance.overage),
-            expires_on: balance.expires_on.map(|it| it.to_string()),
+            expires_on: balance.expires_on.map(|date| date.to_string()),
         }
     }
 }

@@ -56,18 +56,24 @@ pub struct AssignedDesksBody {
 impl ReleaseRequest {
     pub fn parse(&self) -> Result<Absence, Failure> {
         let mut fields = Fields::new();
-        let mut edge = |pointer, text: &str| {
-            let day = text.parse().ok().map(Edge::Day);
-            let edge = day.or_else(|| parse_bound(text).ok().map(Edge::At));
-            if edge.is_none() {
-                let why = "must be a date such as 2026-03-09, or a time such as 2026-03-09T13:00:00+03:00";
-                fields.refuse(pointer, "malformed", why);
-            }
-            edge
-        };
-        let edges = edge("/from", &self.from).zip(edge("/until", &self.until));
-        fields.finish(edges.map(|(from, until)| Absence { from, until }))
+        let from = parse_edge(&mut fields, "/from", &self.from);
+        let until = parse_edge(&mut fields, "/until", &self.until);
+        fields.finish(from.zip(until).map(|(from, until)| Absence { from, until }))
     }
+}
+
+/// Parses one end of a release, which is a local date or a time.
+fn parse_edge(fields: &mut Fields, pointer: &str, text: &str) -> Option<Edge> {
+    if let Ok(day) = text.parse() {
+        return Some(Edge::Day(day));
+    }
+    if let Ok(instant) = parse_bound(text) {
+        return Some(Edge::At(instant));
+    }
+
+    let why = "must be a date such as 2026-03-09, or a time such as 2026-03-09T13:00:00+03:00";
+    fields.refuse(pointer, "malformed", why);
+    None
 }
 
 impl AssignedDeskBody {

@@ -71,8 +71,8 @@ impl NewPass {
         let Self { unit, amount, kinds, overage, expires_on, name } = self;
         let mut fields = Fields::new();
         let allowance = AllowanceTermsBody { unit, amount, kinds, overage }.parse(&mut fields, "");
-        let expires_on = expires_on.and_then(|it| fields.parse("/expires_on", it.trim()));
-        let name = name.and_then(|it| fields.text("/name", &it));
+        let expires_on = expires_on.and_then(|text| fields.parse("/expires_on", text.trim()));
+        let name = name.and_then(|text| fields.text("/name", &text));
         fields.finish(Some(passes::NewPass { allowance, expires_on, name }))
     }
 }
@@ -89,7 +89,7 @@ impl PassBody {
             amount,
             kinds: kind_names(kinds),
             overage,
-            expires_on: pass.expires_on.map(|it| it.to_string()),
+            expires_on: pass.expires_on.map(|date| date.to_string()),
             used: quantity(unit, pass.used),
             left: pass.left().map(|left| quantity(unit, left)),
             created_at: show_utc(pass.created_at),

@@ -137,7 +137,7 @@ impl From<NewMembershipPlan> for MembershipPlanChange {
             zones: Some(new.zones),
             kinds: Some(new.kinds),
             hours_per_month: Some(new.hours_per_month),
-            allowances: new.allowances.filter(|it| !it.is_empty()).map(Some),
+            allowances: new.allowances.filter(|allowances| !allowances.is_empty()).map(Some),
             charge_guests: new.charge_guests.filter(|on| *on),
         }
     }
@@ -146,39 +146,39 @@ impl From<NewMembershipPlan> for MembershipPlanChange {
 impl MembershipPlanChange {
     pub fn parse(self) -> Result<PlanRequest, Failure> {
         let mut fields = Fields::new();
-        let [spaces, zones, kinds] =
-            [self.spaces, self.zones, self.kinds].map(|list| list.map(Option::unwrap_or_default));
-        let lists = [("/spaces", &spaces), ("/zones", &zones), ("/kinds", &kinds)];
-        for (pointer, list) in lists {
-            if list.as_ref().is_some_and(|it| it.len() > MAX_PLAN_PLACES) {
+        if self.is_empty() {
+            fields.refuse("", "empty", "name something to change");
+        }
+
+        // `null` means the same as an empty list.
+        let spaces = self.spaces.map(Option::unwrap_or_default);
+        let zones = self.zones.map(Option::unwrap_or_default);
+        let kinds = self.kinds.map(Option::unwrap_or_default);
+        let allowances = self.allowances.map(Option::unwrap_or_default);
+
+        for (pointer, list) in [("/spaces", &spaces), ("/zones", &zones), ("/kinds", &kinds)] {
+            if list.as_ref().is_some_and(|list| list.len() > MAX_PLAN_PLACES) {
                 let why = format!("list at most {MAX_PLAN_PLACES}");
                 fields.refuse(pointer, "out_of_range", why);
             }
-        }
-        let is_empty = lists.iter().all(|(_, list)| list.is_none());
-        if is_empty
-            && self.name.is_none()
-            && self.hours_per_month.is_none()
-            && self.allowances.is_none()
-            && self.charge_guests.is_none()
-        {
-            fields.refuse("", "empty", "name something to change");
         }
         if self.hours_per_month.flatten() > Some(MAX_HOURS_PER_MONTH) {
             let why = format!("it is 0 to {MAX_HOURS_PER_MONTH}, or null for no limit");
             fields.refuse("/hours_per_month", "out_of_range", why);
         }
+
         let name = self.name.and_then(|name| fields.text("/name", &name));
         let kinds = kinds.map(|kinds| {
-            let kinds = kinds.iter().enumerate();
-            let kind = |(at, kind): (usize, &String)| fields.parse(&format!("/kinds/{at}"), kind);
-            kinds.filter_map(kind).collect()
+            kinds
+                .iter()
+                .enumerate()
+                .filter_map(|(number, kind)| fields.parse(&format!("/kinds/{number}"), kind))
+                .collect()
         });
-        let allowances = self.allowances.map(Option::unwrap_or_default);
+        let allowances = allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields));
+
         let change = PlanChange {
-            allowances: Added(
-                allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
-            ),
+            allowances: Added(allowances),
             charges_guests: Added(self.charge_guests),
             name,
             kinds,
@@ -186,6 +186,16 @@ impl MembershipPlanChange {
             ..PlanChange::default()
         };
         fields.finish(Some(PlanRequest { change, spaces, zones }))
+    }
+
+    fn is_empty(&self) -> bool {
+        self.spaces.is_none()
+            && self.zones.is_none()
+            && self.kinds.is_none()
+            && self.name.is_none()
+            && self.hours_per_month.is_none()
+            && self.allowances.is_none()
+            && self.charge_guests.is_none()
     }
 }
 
@@ -196,7 +206,7 @@ impl PlanTermsBody {
             name: plan.name.to_string(),
             spaces: plan.spaces.iter().map(ToString::to_string).collect(),
             zones: plan.zones.iter().map(ToString::to_string).collect(),
-            kinds: plan.kinds.iter().map(|it| it.name().to_owned()).collect(),
+            kinds: plan.kinds.iter().map(|kind| kind.name().to_owned()).collect(),
             hours_per_month: plan.hours_per_month,
             allowances: plan.allowances().iter().map(AllowanceTermsBody::show).collect(),
             charge_guests: plan.charges_guests.is_some(),

@@ -1,9 +1,11 @@
 //! Request and response bodies of teams, and of the invitations to them.
 
-use crate::statements::wire::usage::{DaysByKindBody, MinutesByKindBody};
-use mesto_booking::{memberships::allowance::Unit, statements::line::Overage};
 use mesto_booking::{
-    memberships::team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation},
+    memberships::{
+        allowance::Unit,
+        team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation},
+    },
+    statements::line::Overage,
     text::Name,
 };
 use mesto_service::{
@@ -22,6 +24,7 @@ use super::allowance::{
 };
 use crate::{
     spaces::wire::given,
+    statements::wire::usage::{DaysByKindBody, MinutesByKindBody},
     wire::{Fields, show_utc},
 };
 
@@ -171,10 +174,13 @@ impl TeamPatch {
         if self.name.is_none() && self.allowances.is_none() && self.zones.is_none() {
             fields.refuse("", "empty", "name something to change");
         }
+
+        // `null` means the same as an empty list.
         let zones = self.zones.map(Option::unwrap_or_default);
-        if zones.as_ref().is_some_and(|it| it.len() > MAX_TEAM_ZONES) {
+        if zones.as_ref().is_some_and(|zones| zones.len() > MAX_TEAM_ZONES) {
             fields.refuse("/zones", "out_of_range", format!("list at most {MAX_TEAM_ZONES}"));
         }
+
         let allowances = self.allowances.map(Option::unwrap_or_default);
         let change = TeamChange {
             name: self.name.and_then(|name| fields.text("/name", &name)),
@@ -212,7 +218,7 @@ impl MyTeamBody {
             invitations: mine
                 .invitations
                 .iter()
-                .map(|it| TeamInvitationBody::show(it, None))
+                .map(|invitation| TeamInvitationBody::show(invitation, None))
                 .collect(),
         }
     }
@@ -230,7 +236,7 @@ impl TeamMemberBody {
             email: user.email.as_ref().map(ToString::to_string),
             name: user.display_name.as_ref().map(ToString::to_string),
             has_left: *has_left,
-            manages_team: !has_left && user.team.is_some_and(|it| it.is_manager),
+            manages_team: !has_left && user.team.is_some_and(|team| team.is_manager),
             minutes: MinutesByKindBody::show(|kind| used.booked_minutes(kind, false)),
             days: DaysByKindBody::show(used),
             charged: shares.collect(),
