@@ -25,7 +25,8 @@ use crate::{
 #[derive(Debug)]
 pub(crate) struct ReportQuery {
     wanted: AnalyticsQuery,
-    csv: Option<bool>,
+    /// `None` leaves the choice to the `Accept` header.
+    as_csv: Option<bool>,
     table: Table,
 }
 
@@ -41,12 +42,8 @@ impl Parameters for ReportQuery {
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let mut month = |name: &str| {
-            let text = query.one(name).ok_or_else(|| bad_query(name, "it is needed"))?;
-            let month = text.parse();
-            month.map_err(|_| bad_query(name, "it must be a month from 1970-01 on, YYYY-MM"))
-        };
-        let (from, to): (Month, Month) = (month("from")?, month("to")?);
+        let from = required_month(query, "from")?;
+        let to = required_month(query, "to")?;
         if to < from {
             return Err(bad_query("to", "it must not be before from"));
         }
@@ -55,17 +52,22 @@ impl Parameters for ReportQuery {
             let why = format!("there may be {ANALYTICS_MONTHS_MAX} months at once");
             return Err(bad_query("to", &why));
         }
-        let mut name = |name: &str| match query.one(name) {
+
+        let mut name_or_id = |parameter: &str| match query.one(parameter) {
             Some(text) if text.is_empty() || text.chars().count() > 128 => {
-                Err(bad_query(name, "it must be a name or an id"))
+                Err(bad_query(parameter, "it must be a name or an id"))
             }
             text => Ok(text),
         };
-        let hall = name("hall")?;
-        let zone = name("zone")?;
-        let kind = query.one("kind").map(|kind| kind.parse()).transpose();
-        let kind = kind.map_err(|error| bad_query("kind", &format!("it {error}")))?;
-        let csv = csv_asked_for(query)?;
+        let hall = name_or_id("hall")?;
+        let zone = name_or_id("zone")?;
+        let kind = query
+            .one("kind")
+            .map(|kind| kind.parse())
+            .transpose()
+            .map_err(|error| bad_query("kind", &format!("it {error}")))?;
+
+        let as_csv = csv_asked_for(query)?;
         let table = match query.one("table") {
             None => Table::Desks,
             Some(text) => Table::named(&text).ok_or_else(|| {
@@ -73,8 +75,14 @@ impl Parameters for ReportQuery {
                 bad_query("table", tables)
             })?,
         };
-        Ok(Self { wanted: AnalyticsQuery { from, to, hall, zone, kind }, csv, table })
+
+        Ok(Self { wanted: AnalyticsQuery { from, to, hall, zone, kind }, as_csv, table })
     }
+}
+
+fn required_month(query: &mut RawQuery, parameter: &str) -> Result<Month, Problem> {
+    let text = query.one(parameter).ok_or_else(|| bad_query(parameter, "it is needed"))?;
+    text.parse().map_err(|_| bad_query(parameter, "it must be a month from 1970-01 on, YYYY-MM"))
 }
 
 /// Usage statistics of a space
@@ -82,18 +90,65 @@ impl Parameters for ReportQuery {
 /// Over whole local months: bookings, cancellations, no-shows, lead times, and occupancy by month, zone, weekday, hour and desk,
 /// of the minutes for which the space is open by its hours and closures of today, from its first day on. With `format=csv` or `Accept: text/csv` one
 /// of the tables as CSV.
-#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/analytics", tag = "admin", operation_id = "show_analytics",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces/{slug}/analytics",
+    tag = "admin",
+    operation_id = "show_analytics",
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
-        ("from" = String, Query, description = "The first month, `YYYY-MM`, from 1970 on", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
-        ("to" = String, Query, description = "The last month, `YYYY-MM`; at most 24 with the first", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
-        ("hall" = Option<String>, Query, description = "Only this hall, by id or name", min_length = 1),
-        ("zone" = Option<String>, Query, description = "Only this zone, by id, name or kind", min_length = 1),
-        ("kind" = Option<String>, Query, description = "Only this kind: `desk`, `room` or `parking`", pattern = "^(desk|room|parking)$"),
-        ("format" = Option<String>, Query, description = "`json` or `csv`; by `Accept` if left out", pattern = "^(json|csv)$"),
-        ("table" = Option<String>, Query, description = "Which table, as CSV: `desks`, also if left out, `zones`, `months`, `weekdays`, `hours` or `lead_times`", pattern = "^(desks|zones|months|weekdays|hours|lead_times)$"),
+        (
+            "from" = String,
+            Query,
+            description = "The first month, `YYYY-MM`, from 1970 on",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+        (
+            "to" = String,
+            Query,
+            description = "The last month, `YYYY-MM`; at most 24 with the first",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+        (
+            "hall" = Option<String>,
+            Query,
+            description = "Only this hall, by id or name",
+            min_length = 1,
+        ),
+        (
+            "zone" = Option<String>,
+            Query,
+            description = "Only this zone, by id, name or kind",
+            min_length = 1,
+        ),
+        (
+            "kind" = Option<String>,
+            Query,
+            description = "Only this kind: `desk`, `room` or `parking`",
+            pattern = "^(desk|room|parking)$",
+        ),
+        (
+            "format" = Option<String>,
+            Query,
+            description = "`json` or `csv`; by `Accept` if left out",
+            pattern = "^(json|csv)$",
+        ),
+        (
+            "table" = Option<String>,
+            Query,
+            description = "Which table, as CSV: `desks`, also if left out, `zones`, `months`, \
+                `weekdays`, `hours` or `lead_times`",
+            pattern = "^(desks|zones|months|weekdays|hours|lead_times)$",
+        ),
     ),
-    responses((status = 200, description = "The numbers", content((AnalyticsBody = "application/json"), (String = "text/csv")))))]
+    responses(
+        (
+            status = 200,
+            description = "The numbers",
+            content((AnalyticsBody = "application/json"), (String = "text/csv")),
+        ),
+    ),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -101,12 +156,13 @@ pub(crate) async fn show(
     headers: HeaderMap,
     query: Query<ReportQuery>,
 ) -> Result<Response, Problem> {
-    let ReportQuery { wanted, csv: as_csv, table } = query.value;
+    let ReportQuery { wanted, as_csv, table } = query.value;
     let result = app.service.analytics(&admin, query.consistency, &space, &wanted).await?;
     if !as_csv.unwrap_or_else(|| accepts_csv(&headers)) {
         let response = JsonResponse::ok(result, |analytics| AnalyticsBody::show(&analytics));
         return Ok(response.into_response());
     }
+
     let slug = &result.value.space.details.slug;
     let file = Download {
         index: result.index,
@@ -129,17 +185,22 @@ pub(crate) fn csv_asked_for(query: &mut RawQuery) -> Result<Option<bool>, Proble
 
 /// Whether the client would rather have CSV than JSON.
 pub(crate) fn accepts_csv(headers: &HeaderMap) -> bool {
-    let accept = headers.get(header::ACCEPT);
-    let accept = accept.and_then(|value| value.to_str().ok()).unwrap_or("");
-    // The default weight is 1.
-    let weight = |wanted: &str| {
-        let weights = accept.split(',').filter_map(|kind| {
-            let mut parts = kind.split(';').map(str::trim);
-            let is_wanted = parts.next()?.eq_ignore_ascii_case(wanted);
-            let weight = parts.find_map(|part| part.strip_prefix("q=")?.parse::<f32>().ok());
-            is_wanted.then(|| weight.unwrap_or(1.0))
-        });
-        weights.fold(0.0, f32::max)
-    };
-    weight("text/csv") > weight("application/json")
+    let accept = headers.get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or("");
+    accept_weight(accept, "text/csv") > accept_weight(accept, "application/json")
+}
+
+/// Returns the highest weight (`q`) that an `Accept` header gives `media_type`, or 0 if it does not
+/// name it. Wildcards do not count.
+fn accept_weight(accept: &str, media_type: &str) -> f32 {
+    let weights = accept.split(',').filter_map(|media_range| {
+        let mut parts = media_range.split(';').map(str::trim);
+        if !parts.next()?.eq_ignore_ascii_case(media_type) {
+            return None;
+        }
+
+        // The default weight is 1.
+        let weight = parts.find_map(|part| part.strip_prefix("q=")?.parse::<f32>().ok());
+        Some(weight.unwrap_or(1.0))
+    });
+    weights.fold(0.0, f32::max)
 }

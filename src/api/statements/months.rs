@@ -22,53 +22,90 @@ fn month_in_path(text: &str) -> Result<Month, Failure> {
 ///
 /// One line for each thing to invoice. A closed month stays as it is, but for names that are erased. The first open month also has the
 /// corrections of closed ones.
-#[utoipa::path(get, path = "/api/v1/admin/statements/{month}", tag = "admin", operation_id = "show_statement",
-    params(("month" = String, Path, description = "`YYYY-MM`", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$")),
-    responses((status = 200, description = "The statement", body = StatementBody)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/statements/{month}",
+    tag = "admin",
+    operation_id = "show_statement",
+    params(
+        (
+            "month" = String,
+            Path,
+            description = "`YYYY-MM`",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+    ),
+    responses((status = 200, description = "The statement", body = StatementBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(month): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let result =
-        app.service.statement(&admin, query.consistency, Some(month_in_path(&month)?)).await?;
-    Ok(JsonResponse::ok(result, |it| StatementBody::show(&it)))
+    let month = month_in_path(&month)?;
+    let result = app.service.statement(&admin, query.consistency, Some(month)).await?;
+    Ok(JsonResponse::ok(result, |statement| StatementBody::show(&statement)))
 }
 
 /// Close a month
 ///
 /// Closes the earlier months too, and cannot be undone. Closing twice changes nothing. After a 503 the cluster may go on by itself;
 /// call again to wait for it.
-#[utoipa::path(post, path = "/api/v1/admin/statements/{month}/close", tag = "admin", operation_id = "close_month",
-    params(("month" = String, Path, description = "`YYYY-MM`", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/statements/{month}/close",
+    tag = "admin",
+    operation_id = "close_month",
+    params(
+        (
+            "month" = String,
+            Path,
+            description = "`YYYY-MM`",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+    ),
     responses(
         (status = 200, description = "The statement as it stays", body = StatementBody),
         (status = 409, description = "`month_not_ended`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn close(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(month): PathText,
     request: NoBody,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let result = app.service.close_month(&admin, &request.write, month_in_path(&month)?).await?;
-    Ok(JsonResponse::ok(result, |it| StatementBody::show(&it)))
+    let month = month_in_path(&month)?;
+    let result = app.service.close_month(&admin, &request.write, month).await?;
+    Ok(JsonResponse::ok(result, |statement| StatementBody::show(&statement)))
 }
 
 /// My statement
 ///
 /// The caller's own lines of a month, and those of the team that they manage.
-#[utoipa::path(get, path = "/api/v1/me/statements/{month}", tag = "me", operation_id = "show_my_statement",
-    params(("month" = String, Path, description = "`YYYY-MM`", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$")),
-    responses((status = 200, description = "The statement", body = StatementBody)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/statements/{month}",
+    tag = "me",
+    operation_id = "show_my_statement",
+    params(
+        (
+            "month" = String,
+            Path,
+            description = "`YYYY-MM`",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+    ),
+    responses((status = 200, description = "The statement", body = StatementBody)),
+)]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(month): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let result =
-        app.service.own_statement(&caller, query.consistency, month_in_path(&month)?).await?;
-    Ok(JsonResponse::ok(result, |it| StatementBody::show(&it)))
+    let month = month_in_path(&month)?;
+    let result = app.service.own_statement(&caller, query.consistency, month).await?;
+    Ok(JsonResponse::ok(result, |statement| StatementBody::show(&statement)))
 }

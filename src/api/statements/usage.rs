@@ -25,7 +25,8 @@ use crate::{
 pub(crate) struct UsageQuery {
     month: Option<Month>,
     space: Option<String>,
-    csv: Option<bool>,
+    /// `None` leaves the choice to the `Accept` header.
+    as_csv: Option<bool>,
     by_team: bool,
 }
 
@@ -37,7 +38,7 @@ impl Parameters for UsageQuery {
         Ok(Self {
             month: crate::memberships::month(query)?,
             space: query.one("space"),
-            csv: csv_asked_for(query)?,
+            as_csv: csv_asked_for(query)?,
             by_team: match query.one("by").as_deref() {
                 None | Some("member") => false,
                 Some("team") => true,
@@ -51,23 +52,55 @@ impl Parameters for UsageQuery {
 ///
 /// The minutes that each member has used in a local month, by kind, with guests apart. Cancelled and waived bookings and no-shows do not count.
 /// The JSON also has each member's team, days and overage, and the lines of the statement. With `format=csv` or `Accept: text/csv` the response is CSV.
-#[utoipa::path(get, path = "/api/v1/admin/usage", tag = "admin", operation_id = "show_usage",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/usage",
+    tag = "admin",
+    operation_id = "show_usage",
     params(
-        ("month" = Option<String>, Query, description = "`YYYY-MM`; the current month if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
-        ("space" = Option<String>, Query, description = "Only this space, by id or slug", min_length = 1),
-        ("by" = Option<String>, Query, description = "`team` adds the sums by team to the JSON; `member` if left out", pattern = "^(member|team)$"),
-        ("format" = Option<String>, Query, description = "`json` or `csv`; by `Accept` if left out", pattern = "^(json|csv)$"),
+        (
+            "month" = Option<String>,
+            Query,
+            description = "`YYYY-MM`; the current month if left out",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+        (
+            "space" = Option<String>,
+            Query,
+            description = "Only this space, by id or slug",
+            min_length = 1,
+        ),
+        (
+            "by" = Option<String>,
+            Query,
+            description = "`team` adds the sums by team to the JSON; `member` if left out",
+            pattern = "^(member|team)$",
+        ),
+        (
+            "format" = Option<String>,
+            Query,
+            description = "`json` or `csv`; by `Accept` if left out",
+            pattern = "^(json|csv)$",
+        ),
     ),
-    responses((status = 200, description = "The usage", content((MonthlyUsageBody = "application/json"), (String = "text/csv")))))]
+    responses(
+        (
+            status = 200,
+            description = "The usage",
+            content((MonthlyUsageBody = "application/json"), (String = "text/csv")),
+        ),
+    ),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     headers: HeaderMap,
     query: Query<UsageQuery>,
 ) -> Result<Response, Problem> {
-    let UsageQuery { month, space, csv, by_team } = query.value;
+    let UsageQuery { month, space, as_csv, by_team } = query.value;
     let result = app.service.usage(&admin, query.consistency, month, space.as_deref()).await?;
-    Ok(if csv.unwrap_or_else(|| accepts_csv(&headers)) {
+
+    Ok(if as_csv.unwrap_or_else(|| accepts_csv(&headers)) {
         download(&result, Dialect::Api).into_response()
     } else {
         JsonResponse::ok(result, |usage| MonthlyUsageBody::show(&usage, by_team)).into_response()

@@ -17,13 +17,19 @@ use crate::{
 ///
 /// For staff of its space. The booking or no-show stays, and is charged to nobody. In a closed month that gives a correction. Waiving
 /// twice changes nothing.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/waive", tag = "bookings", operation_id = "waive_booking", request_body = WaiveRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/waive",
+    tag = "bookings",
+    operation_id = "waive_booking",
+    request_body = WaiveRequest,
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: the caller is not staff of its space"),
         (status = 409, description = "`booking_cancelled`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn waive(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -31,19 +37,25 @@ pub(crate) async fn waive(
     request: Json<WaiveRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    Ok(shown(app.service.waive(&staff, &request.write, id, request.value.parse()?).await?))
+    let reason = request.value.parse()?;
+    Ok(shown(app.service.waive(&staff, &request.write, id, reason).await?))
 }
 
 /// Remove a waiver
 ///
 /// For staff of its space. The booking is charged again.
-#[utoipa::path(delete, path = "/api/v1/bookings/{id}/waive", tag = "bookings", operation_id = "remove_waiver",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/bookings/{id}/waive",
+    tag = "bookings",
+    operation_id = "remove_waiver",
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: the caller is not staff of its space"),
         (status = 409, description = "`booking_cancelled`, `upgrade_pending`"),
-))]
+    ),
+)]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,

@@ -151,18 +151,17 @@ impl AnalyticsBody {
     #[must_use]
     pub fn show(analytics: &Analytics) -> Self {
         let shown = analytics.desks.len().min(ANALYTICS_DESKS_MAX);
-        let months = analytics.months.iter();
+        let months = analytics.months.iter().map(|(month, usage)| MonthUseBody {
+            month: month.to_string(),
+            usage: UseBody::show(usage),
+        });
+
         Self {
             space: SpaceSummary::show(&analytics.space),
             from: analytics.from.to_string(),
             to: analytics.to.to_string(),
             total: UseBody::show(&analytics.total),
-            months: months
-                .map(|(month, usage)| MonthUseBody {
-                    month: month.to_string(),
-                    usage: UseBody::show(usage),
-                })
-                .collect(),
+            months: months.collect(),
             zones: analytics.zones.iter().map(ZoneUseBody::show).collect(),
             weekdays: weekdays(&analytics.total),
             hours: hours(&analytics.total),
@@ -217,15 +216,17 @@ impl DeskUseBody {
 }
 
 pub(super) fn weekdays(total: &Utilisation) -> Vec<WeekdayUseBody> {
-    let rows = total.counts.by_weekday.iter().zip(total.open.by_weekday);
-    let rows = WEEKDAYS.iter().zip(rows);
-    rows.map(|(weekday, (minutes, open_minutes))| WeekdayUseBody {
-        weekday,
-        minutes: *minutes,
-        open_minutes,
-        occupancy_permille: permille(*minutes, open_minutes),
-    })
-    .collect()
+    let minutes_by_weekday = total.counts.by_weekday.iter().zip(total.open.by_weekday);
+    WEEKDAYS
+        .iter()
+        .zip(minutes_by_weekday)
+        .map(|(weekday, (minutes, open_minutes))| WeekdayUseBody {
+            weekday,
+            minutes: *minutes,
+            open_minutes,
+            occupancy_permille: permille(*minutes, open_minutes),
+        })
+        .collect()
 }
 
 pub(super) fn hours(total: &Utilisation) -> Vec<HourUseBody> {
@@ -241,11 +242,14 @@ pub(super) fn hours(total: &Utilisation) -> Vec<HourUseBody> {
 }
 
 pub(super) fn lead_times(total: &Utilisation) -> Vec<LeadTimeBody> {
+    // Bucket 0 holds the bookings that were made after their start. `LEAD_HOURS` has the upper
+    // bounds of the next ones, and the last has none.
     let bounds = |bucket: usize| match bucket {
         0 => (None, Some(0)),
         1 => (Some(0), LEAD_HOURS.first().copied()),
         _ => (LEAD_HOURS.get(bucket - 2).copied(), LEAD_HOURS.get(bucket - 1).copied()),
     };
+
     let rows = total.counts.leads.iter().enumerate();
     rows.map(|(bucket, bookings)| {
         let (from_hours, under_hours) = bounds(bucket);

@@ -131,19 +131,28 @@ impl FromStr for Cursor<Walked> {
     }
 }
 
+/// Parses a number of digits only, without the leading `+` that `parse` allows.
 fn number<T: FromStr>(text: &str) -> Result<T, CursorError> {
-    let digits = text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|_| digits).ok_or(CursorError)
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Err(CursorError);
+    }
+    text.parse().map_err(|_| CursorError)
 }
 
+/// Parses a hash of 64 hexadecimal digits.
 fn parse_chain(text: &str) -> Option<ChainHash> {
-    let mut bytes = [0; 32];
     if text.len() != 64 || !text.is_ascii() {
         return None;
     }
+
+    let mut bytes = [0; 32];
     for (at, byte) in bytes.iter_mut().enumerate() {
         let pair = &text[2 * at..2 * at + 2];
-        *byte = u8::from_str_radix(pair, 16).ok().filter(|_| !pair.starts_with('+'))?;
+        // `from_str_radix` would take this as a sign.
+        if pair.starts_with('+') {
+            return None;
+        }
+        *byte = u8::from_str_radix(pair, 16).ok()?;
     }
     Some(ChainHash::from_bytes(bytes))
 }
@@ -160,6 +169,7 @@ impl AuditRecordBody {
             Actor::System => ("system", None),
         };
         let email = shown.user.as_ref().and_then(|user| user.email.as_ref());
+
         Self {
             index: event.index,
             ordinal: event.ordinal,
@@ -178,12 +188,13 @@ impl AuditRecordBody {
 }
 
 impl ProofBody {
-    /// How far the ledger is proven, by a walk that began here.
+    /// Shows the result of a verification that began at `from`. After a break, `records` and `chain` are those of `from`.
     #[must_use]
     pub fn show(proof: &Proof, from: Walked) -> Self {
         let walked = proof.walked.unwrap_or(from);
         let broken = proof.walked.err();
-        let more = broken.is_none() && !proof.complete;
+        let has_more = broken.is_none() && !proof.complete;
+
         Self {
             intact: broken.is_none(),
             complete: proof.complete,
@@ -194,7 +205,7 @@ impl ProofBody {
                 records: proof.head.records,
                 chain: proof.head.chain.to_string(),
             },
-            next_cursor: more.then(|| Cursor(walked).to_string()),
+            next_cursor: has_more.then(|| Cursor(walked).to_string()),
         }
     }
 }

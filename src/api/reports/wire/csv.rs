@@ -7,7 +7,7 @@ use mesto_service::{exports::csv::Csv, reports::analytics::Analytics};
 
 use super::analytics::{DeskUseBody, UseBody, ZoneUseBody, hours, lead_times, weekdays};
 
-/// A table of the numbers.
+/// One of the tables of usage statistics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Table {
     Desks,
@@ -30,8 +30,7 @@ impl Table {
 
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        let mut all = Self::ALL.iter();
-        all.find(|(_, known)| *known == name).map(|(table, _)| *table)
+        Self::ALL.iter().find(|(_, known)| *known == name).map(|(table, _)| *table)
     }
 
     #[must_use]
@@ -57,69 +56,39 @@ const SHARE_COLUMNS: [&str; 3] = ["minutes", "open_minutes", "occupancy_permille
 pub fn csv(analytics: &Analytics, table: Table, dialect: Dialect) -> String {
     let mut csv = Csv::new(dialect);
     match table {
-        Table::Desks if dialect != Dialect::Api => desks_with_names(&mut csv, analytics),
-        Table::Desks => {
-            csv.head(&["desk", "label", "hall", "zone", "active"], &USE_COLUMNS);
-            for row in analytics.desks.iter().map(DeskUseBody::show) {
-                csv.text(&row.desk);
-                csv.name(&row.label);
-                csv.text(&row.hall);
-                csv.text(row.zone.as_deref().unwrap_or(""));
-                csv.text(if row.active { "true" } else { "false" });
-                usage(&mut csv, &row.usage);
-            }
-        }
-        Table::Zones => {
-            let names = ["hall", "hall_name", "zone", "zone_name", "desks"];
-            csv.head(&names, &USE_COLUMNS);
-            for row in analytics.zones.iter().map(ZoneUseBody::show) {
-                csv.text(&row.hall);
-                csv.name(&row.hall_name);
-                csv.text(row.zone.as_deref().unwrap_or(""));
-                csv.name(row.zone_name.as_deref().unwrap_or(""));
-                csv.number(u64::try_from(row.desks).unwrap_or(u64::MAX));
-                usage(&mut csv, &row.usage);
-            }
-        }
-        Table::Months => {
-            csv.head(&["month"], &USE_COLUMNS);
-            for (month, counts) in &analytics.months {
-                csv.text(&month.to_string());
-                usage(&mut csv, &UseBody::show(counts));
-            }
-        }
-        Table::Weekdays => {
-            csv.head(&["weekday"], &SHARE_COLUMNS);
-            for row in weekdays(&analytics.total) {
-                csv.text(row.weekday);
-                share(&mut csv, row.minutes, row.open_minutes, row.occupancy_permille);
-            }
-        }
-        Table::Hours => {
-            csv.head(&["hour"], &SHARE_COLUMNS);
-            for row in hours(&analytics.total) {
-                csv.number(u64::try_from(row.hour).unwrap_or(u64::MAX));
-                share(&mut csv, row.minutes, row.open_minutes, row.occupancy_permille);
-            }
-        }
-        Table::LeadTimes => {
-            csv.head(&["from_hours", "under_hours", "bookings"], &[]);
-            for row in lead_times(&analytics.total) {
-                csv.optional(row.from_hours);
-                csv.optional(row.under_hours);
-                csv.number(row.bookings.into());
-                csv.end();
-            }
-        }
+        Table::Desks if dialect != Dialect::Api => write_desks_with_names(&mut csv, analytics),
+        Table::Desks => write_desks(&mut csv, analytics),
+        Table::Zones => write_zones(&mut csv, analytics),
+        Table::Months => write_months(&mut csv, analytics),
+        Table::Weekdays => write_weekdays(&mut csv, analytics),
+        Table::Hours => write_hours(&mut csv, analytics),
+        Table::LeadTimes => write_lead_times(&mut csv, analytics),
     }
     csv.finish()
 }
 
-fn desks_with_names(csv: &mut Csv, analytics: &Analytics) {
-    let zones = analytics.zones.iter().map(ZoneUseBody::show);
-    let names: BTreeMap<_, _> = zones
+fn write_desks(csv: &mut Csv, analytics: &Analytics) {
+    csv.head(&["desk", "label", "hall", "zone", "active"], &USE_COLUMNS);
+    for row in analytics.desks.iter().map(DeskUseBody::show) {
+        csv.text(&row.desk);
+        csv.name(&row.label);
+        csv.text(&row.hall);
+        csv.text(row.zone.as_deref().unwrap_or(""));
+        csv.text(if row.active { "true" } else { "false" });
+        end_row_with_usage(csv, &row.usage);
+    }
+}
+
+/// Like [`write_desks`], with the names of halls and zones beside their ids.
+fn write_desks_with_names(csv: &mut Csv, analytics: &Analytics) {
+    // A desk's row has only the ids. The rows of the zones have the names.
+    let names: BTreeMap<_, _> = analytics
+        .zones
+        .iter()
+        .map(ZoneUseBody::show)
         .map(|row| ((row.hall, row.zone), (row.hall_name, row.zone_name.unwrap_or_default())))
         .collect();
+
     let columns = ["desk", "label", "hall", "hall_name", "zone", "zone_name", "active"];
     csv.head(&columns, &USE_COLUMNS);
     for row in analytics.desks.iter().map(DeskUseBody::show) {
@@ -132,11 +101,58 @@ fn desks_with_names(csv: &mut Csv, analytics: &Analytics) {
         csv.text(row.zone.as_deref().unwrap_or(""));
         csv.name(&zone_name);
         csv.text(if row.active { "true" } else { "false" });
-        usage(csv, &row.usage);
+        end_row_with_usage(csv, &row.usage);
     }
 }
 
-fn usage(csv: &mut Csv, usage: &UseBody) {
+fn write_zones(csv: &mut Csv, analytics: &Analytics) {
+    csv.head(&["hall", "hall_name", "zone", "zone_name", "desks"], &USE_COLUMNS);
+    for row in analytics.zones.iter().map(ZoneUseBody::show) {
+        csv.text(&row.hall);
+        csv.name(&row.hall_name);
+        csv.text(row.zone.as_deref().unwrap_or(""));
+        csv.name(row.zone_name.as_deref().unwrap_or(""));
+        csv.number(u64::try_from(row.desks).unwrap_or(u64::MAX));
+        end_row_with_usage(csv, &row.usage);
+    }
+}
+
+fn write_months(csv: &mut Csv, analytics: &Analytics) {
+    csv.head(&["month"], &USE_COLUMNS);
+    for (month, counts) in &analytics.months {
+        csv.text(&month.to_string());
+        end_row_with_usage(csv, &UseBody::show(counts));
+    }
+}
+
+fn write_weekdays(csv: &mut Csv, analytics: &Analytics) {
+    csv.head(&["weekday"], &SHARE_COLUMNS);
+    for row in weekdays(&analytics.total) {
+        csv.text(row.weekday);
+        end_row_with_share(csv, row.minutes, row.open_minutes, row.occupancy_permille);
+    }
+}
+
+fn write_hours(csv: &mut Csv, analytics: &Analytics) {
+    csv.head(&["hour"], &SHARE_COLUMNS);
+    for row in hours(&analytics.total) {
+        csv.number(u64::try_from(row.hour).unwrap_or(u64::MAX));
+        end_row_with_share(csv, row.minutes, row.open_minutes, row.occupancy_permille);
+    }
+}
+
+fn write_lead_times(csv: &mut Csv, analytics: &Analytics) {
+    csv.head(&["from_hours", "under_hours", "bookings"], &[]);
+    for row in lead_times(&analytics.total) {
+        csv.optional(row.from_hours);
+        csv.optional(row.under_hours);
+        csv.number(row.bookings.into());
+        csv.end();
+    }
+}
+
+/// Writes the cells of [`USE_COLUMNS`], and ends the row.
+fn end_row_with_usage(csv: &mut Csv, usage: &UseBody) {
     for number in [usage.bookings, usage.cancelled, usage.no_shows] {
         csv.number(number.into());
     }
@@ -148,7 +164,8 @@ fn usage(csv: &mut Csv, usage: &UseBody) {
     csv.end();
 }
 
-fn share(csv: &mut Csv, minutes: u64, open_minutes: u64, permille: Option<u64>) {
+/// Writes the cells of [`SHARE_COLUMNS`], and ends the row.
+fn end_row_with_share(csv: &mut Csv, minutes: u64, open_minutes: u64, permille: Option<u64>) {
     csv.number(minutes);
     csv.number(open_minutes);
     csv.optional(permille);

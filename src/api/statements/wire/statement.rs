@@ -111,10 +111,10 @@ impl StatementLineBody {
             included: row.included.map(decimal),
             used: row.used.map(decimal),
             overage: row.overage.map(decimal),
-            from: row.line.from.map(|it| it.to_string()),
-            until: row.line.until.map(|it| it.to_string()),
+            from: row.line.from.map(|date| date.to_string()),
+            until: row.line.until.map(|date| date.to_string()),
             note: row.note,
-            corrects: row.line.corrects.map(|it| it.to_string()),
+            corrects: row.line.corrects.map(|month| month.to_string()),
         }
     }
 }

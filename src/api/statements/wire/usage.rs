@@ -131,21 +131,23 @@ impl MinutesByKindBody {
 impl MonthlyUsageBody {
     #[must_use]
     pub fn show(usage: &Usage, by_team: bool) -> Self {
-        let given = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+        let non_empty = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         let member = |member: &MemberUsage| MemberUsageBody {
             user: member.id.to_string(),
-            email: given(member.email()),
-            name: given(member.name()),
+            email: non_empty(member.email()),
+            name: non_empty(member.name()),
             plan: member.plan.as_ref().map(ToString::to_string),
             team: member.team.as_ref().map(|(_, name)| name.to_string()),
             figures: UsageFiguresBody::show(&member.used, member.overage()),
         };
+
         let team = |sum: &TeamUsage| TeamUsageBody {
             id: sum.team.as_ref().map(|(id, _)| id.to_string()),
             team: sum.team.as_ref().map(|(_, name)| name.to_string()),
             members: sum.members,
             figures: UsageFiguresBody::show(&sum.used, Overage::of(&sum.lines)),
         };
+
         Self {
             statement: StatementBody::show(&usage.statement),
             members: usage.members.iter().map(member).collect(),
@@ -159,34 +161,44 @@ impl MonthlyUsageBody {
 pub fn download(usage: &Indexed<Usage>, dialect: Dialect) -> Download {
     let month = usage.value.statement.month.to_string();
     let mut csv = Csv::new(dialect);
-    for column in ["month", "user", "email", "name", "plan"] {
-        csv.text(column);
-    }
-    for whose in ["", "guest_"] {
-        for kind in DeskKind::ALL {
-            csv.text(&format!("{whose}{}_minutes", kind.name()));
-        }
-    }
-    csv.text("upcoming_minutes");
-    csv.end();
+    write_header(&mut csv);
     for member in &usage.value.members {
-        csv.text(&month);
-        csv.text(&member.id.to_string());
-        csv.name(member.email());
-        csv.name(member.name());
-        csv.name(member.plan.as_ref().map_or("", |plan| plan.as_str()));
-        let own = DeskKind::ALL.map(|kind| member.used.own_minutes(kind));
-        let guests = DeskKind::ALL.map(|kind| member.used.guest_minutes(kind));
-        for minutes in own.into_iter().chain(guests) {
-            csv.number(minutes);
-        }
-        csv.number(member.used.upcoming_minutes());
-        csv.end();
+        write_member(&mut csv, &month, member);
     }
+
     Download {
         index: usage.index,
         kind: "text/csv; charset=utf-8",
         name: format!("usage-{month}.csv"),
         text: csv.finish(),
     }
+}
+
+fn write_header(csv: &mut Csv) {
+    for column in ["month", "user", "email", "name", "plan"] {
+        csv.text(column);
+    }
+    for prefix in ["", "guest_"] {
+        for kind in DeskKind::ALL {
+            csv.text(&format!("{prefix}{}_minutes", kind.name()));
+        }
+    }
+    csv.text("upcoming_minutes");
+    csv.end();
+}
+
+fn write_member(csv: &mut Csv, month: &str, member: &MemberUsage) {
+    csv.text(month);
+    csv.text(&member.id.to_string());
+    csv.name(member.email());
+    csv.name(member.name());
+    csv.name(member.plan.as_ref().map_or("", |plan| plan.as_str()));
+
+    let own = DeskKind::ALL.map(|kind| member.used.own_minutes(kind));
+    let guests = DeskKind::ALL.map(|kind| member.used.guest_minutes(kind));
+    for minutes in own.into_iter().chain(guests) {
+        csv.number(minutes);
+    }
+    csv.number(member.used.upcoming_minutes());
+    csv.end();
 }
