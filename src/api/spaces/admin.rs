@@ -3,14 +3,13 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::ids::SpaceId;
+use mesto_booking::{ids::SpaceId, spaces::room::RoomChange};
+use mesto_service::bookings::channel::Channel;
 
 use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
     SpaceDocument, show_toml,
 };
-use mesto_service::bookings::channel::Channel;
-
 use crate::{
     App,
     extract::{
@@ -25,9 +24,14 @@ use crate::{
 /// Spaces, for administrators
 ///
 /// Oldest first, with how much is in each.
-#[utoipa::path(get, path = "/api/v1/admin/spaces", tag = "admin", operation_id = "list_all_spaces",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces",
+    tag = "admin",
+    operation_id = "list_all_spaces",
     params(Paging),
-    responses((status = 200, description = "A page of spaces", body = ListBody<AdminSpaceBody>)))]
+    responses((status = 200, description = "A page of spaces", body = ListBody<AdminSpaceBody>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -42,13 +46,19 @@ pub(crate) async fn list(
 ///
 /// Omitted fields keep their values. `opening_hours`, `closures` and `rules` are each replaced as a whole. `If-Match` takes
 /// the space's `schedule_revision`, as `"v<revision>"`.
-#[utoipa::path(patch, path = "/api/v1/admin/spaces/{slug}", tag = "admin", operation_id = "change_space", request_body = SpaceChange,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/spaces/{slug}",
+    tag = "admin",
+    operation_id = "change_space",
+    request_body = SpaceChange,
     params(("slug" = String, Path, description = "The space's slug or id"), IfMatch),
     responses(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 409, description = "`slug_taken`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -58,6 +68,7 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let change = request.value.parse()?;
     let expected = if_match.version()?;
+
     let result = app
         .service
         .change_space(&admin, &request.write, Channel::Api, &space, expected, |details| {
@@ -68,6 +79,7 @@ pub(crate) async fn change(
         .version(|space| space.schedule_revision))
 }
 
+/// The file format of an exported space.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Format {
     Json,
@@ -89,12 +101,28 @@ impl Parameters for Format {
 /// Export a space
 ///
 /// The whole of it, without ids, as a file that `PUT /admin/spaces/{slug}` and `POST /admin/spaces` take.
-#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/export", tag = "admin", operation_id = "export_space",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces/{slug}/export",
+    tag = "admin",
+    operation_id = "export_space",
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
-        ("format" = Option<String>, Query, description = "`json`, also if left out, or `toml`", pattern = "^(json|toml)$"),
+        (
+            "format" = Option<String>,
+            Query,
+            description = "`json`, also if left out, or `toml`",
+            pattern = "^(json|toml)$",
+        ),
     ),
-    responses((status = 200, description = "The file", content((SpaceDocument = "application/json"), (String = "application/toml")))))]
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content((SpaceDocument = "application/json"), (String = "application/toml")),
+        ),
+    ),
+)]
 pub(crate) async fn export(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -102,6 +130,7 @@ pub(crate) async fn export(
     query: Query<Format>,
 ) -> Result<Download, Problem> {
     let result = app.service.exported_space(&admin, query.consistency, &space).await?;
+
     let document = SpaceDocument::show(&result.value);
     let slug = &document.slug;
     let (text, kind, name) = match query.value {
@@ -112,18 +141,24 @@ pub(crate) async fn export(
         ),
         Format::Toml => (show_toml(&document), "application/toml", format!("{slug}.toml")),
     };
+
     Ok(Download { index: result.index, kind, name, text })
 }
 
 /// Create a hall
 ///
 /// With its plan, zones and desks: all of it or nothing.
-#[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/halls", tag = "admin", request_body = FloorDocument,
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/spaces/{slug}/halls",
+    tag = "admin",
+    request_body = FloorDocument,
     params(("slug" = String, Path, description = "The space's slug or id")),
     responses(
         (status = 201, description = "The hall", body = HallBody),
         (status = 409, description = "`name_taken`, `label_taken`, `full`, `archived`"),
-))]
+    ),
+)]
 pub(crate) async fn create_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -135,23 +170,27 @@ pub(crate) async fn create_hall(
         .service
         .put_floor(&admin, &request.write, Channel::Api, (&space, None), floor, None)
         .await?;
-    let response = JsonResponse::created(result, |floor| {
+
+    Ok(JsonResponse::created(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
-    });
-    Ok(response
-        .at(|hall| format!("/api/v1/admin/spaces/{space}/halls/{}", hall.id))
-        .version(|hall| hall.version))
+    })
+    .at(|hall| format!("/api/v1/admin/spaces/{space}/halls/{}", hall.id))
+    .version(|hall| hall.version))
 }
 
 /// A hall
 ///
 /// With all its desks, including inactive ones. Its version, the `ETag`, counts changes of its desks too.
-#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
+    tag = "admin",
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
         ("hall" = String, Path, description = "The hall's id or name"),
     ),
-    responses((status = 200, description = "The hall", body = HallBody)))]
+    responses((status = 200, description = "The hall", body = HallBody)),
+)]
 pub(crate) async fn show_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -171,7 +210,11 @@ pub(crate) async fn show_hall(
 /// without an id are new. A zone that is left out is removed, which only one without desks can be; a desk that is left out stays
 /// as it is: remove it with `DELETE /admin/desks/{id}`.
 /// The hall's `ETag` also changes with each of its desks.
-#[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin", request_body = FloorDocument,
+#[utoipa::path(
+    put,
+    path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
+    tag = "admin",
+    request_body = FloorDocument,
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
         ("hall" = String, Path, description = "The hall's id or name"),
@@ -179,9 +222,13 @@ pub(crate) async fn show_hall(
     ),
     responses(
         (status = 200, description = "The hall as it is now", body = HallBody),
-        (status = 409, description = "`name_taken`, `label_taken`, `zone_in_use`, `full`, `archived`"),
+        (
+            status = 409,
+            description = "`name_taken`, `label_taken`, `zone_in_use`, `full`, `archived`",
+        ),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn put_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -190,11 +237,12 @@ pub(crate) async fn put_hall(
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
     let floor = request.value.parse()?;
+    let version = if_match.version()?;
+
     let place = (space.as_str(), Some(hall.as_str()));
-    let result = app
-        .service
-        .put_floor(&admin, &request.write, Channel::Api, place, floor, if_match.version()?)
-        .await?;
+    let result =
+        app.service.put_floor(&admin, &request.write, Channel::Api, place, floor, version).await?;
+
     let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
     });
@@ -202,9 +250,13 @@ pub(crate) async fn put_hall(
 }
 
 /// A desk
-#[utoipa::path(get, path = "/api/v1/admin/desks/{id}", tag = "admin",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/desks/{id}",
+    tag = "admin",
     params(("id" = String, Path, description = "The desk's id")),
-    responses((status = 200, description = "The desk", body = DeskBody)))]
+    responses((status = 200, description = "The desk", body = DeskBody)),
+)]
 pub(crate) async fn show_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -219,9 +271,18 @@ pub(crate) async fn show_desk(
 /// Switch a desk on or off, assign it, or change a room
 ///
 /// The fields of a room are sent without `active` and `assigned_to`. The desk's bookings stay. To change its position or amenities, change its hall.
-#[utoipa::path(patch, path = "/api/v1/admin/desks/{id}", tag = "admin", operation_id = "change_desk", request_body = DeskSwitch,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/desks/{id}",
+    tag = "admin",
+    operation_id = "change_desk",
+    request_body = DeskSwitch,
     params(("id" = String, Path, description = "The desk's id")),
-    responses((status = 200, description = "The desk as it is now", body = DeskBody), (status = 409, description = "`archived`")))]
+    responses(
+        (status = 200, description = "The desk as it is now", body = DeskBody),
+        (status = 409, description = "`archived`"),
+    ),
+)]
 pub(crate) async fn switch_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -229,10 +290,13 @@ pub(crate) async fn switch_desk(
     request: Json<DeskSwitch>,
 ) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
+    let room = request.value.of_room()?;
+    let changes_room = room != RoomChange::default();
+
+    // A request is one write, so it either changes a room, or assigns or switches a desk.
     let service = &app.service;
     let write = &request.write;
-    let room = request.value.of_room()?;
-    let changes_room = room != mesto_booking::spaces::room::RoomChange::default();
+
     let result = match (request.value.assigned_to, request.value.active) {
         (None, None) if changes_room => {
             service.change_room(&admin, write, desk, room, None).await?
@@ -252,6 +316,7 @@ pub(crate) async fn switch_desk(
             return Err(Problem::field("/active", "missing_field", why));
         }
     };
+
     Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
 }
 
@@ -260,15 +325,24 @@ pub(crate) async fn switch_desk(
 /// Creates or updates a space, with all its halls, zones and desks, recognised by slug, name and label. Putting the
 /// same document again changes nothing; one that was interrupted is finished by putting it again. An exported file is such a
 /// document; in TOML it is sent as `application/toml`.
-#[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}", tag = "admin", request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))),
+#[utoipa::path(
+    put,
+    path = "/api/v1/admin/spaces/{slug}",
+    tag = "admin",
+    request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))),
     params(("slug" = String, Path, description = "The slug of the document")),
     responses(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 201, description = "The space, which is new", body = SpaceBody),
         (status = 400, description = "`malformed_toml`"),
-        (status = 409, description = "`full`: the limit of halls or desks is reached; `archived`: it names an archived hall or desk"),
+        (
+            status = 409,
+            description = "`full`: the limit of halls or desks is reached; `archived`: it names an \
+                archived hall or desk",
+        ),
         (status = 412, description = "`version_mismatch`: someone else changed it meanwhile"),
-))]
+    ),
+)]
 pub(crate) async fn put_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -278,13 +352,12 @@ pub(crate) async fn put_space(
     let request = &document.json;
     let problem = |failure| document.problem(failure);
     let plan = request.value.parse().map_err(problem)?;
+
     if plan.details.slug.as_str() != slug {
-        return Err(Problem::field(
-            "/slug",
-            "mismatch",
-            "the slug of the document is not that of the path",
-        ));
+        let why = "the slug of the document is not that of the path";
+        return Err(Problem::field("/slug", "mismatch", why));
     }
+
     let (result, is_new) =
         app.service.put_space(&admin, &request.write, plan).await.map_err(problem)?;
     let show = |space| SpaceBody::show(&space);
@@ -298,11 +371,17 @@ pub(crate) async fn put_space(
 /// Create a space
 ///
 /// Like `PUT`, but refused if the slug is taken. An exported file with another slug creates a copy of its space.
-#[utoipa::path(post, path = "/api/v1/admin/spaces", tag = "admin", request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))), responses(
-    (status = 201, description = "The space", body = SpaceBody),
-    (status = 400, description = "`malformed_toml`"),
-    (status = 409, description = "`slug_taken`, `full`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/spaces",
+    tag = "admin",
+    request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))),
+    responses(
+        (status = 201, description = "The space", body = SpaceBody),
+        (status = 400, description = "`malformed_toml`"),
+        (status = 409, description = "`slug_taken`, `full`"),
+    ),
+)]
 pub(crate) async fn create_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

@@ -18,13 +18,23 @@ use crate::{
 ///
 /// The interval need not lie on the grid, and its past part is dropped. If bookings conflict, the block is refused with a list
 /// of them, unless `cancel_bookings` is set. A booking that has started is never cancelled.
-#[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "create_block", request_body = BlockRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/spaces/{slug}/blocks",
+    tag = "admin",
+    operation_id = "create_block",
+    request_body = BlockRequest,
     params(("slug" = String, Path, description = "The space's slug or id")),
     responses(
         (status = 201, description = "The block", body = BlockMadeBody),
-        (status = 409, description = "`bookings_in_the_way` with `bookings`; `full`: one of the desks has reached its limit of blocks"),
+        (
+            status = 409,
+            description = "`bookings_in_the_way` with `bookings`; `full`: one of the desks has \
+                reached its limit of blocks",
+        ),
         (status = 422, description = "`in_the_past`: it has ended"),
-))]
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -42,9 +52,14 @@ pub(crate) async fn create(
 /// Blocks of a space
 ///
 /// Oldest first; including those that ended recently.
-#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "list_blocks",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces/{slug}/blocks",
+    tag = "admin",
+    operation_id = "list_blocks",
     params(("slug" = String, Path, description = "The space's slug or id"), Paging),
-    responses((status = 200, description = "A page of blocks", body = ListBody<BlockBody>)))]
+    responses((status = 200, description = "A page of blocks", body = ListBody<BlockBody>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -59,12 +74,17 @@ pub(crate) async fn list(
 /// Remove a block
 ///
 /// Its desks can be booked again, as far as no other block holds them.
-#[utoipa::path(delete, path = "/api/v1/admin/spaces/{slug}/blocks/{id}", tag = "admin", operation_id = "remove_block",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/spaces/{slug}/blocks/{id}",
+    tag = "admin",
+    operation_id = "remove_block",
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
         ("id" = String, Path, description = "The block's id"),
     ),
-    responses((status = 204, description = "The block is gone")))]
+    responses((status = 204, description = "The block is gone")),
+)]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,

@@ -47,13 +47,34 @@ impl Parameters for EventsQuery {
 /// A stream of server-sent events. The first is `ready` (or `reset`, which means reload everything); each `change` after it
 /// holds all that one log entry changed, and its `id` is the log index. `Last-Event-ID` resumes without a gap. The stream ends
 /// when the caller may no longer see the space.
-#[utoipa::path(get, path = "/api/v1/spaces/{space}/events", tag = "spaces", operation_id = "follow_space", security((), ("bearer" = [])),
+#[utoipa::path(
+    get,
+    path = "/api/v1/spaces/{space}/events",
+    tag = "spaces",
+    operation_id = "follow_space",
+    security((), ("bearer" = [])),
     params(
         ("space" = String, Path, description = "Its id or slug"),
-        ("after" = Option<u64>, Query, description = "The log index after which to begin; `Last-Event-ID` takes precedence"),
-        ("Last-Event-ID" = Option<u64>, Header, description = "The id of the last event that was seen"),
+        (
+            "after" = Option<u64>,
+            Query,
+            description = "The log index after which to begin; `Last-Event-ID` takes precedence",
+        ),
+        (
+            "Last-Event-ID" = Option<u64>,
+            Header,
+            description = "The id of the last event that was seen",
+        ),
     ),
-    responses((status = 200, description = "The stream", body = String, content_type = "text/event-stream")))]
+    responses(
+        (
+            status = 200,
+            description = "The stream",
+            body = String,
+            content_type = "text/event-stream",
+        ),
+    ),
+)]
 pub(crate) async fn follow(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
@@ -77,12 +98,13 @@ pub async fn stream(
     let permit = app.admission.streams.take(&client).ok_or_else(|| {
         Problem::new(Code::Overloaded, "too many event streams are open from your address")
     })?;
+
     let after = log_index(headers, "Last-Event-ID")?.or(query.value.after);
-    let subscription = app.service.follow(viewer, space, after, query.consistency);
-    let subscription = subscription.await?;
+    let subscription = app.service.follow(viewer, space, after, query.consistency).await?;
+
     let zone = subscription.time_zone.clone();
     let stream = subscription.items().map(move |item| {
-        // Held as long as the stream is.
+        // Moves the permit into the closure, so that it is held for as long as the stream lives.
         let _permit = &permit;
         Ok::<Event, Infallible>(show_item(&item, &zone))
     });

@@ -19,12 +19,21 @@ use crate::{
 ///
 /// A space that never had a booking is deleted. Its slug is then free again, and its front desk staff become members.
 /// Any other is archived: hidden and not bookable, with its history and statistics. Its waitlist entries end. The body may be left out.
-#[utoipa::path(delete, path = "/api/v1/admin/spaces/{slug}", tag = "admin", request_body = Option<RemovalRequest>,
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/spaces/{slug}",
+    tag = "admin",
+    request_body = Option<RemovalRequest>,
     params(("slug" = String, Path, description = "The space's slug or id")),
     responses(
         (status = 200, description = "It is deleted or archived", body = RemovedBody),
-        (status = 409, description = "`bookings_ahead` with `bookings`: nothing is changed without `cancel_bookings`"),
-))]
+        (
+            status = 409,
+            description = "`bookings_ahead` with `bookings`: nothing is changed without \
+                `cancel_bookings`",
+        ),
+    ),
+)]
 pub(crate) async fn remove_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -37,9 +46,13 @@ pub(crate) async fn remove_space(
 /// Restore a space
 ///
 /// An archived space is shown and takes bookings again. Restoring it twice changes nothing.
-#[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/restore", tag = "admin",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/spaces/{slug}/restore",
+    tag = "admin",
     params(("slug" = String, Path, description = "The space's slug or id")),
-    responses((status = 204, description = "It is not archived")))]
+    responses((status = 204, description = "It is not archived")),
+)]
 pub(crate) async fn restore_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -55,12 +68,24 @@ pub(crate) async fn restore_space(
 ///
 /// A hall that never had a booking is deleted. Its desks go with it, and its name is free again.
 /// Any other is archived: hidden and not bookable, with its history and statistics. Its waitlist entries end. The body may be left out.
-#[utoipa::path(delete, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin", request_body = Option<RemovalRequest>,
-    params(("slug" = String, Path, description = "The space's slug or id"), ("hall" = String, Path, description = "The hall's id or name")),
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
+    tag = "admin",
+    request_body = Option<RemovalRequest>,
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("hall" = String, Path, description = "The hall's id or name"),
+    ),
     responses(
         (status = 200, description = "It is deleted or archived", body = RemovedBody),
-        (status = 409, description = "`bookings_ahead` with `bookings`: nothing is changed without `cancel_bookings`"),
-))]
+        (
+            status = 409,
+            description = "`bookings_ahead` with `bookings`: nothing is changed without \
+                `cancel_bookings`",
+        ),
+    ),
+)]
 pub(crate) async fn remove_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -73,9 +98,16 @@ pub(crate) async fn remove_hall(
 /// Restore a hall
 ///
 /// An archived hall is shown and takes bookings again. Restoring it twice changes nothing.
-#[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/halls/{hall}/restore", tag = "admin",
-    params(("slug" = String, Path, description = "The space's slug or id"), ("hall" = String, Path, description = "The hall's id or name")),
-    responses((status = 204, description = "It is not archived")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/spaces/{slug}/halls/{hall}/restore",
+    tag = "admin",
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("hall" = String, Path, description = "The hall's id or name"),
+    ),
+    responses((status = 204, description = "It is not archived")),
+)]
 pub(crate) async fn restore_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -91,12 +123,21 @@ pub(crate) async fn restore_hall(
 ///
 /// A desk that never had a booking is deleted. Its label is then free again.
 /// Any other is archived: hidden and not bookable, with its history and statistics. Its waitlist entries end. The body may be left out.
-#[utoipa::path(delete, path = "/api/v1/admin/desks/{id}", tag = "admin", request_body = Option<RemovalRequest>,
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/desks/{id}",
+    tag = "admin",
+    request_body = Option<RemovalRequest>,
     params(("id" = String, Path, description = "The desk's id")),
     responses(
         (status = 200, description = "It is deleted or archived", body = RemovedBody),
-        (status = 409, description = "`bookings_ahead` with `bookings`: nothing is changed without `cancel_bookings`"),
-))]
+        (
+            status = 409,
+            description = "`bookings_ahead` with `bookings`: nothing is changed without \
+                `cancel_bookings`",
+        ),
+    ),
+)]
 pub(crate) async fn remove_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -109,10 +150,16 @@ pub(crate) async fn remove_desk(
 /// Restore a desk
 ///
 /// An archived desk is shown and takes bookings again. Restoring it twice changes nothing.
-#[utoipa::path(post, path = "/api/v1/admin/desks/{id}/restore", tag = "admin",
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/desks/{id}/restore",
+    tag = "admin",
     params(("id" = String, Path, description = "The desk's id")),
-    responses((status = 204, description = "It is not archived"),
-        (status = 409, description = "`archived`: restore its hall first")))]
+    responses(
+        (status = 204, description = "It is not archived"),
+        (status = 409, description = "`archived`: restore its hall first"),
+    ),
+)]
 pub(crate) async fn restore_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -127,17 +174,22 @@ pub(crate) async fn restore_desk(
 /// Archived halls and desks
 ///
 /// No other response about the space's layout includes them.
-#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/archived", tag = "admin", operation_id = "list_archived",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces/{slug}/archived",
+    tag = "admin",
+    operation_id = "list_archived",
     params(("slug" = String, Path, description = "The space's slug or id")),
-    responses((status = 200, description = "The halls and desks", body = ArchivedBody)))]
+    responses((status = 200, description = "The halls and desks", body = ArchivedBody)),
+)]
 pub(crate) async fn archived(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(space): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<ArchivedBody>, Problem> {
-    let parts = app.service.archived_parts(&admin, query.consistency, &space);
-    Ok(JsonResponse::ok(parts.await?, |parts| ArchivedBody::show(&parts)))
+    let parts = app.service.archived_parts(&admin, query.consistency, &space).await?;
+    Ok(JsonResponse::ok(parts, |parts| ArchivedBody::show(&parts)))
 }
 
 async fn remove(
@@ -147,6 +199,6 @@ async fn remove(
     JsonOrNothing(request): JsonOrNothing<RemovalRequest>,
 ) -> Result<JsonResponse<RemovedBody>, Problem> {
     let options = request.value.parse()?;
-    let removed = app.service.remove(admin, &request.write, name, &options);
-    Ok(JsonResponse::ok(removed.await?, RemovedBody::show))
+    let removed = app.service.remove(admin, &request.write, name, &options).await?;
+    Ok(JsonResponse::ok(removed, RemovedBody::show))
 }

@@ -17,27 +17,37 @@ use crate::{
 /// Spaces
 ///
 /// Oldest first. Without a token, private spaces are left out.
-#[utoipa::path(get, path = "/api/v1/spaces", tag = "spaces", operation_id = "list_spaces", security((), ("bearer" = [])),
+#[utoipa::path(
+    get,
+    path = "/api/v1/spaces",
+    tag = "spaces",
+    operation_id = "list_spaces",
+    security((), ("bearer" = [])),
     params(Paging),
-    responses((status = 200, description = "A page of spaces", body = ListBody<SpaceSummary>)))]
+    responses((status = 200, description = "A page of spaces", body = ListBody<SpaceSummary>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
     query: Query<PageOf<SpaceId>>,
 ) -> Result<JsonResponse<ListBody<SpaceSummary>>, Problem> {
-    let result = app
-        .service
-        .spaces(viewer, query.consistency, query.value.cursor, query.value.limit)
-        .await?;
+    let PageOf { cursor, limit } = query.value;
+    let result = app.service.spaces(viewer, query.consistency, cursor, limit).await?;
     Ok(JsonResponse::ok(result, |page| ListBody::new(&page.items, page.next, SpaceSummary::show)))
 }
 
 /// A space
 ///
 /// The whole of it: halls, zones, desks, hours, rules.
-#[utoipa::path(get, path = "/api/v1/spaces/{space}", tag = "spaces", operation_id = "show_space", security((), ("bearer" = [])),
+#[utoipa::path(
+    get,
+    path = "/api/v1/spaces/{space}",
+    tag = "spaces",
+    operation_id = "show_space",
+    security((), ("bearer" = [])),
     params(("space" = String, Path, description = "Its id or slug")),
-    responses((status = 200, description = "The space", body = SpaceBody)))]
+    responses((status = 200, description = "The space", body = SpaceBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,

@@ -65,7 +65,7 @@ pub struct DeskSwitch {
 }
 
 impl DeskSwitch {
-    /// The change of what only a room has.
+    /// Parses the fields that only a room has.
     pub fn of_room(&self) -> Result<RoomChange, Failure> {
         let mut fields = Fields::new();
         let rules = [self.approval, self.public_requests];

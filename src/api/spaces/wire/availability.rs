@@ -66,6 +66,7 @@ impl AvailabilityBody {
     pub fn show(availability: &Availability, date: String) -> Self {
         let space = &availability.whole.space;
         let zone = &space.details.time_zone;
+
         let slot = |slot: &Slot| SlotBody {
             starts_at: show_instant(slot.interval.starts(), zone),
             ends_at: show_instant(slot.interval.ends(), zone),
@@ -81,6 +82,7 @@ impl AvailabilityBody {
             capacity: desk.capacity.get(),
             free: free.to_vec(),
         };
+
         Self {
             date,
             time_zone: zone.to_string(),

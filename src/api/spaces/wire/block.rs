@@ -79,9 +79,14 @@ impl BlockRequest {
             let why = format!("a block has 1 to {MAX_DESKS_PER_BLOCK} desks");
             fields.refuse("/desks", "out_of_range", why);
         }
-        let bounded = self.desks.iter().take(MAX_DESKS_PER_BLOCK).enumerate();
-        let desks: Option<BTreeSet<DeskId>> =
-            bounded.map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk)).collect();
+        let desks: Option<BTreeSet<DeskId>> = self
+            .desks
+            .iter()
+            .take(MAX_DESKS_PER_BLOCK)
+            .enumerate()
+            .map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk))
+            .collect();
+
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = fields.instant("/ends_at", &self.ends_at);
         let interval = starts_at.zip(ends_at).and_then(|(starts_at, ends_at)| {
@@ -89,10 +94,12 @@ impl BlockRequest {
                 .map_err(|error| fields.refuse("/ends_at", "out_of_range", error))
                 .ok()
         });
+
         let reason = match &self.reason {
             Some(text) => fields.text("/reason", text).map(Some),
             None => Some(None),
         };
+
         let all = desks.zip(interval).zip(reason);
         fields.finish(all.map(|((desks, interval), reason)| NewBlock {
             draft: BlockDraft { desks, interval, reason },

@@ -1,22 +1,24 @@
 //! The request body of a partial update of a space.
 
-use mesto_booking::{format::Added, meetings::question::Question};
 use mesto_booking::{
+    format::Added,
+    meetings::question::Question,
     spaces::{
         calendar::{Closure, OpeningHours},
         layout::{Rules, SpaceDetails},
     },
-    text::{Name, Slug, TimeZoneName},
+    text::{Name, Slug, StreetAddress, TimeZoneName},
 };
-use mesto_service::Failure;
-use mesto_service::spaces::layout::OptionalSetting;
+use mesto_service::{Failure, spaces::layout::OptionalSetting};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{
     HoursBody, RulesBody, VisibilityBody,
+    closures::{ClosureBody, parse_closures},
+    document::details_pointer,
     hours::parse_hours,
-    rules::{ClosureBody, parse_closures, parse_time_zone},
+    rules::parse_time_zone,
 };
 use crate::wire::Fields;
 
@@ -62,6 +64,7 @@ pub struct SpaceChange {
     pub address: Option<Option<String>>,
 }
 
+/// A parsed [`SpaceChange`]. A field that is `None` keeps its value.
 #[derive(Debug)]
 pub struct Change {
     slug: Option<Slug>,
@@ -75,7 +78,7 @@ pub struct Change {
     kept_rules: Vec<OptionalSetting>,
     open: Option<bool>,
     visibility: Option<VisibilityBody>,
-    address: Option<Added<9, mesto_booking::text::StreetAddress>>,
+    address: Option<Added<9, StreetAddress>>,
 }
 
 impl SpaceChange {
@@ -84,28 +87,37 @@ impl SpaceChange {
         if self.is_empty() {
             fields.refuse("", "empty", "name something to change");
         }
-        let slug = self.slug.as_ref().map(|text| fields.text("/slug", text));
-        let name = self.name.as_ref().map(|text| fields.text("/name", text));
-        let time_zone = self.time_zone.as_ref().map(|text| parse_time_zone(&mut fields, text));
-        let hours = self.opening_hours.as_ref();
-        let opening_hours = hours.map(|hours| parse_hours(&mut fields, "/opening_hours", hours));
-        let closures = self.closures.as_ref();
-        let closures = closures.map(|body| parse_closures(&mut fields, "/closures", body));
+
+        // An invalid field becomes `None` too, but `fields` then has an error and the change is refused.
+        let slug = self.slug.as_ref().and_then(|text| fields.text("/slug", text));
+        let name = self.name.as_ref().and_then(|text| fields.text("/name", text));
+        let time_zone = self.time_zone.as_ref().and_then(|text| parse_time_zone(&mut fields, text));
+        let opening_hours = self
+            .opening_hours
+            .as_ref()
+            .and_then(|hours| parse_hours(&mut fields, "/opening_hours", hours));
+        let closures = self
+            .closures
+            .as_ref()
+            .and_then(|closures| parse_closures(&mut fields, "/closures", closures));
+        let rules = self.rules.as_ref().map(|rules| (rules.parse(), rules.questions(&mut fields)));
+        let address = self
+            .address
+            .as_ref()
+            .map(|address| Added(address.as_ref().and_then(|text| fields.text("/address", text))));
+
         let change = Change {
-            slug: slug.flatten(),
-            name: name.flatten(),
-            time_zone: time_zone.flatten(),
+            slug,
+            name,
+            time_zone,
             slot_minutes: self.slot_minutes,
-            opening_hours: opening_hours.flatten(),
-            closures: closures.flatten(),
-            rules: self.rules.as_ref().map(|it| (it.parse(), it.questions(&mut fields))),
+            opening_hours,
+            closures,
+            rules,
             kept_rules: self.rules.iter().flat_map(RulesBody::left_out).collect(),
             open: self.open,
             visibility: self.visibility,
-            address: self
-                .address
-                .as_ref()
-                .map(|it| Added(it.as_ref().and_then(|it| fields.text("/address", it)))),
+            address,
         };
         fields.finish(Some(change))
     }
@@ -127,9 +139,9 @@ impl SpaceChange {
 impl Change {
     /// Returns the space's details with this change applied.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
-        let present = details.clone();
+        let previous = details.clone();
         let (rules, questions) = self.rules.clone().unwrap_or((details.rules, details.questions));
-        let mut details = SpaceDetails {
+        let mut changed = SpaceDetails {
             questions,
             slug: self.slug.clone().unwrap_or(details.slug),
             name: self.name.clone().unwrap_or(details.name),
@@ -140,20 +152,17 @@ impl Change {
             rules,
             address: self.address.clone().unwrap_or(details.address),
             open: self.open.unwrap_or(details.open),
-            visibility: self.visibility.map_or(details.visibility, |it| it.parse().stored()),
+            visibility: self.visibility.map_or(details.visibility, |body| body.parse().stored()),
         };
+
         for setting in &self.kept_rules {
-            setting.keep(&mut details, &present);
+            setting.keep(&mut changed, &previous);
         }
-        match details.validate() {
-            Ok(()) => Ok(details),
-            Err(invalid) => {
-                let field = invalid.field();
-                let within =
-                    if matches!(field, "slot_minutes" | "closures") { "" } else { "/rules" };
-                let pointer = format!("{within}/{field}");
-                Err(Failure::field(&pointer, "out_of_range", invalid.to_string()))
-            }
+
+        if let Err(invalid) = changed.validate() {
+            let pointer = details_pointer(invalid.field());
+            return Err(Failure::field(&pointer, "out_of_range", invalid.to_string()));
         }
+        Ok(changed)
     }
 }

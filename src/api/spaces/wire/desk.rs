@@ -96,6 +96,7 @@ macro_rules! desk_document {
                 }
                 let spec = self.spec(fields, at);
                 let features = parse_features(fields, at, &self.features);
+
                 Some(DeskDraft {
                     id: None,
                     zone: zone.ok()?,
@@ -108,12 +109,15 @@ macro_rules! desk_document {
                 })
             }
 
+            /// Parses the attributes that stay as they are if the request leaves them out.
             fn spec(&self, fields: &mut Fields, at: &str) -> Option<DeskSpec> {
                 let kind = match &self.kind {
                     Some(kind) => Some(fields.parse(&format!("{at}/kind"), kind)?),
                     None => None,
                 };
-                let room = room_change(fields, at, self.description.as_ref(), [self.approval, self.public_requests]);
+                let rules = [self.approval, self.public_requests];
+                let room = room_change(fields, at, self.description.as_ref(), rules);
+
                 let spec = DeskSpec {
                     room: Added((room != RoomChange::default()).then(|| Box::new(room))),
                     kind: Added(kind),
@@ -151,9 +155,12 @@ pub(super) fn room_change(
     description: Option<&Option<String>>,
     [approval, public_requests]: [Option<Option<bool>>; 2],
 ) -> RoomChange {
-    let description = description.map(|text| {
-        let text = text.as_deref().filter(|it| !text::clean(it).is_empty());
-        text.and_then(|it| fields.text(&format!("{at}/description"), it))
+    // A blank description removes it, as `null` does.
+    let description = description.map(|given| {
+        given
+            .as_deref()
+            .filter(|typed| !text::clean(typed).is_empty())
+            .and_then(|typed| fields.text(&format!("{at}/description"), typed))
     });
     RoomChange { description, photo: None, approval, public_requests }
 }
@@ -218,18 +225,26 @@ impl FloorDeskDocument {
             Some(text) => fields.parse(&format!("{at}/id"), text).map(Some),
             None => Some(None),
         };
-        let draft = self.draft(fields, at, |name| {
-            let names = zones.iter().map(|zone| zone.name.trim()).zip(0..);
-            let by_id = zones.iter().position(|zone| zone.id.as_deref() == Some(name));
-            let number = by_id.or_else(|| match text::named(name, names)[..] {
-                [number] => Some(number),
-                _ => None,
-            });
-            let number = number.and_then(|number| u8::try_from(number).ok());
-            number.ok_or("the hall has no zone of exactly this name or id")
+
+        let draft = self.draft(fields, at, |id_or_name| {
+            zone_position(zones, id_or_name)
+                .ok_or("the hall has no zone of exactly this name or id")
         });
         Some(FloorDesk { id: id?, ..draft? })
     }
+}
+
+/// Returns the position of the zone with this id, or else of the only zone with this name.
+fn zone_position(zones: &[FloorZoneDocument], id_or_name: &str) -> Option<u8> {
+    let by_id = zones.iter().position(|zone| zone.id.as_deref() == Some(id_or_name));
+    let position = by_id.or_else(|| {
+        let names = zones.iter().map(|zone| zone.name.trim()).zip(0..);
+        match text::named(id_or_name, names)[..] {
+            [position] => Some(position),
+            _ => None,
+        }
+    })?;
+    u8::try_from(position).ok()
 }
 
 /// A desk.
@@ -302,9 +317,9 @@ impl DeskBody {
             active: desk.active,
             archived: desk.is_archived(),
             assigned_to: None,
-            description: desk.room().and_then(|it| it.description.clone()).map(String::from),
-            approval: desk.room().and_then(|it| it.approval),
-            public_requests: desk.room().and_then(|it| it.public_requests),
+            description: desk.room().and_then(|room| room.description.clone()).map(String::from),
+            approval: desk.room().and_then(|room| room.approval),
+            public_requests: desk.room().and_then(|room| room.public_requests),
             version: desk.version,
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
+    format::Added,
     spaces::layout::{DEFAULT_SLOT_MINUTES, SpaceDetails},
     text::Name,
 };
@@ -14,11 +15,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
+    closures::{ClosureBody, parse_closures},
     desk::DeskDocument,
     hours::{HoursBody, parse_hours},
     people::VisibilityBody,
     plan::PlanBody,
-    rules::{ClosureBody, RulesBody, ZoneRulesBody, given, parse_closures, parse_time_zone},
+    rules::{RulesBody, given, parse_time_zone},
+    zone_rules::ZoneRulesBody,
 };
 use crate::wire::Fields;
 
@@ -109,21 +112,16 @@ impl SpaceDocument {
             .halls
             .iter()
             .enumerate()
-            .map(|(at, hall)| hall.parse(&mut fields, &format!("/halls/{at}")))
+            .map(|(number, hall)| hall.parse(&mut fields, &format!("/halls/{number}")))
             .collect();
-        let mut names = BTreeSet::new();
-        for (at, hall) in self.halls.iter().enumerate() {
-            if !names.insert(hall.name.trim()) {
-                fields.refuse(
-                    &format!("/halls/{at}/name"),
-                    "duplicate",
-                    "another hall of the space has this name",
-                );
-            }
-        }
-        if let Some((details, halls)) = details.as_ref().zip(halls.as_ref()) {
+
+        self.check_hall_names(&mut fields);
+        if let Some(details) = &details
+            && let Some(halls) = &halls
+        {
             check_zones(&mut fields, details, halls);
         }
+
         fields.finish(details.zip(halls).map(|(details, halls)| SpacePlan {
             details,
             left_out: self.left_out(),
@@ -131,6 +129,18 @@ impl SpaceDocument {
         }))
     }
 
+    /// Refuses each hall that has the name of an earlier one.
+    fn check_hall_names(&self, fields: &mut Fields) {
+        let mut names = BTreeSet::new();
+        for (number, hall) in self.halls.iter().enumerate() {
+            if !names.insert(hall.name.trim()) {
+                let why = "another hall of the space has this name";
+                fields.refuse(&format!("/halls/{number}/name"), "duplicate", why);
+            }
+        }
+    }
+
+    /// The settings that the document omits. An existing space keeps its values for them.
     fn left_out(&self) -> BTreeSet<OptionalSetting> {
         let given = [
             (OptionalSetting::SlotMinutes, self.slot_minutes.is_some()),
@@ -140,22 +150,27 @@ impl SpaceDocument {
             (OptionalSetting::Visibility, self.visibility.is_some()),
             (OptionalSetting::Address, self.address.is_some()),
         ];
-        let left_out = given.into_iter().filter(|(_, is_given)| !is_given);
-        left_out
+
+        given
+            .into_iter()
+            .filter(|(_, is_given)| !is_given)
             .map(|(setting, _)| setting)
             .chain(self.rules.iter().flat_map(RulesBody::left_out))
             .collect()
     }
 
+    /// Parses everything but the halls. An omitted setting gets the default of a new space.
     fn details(&self, fields: &mut Fields) -> Option<SpaceDetails> {
         let slug = fields.text("/slug", &self.slug);
         let name = fields.text("/name", &self.name);
         let time_zone = parse_time_zone(fields, &self.time_zone);
         let opening_hours = parse_hours(fields, "/opening_hours", &self.opening_hours);
         let closures = parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]));
-        let address = self.address.iter().flatten().find_map(|it| fields.text("/address", it));
+        let address =
+            self.address.as_ref().and_then(|address| fields.text("/address", address.as_ref()?));
+
         let details = SpaceDetails {
-            address: mesto_booking::format::Added(address),
+            address: Added(address),
             slug: slug?,
             name: name?,
             time_zone: time_zone?,
@@ -163,29 +178,33 @@ impl SpaceDocument {
             closures: closures?,
             slot_minutes: self.slot_minutes.unwrap_or(DEFAULT_SLOT_MINUTES),
             rules: self.rules.as_ref().map(RulesBody::parse).unwrap_or_default(),
-            questions: self.rules.as_ref().map(|it| it.questions(fields)).unwrap_or_default(),
+            questions: self.rules.as_ref().map(|rules| rules.questions(fields)).unwrap_or_default(),
             open: self.open.unwrap_or(true),
             visibility: self.visibility.unwrap_or(VisibilityBody::Public).parse().stored(),
         };
-        match details.validate() {
-            Ok(()) => Some(details),
-            Err(invalid) => {
-                let field = invalid.field();
-                let within =
-                    if matches!(field, "slot_minutes" | "closures") { "" } else { "/rules" };
-                fields.refuse(&format!("{within}/{field}"), "out_of_range", invalid);
-                None
-            }
+
+        if let Err(invalid) = details.validate() {
+            fields.refuse(&details_pointer(invalid.field()), "out_of_range", invalid);
+            return None;
         }
+        Some(details)
     }
+}
+
+/// Returns the JSON pointer of a field that [`SpaceDetails::validate`] has refused. All but two of
+/// those fields are within `rules`.
+pub(super) fn details_pointer(field: &str) -> String {
+    let within = if matches!(field, "slot_minutes" | "closures") { "" } else { "/rules" };
+    format!("{within}/{field}")
 }
 
 /// A zone's rules override some of the space's. Checks that the combined rules still allow a booking.
 fn check_zones(fields: &mut Fields, details: &SpaceDetails, halls: &[HallPlan]) {
-    for (hall, plan) in halls.iter().enumerate() {
-        for (zone, plan) in plan.zones.iter().enumerate() {
-            if let Err(invalid) = plan.rules.limits(details.rules).validate() {
-                let pointer = format!("/halls/{hall}/zones/{zone}/rules/{}", invalid.field());
+    for (hall_number, hall) in halls.iter().enumerate() {
+        for (zone_number, zone) in hall.zones.iter().enumerate() {
+            if let Err(invalid) = zone.rules.limits(details.rules).validate() {
+                let field = invalid.field();
+                let pointer = format!("/halls/{hall_number}/zones/{zone_number}/rules/{field}");
                 fields.refuse(&pointer, "out_of_range", invalid);
             }
         }
@@ -196,42 +215,52 @@ impl HallDocument {
     fn parse(&self, fields: &mut Fields, at: &str) -> Option<HallPlan> {
         let name = fields.name::<Name>(&format!("{at}/name"), &self.name);
         let plan = self.plan.parse(fields, &format!("{at}/plan"));
-        let zones: Option<Vec<ZonePlan>> = self
+
+        // Desks name their zones, so they are parsed only if all zones are valid.
+        let zones = self
             .zones
             .iter()
             .enumerate()
-            .map(|(number, zone)| {
-                let name = fields.name(&format!("{at}/zones/{number}/name"), &zone.name);
-                let kind = fields.tag(&format!("{at}/zones/{number}/kind"), &zone.kind);
-                let rules = zone.rules.parse(fields, &format!("{at}/zones/{number}/rules"));
-                Some(ZonePlan { name: name?, kind: kind?, rules: rules? })
-            })
-            .collect();
-        let zones = zones?;
-        let mut labels = BTreeSet::new();
-        let desks: Option<Vec<DeskPlan>> = self
-            .desks
-            .iter()
-            .enumerate()
-            .map(|(number, desk)| {
-                let at = format!("{at}/desks/{number}");
-                let parsed = desk.parse(fields, &at, &zones);
-                if !labels.insert(desk.label.trim()) {
-                    fields.refuse(
-                        &format!("{at}/label"),
-                        "duplicate",
-                        "another desk of the hall has this label",
-                    );
-                }
-                parsed
-            })
-            .collect();
+            .map(|(number, zone)| zone.parse(fields, &format!("{at}/zones/{number}")))
+            .collect::<Option<Vec<ZonePlan>>>()?;
+        let desks = self.parse_desks(fields, at, &zones);
+
         let hall = HallPlan { name: name?, plan: plan?, zones, desks: desks? };
         if let Err(invalid) = hall.validate() {
             fields.refuse(at, "out_of_range", invalid);
             return None;
         }
         Some(hall)
+    }
+
+    /// Parses the desks of the hall at the pointer `at`, up to the first invalid one.
+    fn parse_desks(
+        &self,
+        fields: &mut Fields,
+        at: &str,
+        zones: &[ZonePlan],
+    ) -> Option<Vec<DeskPlan>> {
+        let mut labels = BTreeSet::new();
+        let mut desks = Vec::new();
+        for (number, desk) in self.desks.iter().enumerate() {
+            let at = format!("{at}/desks/{number}");
+            let parsed = desk.parse(fields, &at, zones);
+            if !labels.insert(desk.label.trim()) {
+                let why = "another desk of the hall has this label";
+                fields.refuse(&format!("{at}/label"), "duplicate", why);
+            }
+            desks.push(parsed?);
+        }
+        Some(desks)
+    }
+}
+
+impl ZoneDocument {
+    fn parse(&self, fields: &mut Fields, at: &str) -> Option<ZonePlan> {
+        let name = fields.name(&format!("{at}/name"), &self.name);
+        let kind = fields.tag(&format!("{at}/kind"), &self.kind);
+        let rules = self.rules.parse(fields, &format!("{at}/rules"));
+        Some(ZonePlan { name: name?, kind: kind?, rules: rules? })
     }
 }
 

@@ -3,7 +3,7 @@
 //! An exported document can be put again: it has names, not ids. TOML has no `null`, which in a zone's rules lifts the space's
 //! limit; there it is written `"unlimited"`.
 
-use mesto_booking::spaces::layout::{Desk, Hall};
+use mesto_booking::spaces::layout::{Desk, Hall, Zone};
 use mesto_service::{
     spaces::layout::WholeSpace,
     text::{line_and_column, syntax_hint},
@@ -33,7 +33,7 @@ impl SpaceDocument {
             closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
             rules: Some(RulesBody::show(&details.rules, details.questions())),
             open: Some(details.open),
-            address: details.address.cloned().map(|it| Some(it.into())),
+            address: details.address.cloned().map(|address| Some(address.into())),
             visibility: whole.space.is_private().then_some(super::VisibilityBody::Members),
             halls: halls.map(|(hall, desks)| HallDocument::show(whole, hall, desks)).collect(),
         }
@@ -42,7 +42,7 @@ impl SpaceDocument {
 
 impl HallDocument {
     fn show(whole: &WholeSpace, hall: &Hall, desks: &[Desk]) -> Self {
-        let zone = |zone: &mesto_booking::spaces::layout::Zone| ZoneDocument {
+        let zone = |zone: &Zone| ZoneDocument {
             name: zone.name.to_string(),
             kind: zone.kind.to_string(),
             rules: whole
@@ -51,6 +51,7 @@ impl HallDocument {
                 .map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
         };
         let desk = |desk| DeskDocument::show(hall, desk);
+
         Self {
             name: hall.name.to_string(),
             plan: PlanBody::show(&hall.plan),
@@ -60,16 +61,19 @@ impl HallDocument {
     }
 }
 
-/// A document in TOML.
+/// Writes a document as TOML.
 #[must_use]
 pub fn show_toml(document: &SpaceDocument) -> String {
     let mut value = serde_json::to_value(document).unwrap_or_default();
+
+    // TOML has no `null`. In a zone's rules it has a meaning, so it is replaced. Elsewhere it is
+    // dropped.
     for rules in zone_rules(&mut value) {
         for limit in rules.values_mut().filter(|limit| limit.is_null()) {
             *limit = UNLIMITED.into();
         }
     }
-    without_null(&mut value);
+    remove_nulls(&mut value);
     toml::to_string(&value).unwrap_or_default()
 }
 
@@ -81,6 +85,7 @@ pub fn json_of_toml(text: &str) -> Result<Value, String> {
         let hint = syntax_hint(text, offset);
         format!("line {line}, column {column}: {}{hint}", error.message())
     })?;
+
     let mut value = json_of(toml::Value::Table(table));
     for rules in zone_rules(&mut value) {
         for limit in rules.values_mut().filter(|limit| *limit == UNLIMITED) {
@@ -100,50 +105,59 @@ fn json_of(value: toml::Value) -> Value {
         Toml::Float(number) => number.to_string().into(),
         Toml::Boolean(flag) => flag.into(),
         Toml::Datetime(moment) => {
+            // A time of day in whole minutes loses its seconds: `09:00:00` becomes `09:00`.
             let text = moment.to_string();
-            let minutes = text.strip_suffix(":00").filter(|it| it.len() == "HH:MM".len());
-            minutes.unwrap_or(&text).into()
+            let without_seconds =
+                text.strip_suffix(":00").filter(|rest| rest.len() == "HH:MM".len());
+            without_seconds.unwrap_or(&text).into()
         }
         Toml::Array(items) => items.into_iter().map(json_of).collect(),
-        Toml::Table(members) => members.into_iter().map(|(name, it)| (name, json_of(it))).collect(),
+        Toml::Table(members) => {
+            members.into_iter().map(|(name, member)| (name, json_of(member))).collect()
+        }
     }
 }
 
-/// The line of the value that a JSON pointer names in a TOML text, or that of the nearest table around a missing one.
+/// Returns a function that finds the line of a JSON pointer's value in a TOML text. For a value that
+/// is missing, it finds the line of the nearest table around it.
 pub fn line_in_toml(text: &str) -> impl Fn(&str) -> Option<usize> {
-    let root = DeTable::parse(text).ok();
-    let root = root.map(|table| DeValue::Table(table.into_inner()));
+    let root = DeTable::parse(text).ok().map(|table| DeValue::Table(table.into_inner()));
+
     move |pointer| {
         let mut value = root.as_ref()?;
         let mut offset = None;
-        for step in pointer.split('/').skip(1) {
-            let item = step.parse::<usize>().ok().and_then(|at| value.get(at));
-            let Some(inner) = item.or_else(|| value.get(step)) else {
+        for segment in pointer.split('/').skip(1) {
+            // A segment is an index into an array, or else a key of a table.
+            let item = segment.parse::<usize>().ok().and_then(|at| value.get(at));
+            let Some(inner) = item.or_else(|| value.get(segment)) else {
                 break;
             };
-            (value, offset) = (inner.get_ref(), Some(inner.span().start));
+
+            value = inner.get_ref();
+            offset = Some(inner.span().start);
         }
-        Some(line_and_column(text, offset?).0)
+
+        let (line, _column) = line_and_column(text, offset?);
+        Some(line)
     }
 }
 
 /// The rules of all zones of all halls.
 fn zone_rules(document: &mut Value) -> Vec<&mut serde_json::Map<String, Value>> {
-    let halls = document.get_mut("halls").and_then(Value::as_array_mut);
-    let halls = halls.into_iter().flatten();
+    let halls = document.get_mut("halls").and_then(Value::as_array_mut).into_iter().flatten();
     let zones = halls.filter_map(|hall| hall.get_mut("zones")?.as_array_mut());
     let rules = zones.flatten().filter_map(|zone| zone.get_mut("rules")?.as_object_mut());
     rules.collect()
 }
 
 /// Removes `null` members recursively. Outside a zone's rules, an omitted member means the same.
-fn without_null(value: &mut Value) {
+fn remove_nulls(value: &mut Value) {
     match value {
         Value::Object(members) => {
             members.retain(|_, member| !member.is_null());
-            members.values_mut().for_each(without_null);
+            members.values_mut().for_each(remove_nulls);
         }
-        Value::Array(items) => items.iter_mut().for_each(without_null),
+        Value::Array(items) => items.iter_mut().for_each(remove_nulls),
         _ => {}
     }
 }

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::spaces::layout::{FloorDesk, FloorDraft, HallDraft, MAX_ZONES, ZoneDraft};
+use mesto_booking::{
+    reply::Invalid,
+    spaces::layout::{FloorDesk, FloorDraft, HallDraft, MAX_ZONES, ZoneDraft},
+};
 use mesto_service::Failure;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -50,55 +53,62 @@ impl FloorDocument {
         let mut fields = Fields::new();
         let name = fields.name("/name", &self.name);
         let plan = self.plan.parse(&mut fields, "/plan");
-        if self.zones.len() > MAX_ZONES {
-            let why = format!("a hall has at most {MAX_ZONES} zones");
-            fields.refuse("/zones", "out_of_range", why);
-        }
-        let zones: Option<Vec<ZoneDraft>> = self
-            .zones
-            .iter()
-            .enumerate()
-            .map(|(number, zone)| zone.parse(&mut fields, &format!("/zones/{number}")))
-            .collect();
-        let mut labels = BTreeSet::new();
-        let desks: Option<Vec<FloorDesk>> = self
-            .desks
-            .iter()
-            .enumerate()
-            .map(|(number, desk)| {
-                let at = format!("/desks/{number}");
-                if !labels.insert(desk.label.trim()) {
-                    let why = "another desk of the hall has this label";
-                    fields.refuse(&format!("{at}/label"), "duplicate", why);
-                }
-                desk.parse(&mut fields, &at, &self.zones)
-            })
-            .collect();
+        let zones = self.parse_zones(&mut fields);
+        let desks = self.parse_desks(&mut fields);
+
         let all = name.zip(plan).zip(zones.zip(desks));
         let floor = all.map(|((name, plan), (zones, desks))| FloorDraft {
             hall: HallDraft { name, plan, zones },
             desks,
         });
         if let Some(floor) = &floor
-            && let Err((pointer, invalid)) = check(floor)
+            && let Err((pointer, invalid)) = validate_parts(floor)
         {
             fields.refuse(&pointer, "out_of_range", invalid);
         }
         fields.finish(floor)
     }
+
+    fn parse_zones(&self, fields: &mut Fields) -> Option<Vec<ZoneDraft>> {
+        if self.zones.len() > MAX_ZONES {
+            let why = format!("a hall has at most {MAX_ZONES} zones");
+            fields.refuse("/zones", "out_of_range", why);
+        }
+
+        self.zones
+            .iter()
+            .enumerate()
+            .map(|(number, zone)| zone.parse(fields, &format!("/zones/{number}")))
+            .collect()
+    }
+
+    /// Parses the desks, up to the first invalid one.
+    fn parse_desks(&self, fields: &mut Fields) -> Option<Vec<FloorDesk>> {
+        let mut labels = BTreeSet::new();
+        let mut desks = Vec::new();
+        for (number, desk) in self.desks.iter().enumerate() {
+            let at = format!("/desks/{number}");
+            if !labels.insert(desk.label.trim()) {
+                let why = "another desk of the hall has this label";
+                fields.refuse(&format!("{at}/label"), "duplicate", why);
+            }
+            desks.push(desk.parse(fields, &at, &self.zones)?);
+        }
+        Some(desks)
+    }
 }
 
 /// Validates the floor's parts one by one, so that the error can point to the invalid part.
-fn check(floor: &FloorDraft) -> Result<(), (String, mesto_booking::reply::Invalid)> {
-    let hall = floor.hall.validate();
-    hall.map_err(|invalid| (format!("/{}", invalid.field()), invalid))?;
+fn validate_parts(floor: &FloorDraft) -> Result<(), (String, Invalid)> {
+    let at_field = |invalid: Invalid| (format!("/{}", invalid.field()), invalid);
+    floor.hall.validate().map_err(at_field)?;
+
     for (number, desk) in floor.desks.iter().enumerate() {
         let alone = FloorDraft { hall: floor.hall.clone(), desks: vec![desk.clone()] };
-        let at = |invalid| (format!("/desks/{number}"), invalid);
-        alone.validate().map_err(at)?;
+        alone.validate().map_err(|invalid| (format!("/desks/{number}"), invalid))?;
     }
-    let whole = floor.validate();
-    whole.map_err(|invalid| (format!("/{}", invalid.field()), invalid))
+
+    floor.validate().map_err(at_field)
 }
 
 impl FloorZoneDocument {

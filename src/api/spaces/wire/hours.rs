@@ -75,34 +75,64 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for TextOrList<T> {
 #[must_use]
 pub fn parse_minute(text: &str) -> Option<u16> {
     let bytes = text.as_bytes();
-    let shaped = bytes.len() == 5
+    let is_hh_mm = bytes.len() == 5
         && bytes[2] == b':'
         && [0, 1, 3, 4].iter().all(|at| bytes[*at].is_ascii_digit());
-    if !shaped {
+    if !is_hh_mm {
         return None;
     }
-    let (hours, minutes): (u16, u16) = (text[..2].parse().ok()?, text[3..].parse().ok()?);
+
+    let hours: u16 = text[..2].parse().ok()?;
+    let minutes: u16 = text[3..].parse().ok()?;
     let minute = hours * 60 + minutes;
-    (minutes < 60 && minute <= 1440).then_some(minute)
+    (minutes < 60 && minute <= DAY_MINUTES).then_some(minute)
 }
 
 fn show_minute(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
+/// Parses the opening hours at the pointer `at`. Errors are noted in `fields`.
 pub fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Option<OpeningHours> {
+    let mut days = openings_by_weekday(fields, at, body)?;
+
+    // Each day is checked by itself first, so that the error can name it.
+    for (day, openings) in DAYS.iter().zip(&mut days) {
+        openings.sort_by_key(|opening| opening.opens_minute());
+        if OpeningHours::daily(openings).is_err() {
+            let why = format!(
+                "{day} has periods that overlap, or more than {MAX_OPENINGS_PER_DAY}; hours after \
+                 midnight count for the next day"
+            );
+            fields.refuse(at, "out_of_range", why);
+            return None;
+        }
+    }
+
+    OpeningHours::new(days).map_err(|error| fields.refuse(at, "out_of_range", error)).ok()
+}
+
+/// Parses the periods of all days, Monday first. It notes every invalid day and period before it
+/// returns `None`.
+fn openings_by_weekday(
+    fields: &mut Fields,
+    at: &str,
+    body: &HoursBody,
+) -> Option<[Vec<Opening>; 7]> {
     let mut days: [Vec<Opening>; 7] = Default::default();
-    let mut good = true;
-    for (day, openings) in body {
+    let mut is_valid = true;
+
+    for (day, periods) in body {
         let Some(weekday) = DAYS.iter().position(|name| name == day) else {
             fields.refuse(at, "unknown_field", "days are mon, tue, wed, thu, fri, sat and sun");
-            good = false;
+            is_valid = false;
             continue;
         };
-        let mut previous = 0;
-        for (number, Period([opens, closes])) in openings.0.iter().enumerate() {
-            let minutes = typed_hours::minutes(opens, closes, previous);
-            previous = minutes.map_or(previous, |(opens, _)| opens);
+
+        let mut previous_opens = 0;
+        for (number, Period([opens, closes])) in periods.0.iter().enumerate() {
+            let minutes = typed_hours::minutes(opens, closes, previous_opens);
+            previous_opens = minutes.map_or(previous_opens, |(opens, _)| opens);
             match minutes {
                 Ok((opens, closes)) if opens < closes => {
                     days[weekday].extend(Opening::new(opens, closes));
@@ -114,25 +144,13 @@ pub fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Option<Op
                 }
                 Err((code, why)) => {
                     fields.refuse(&format!("{at}/{day}/{number}"), code, why);
-                    good = false;
+                    is_valid = false;
                 }
             }
         }
     }
-    if !good {
-        return None;
-    }
-    for (day, openings) in DAYS.iter().zip(&mut days) {
-        openings.sort_by_key(|opening| opening.opens_minute());
-        if OpeningHours::daily(openings).is_err() {
-            let why = format!(
-                "{day} has periods that overlap, or more than {MAX_OPENINGS_PER_DAY}; hours after midnight count for the next day"
-            );
-            fields.refuse(at, "out_of_range", why);
-            return None;
-        }
-    }
-    OpeningHours::new(days).map_err(|error| fields.refuse(at, "out_of_range", error)).ok()
+
+    is_valid.then_some(days)
 }
 
 #[must_use]

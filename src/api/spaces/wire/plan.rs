@@ -57,6 +57,7 @@ impl PlanBody {
             from: Point { x: wall.x1, y: wall.y1 },
             to: Point { x: wall.x2, y: wall.y2 },
         });
+
         let labels: Option<Vec<PlanLabel>> = self
             .labels
             .iter()
@@ -66,6 +67,7 @@ impl PlanBody {
                 Some(PlanLabel { at: Point { x: label.x, y: label.y }, text })
             })
             .collect();
+
         Some(FloorPlan {
             width: self.width,
             height: self.height,
@@ -86,6 +88,7 @@ impl PlanBody {
             y: label.at.y,
             text: label.text.to_string(),
         };
+
         Self {
             width: plan.width,
             height: plan.height,

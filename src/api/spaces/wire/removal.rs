@@ -66,6 +66,7 @@ impl RemovalRequest {
             Some(text) => fields.text("/notice", text).map(Some),
             None => Some(None),
         };
+
         fields.finish(
             notice.map(|notice| RemovalOptions { cancel_bookings: self.cancel_bookings, notice }),
         )
@@ -97,6 +98,7 @@ impl ArchivedBody {
             .desks
             .iter()
             .map(|desk| ArchivedPartBody { id: desk.id.to_string(), name: desk.label.to_string() });
+
         Self { halls: halls.collect(), desks: desks.collect() }
     }
 }

@@ -11,11 +11,13 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{
+    closures::ClosureBody,
     desk::DeskBody,
     hours::{HoursBody, show_hours},
     people::VisibilityBody,
     plan::PlanBody,
-    rules::{ClosureBody, RulesBody, ZoneRulesBody},
+    rules::RulesBody,
+    zone_rules::ZoneRulesBody,
 };
 use crate::{branding::wire::hall_image_url, wire::show_instant};
 

@@ -37,23 +37,30 @@ pub(super) fn ends(period: &str) -> [String; 2] {
     if ALL_DAY.contains(&period.as_str()) {
         return ["00:00", "24:00"].map(str::to_owned);
     }
-    let prefixes = ["from ", "с "].into_iter();
-    let period =
-        prefixes.fold(period.as_str(), |text, word| text.strip_prefix(word).unwrap_or(text));
-    let mut words = [" to ", " until ", " till ", " до "].into_iter();
-    let split = words.find_map(|word| period.split_once(word));
-    let (opens, closes) = split.or(period.split_once(DASHES)).unwrap_or((period, ""));
+
+    let range = ["from ", "с "]
+        .into_iter()
+        .fold(period.as_str(), |text, word| text.strip_prefix(word).unwrap_or(text));
+    let (opens, closes) = [" to ", " until ", " till ", " до "]
+        .into_iter()
+        .find_map(|word| range.split_once(word))
+        .or(range.split_once(DASHES))
+        .unwrap_or((range, ""));
     [opens, closes].map(str::to_owned)
 }
 
 /// When a period opens and closes, in minutes after midnight. One that closes before it opens runs over midnight.
 /// `previous` is when the period that was written before it opens, or 0.
 pub(super) fn minutes(opens: &str, closes: &str, previous: u16) -> Result<(u16, u16), Error> {
-    let (opens, closes) = time(opens).zip(time(closes)).ok_or(MALFORMED)?;
+    let opens = parse_time(opens).ok_or(MALFORMED)?;
+    let closes = parse_time(closes).ok_or(MALFORMED)?;
+
+    // As a closing time, 00:00 and 23:59 both mean the end of the day.
     let closes_minute = match closes.minute {
         minute if minute == 0 || minute == DAY_MINUTES - 1 => DAY_MINUTES,
         minute => minute,
     };
+
     let is_ambiguous = match (opens.clock, closes.clock) {
         // 9-5pm opens in the morning, 7-10pm may open in the evening, and 10-2am runs overnight from either.
         (Clock::Either, Clock::Twelve) => {
@@ -66,6 +73,7 @@ pub(super) fn minutes(opens: &str, closes: &str, previous: u16) -> Result<(u16, 
         (_, Clock::Either) => closes_minute <= opens.minute && opens.minute < NOON + 60,
         _ => false,
     };
+
     if is_ambiguous {
         Err(AMBIGUOUS)
     } else if opens.minute == closes_minute || opens.minute == DAY_MINUTES {
@@ -75,6 +83,7 @@ pub(super) fn minutes(opens: &str, closes: &str, previous: u16) -> Result<(u16, 
     }
 }
 
+/// A time of day, in minutes after midnight.
 #[derive(Clone, Copy)]
 struct Time {
     minute: u16,
@@ -90,40 +99,29 @@ enum Clock {
     Either,
 }
 
-fn time(text: &str) -> Option<Time> {
-    let text = text.trim().to_lowercase();
-    let text = match text.as_str() {
+/// Parses a time of day, such as `9`, `9:30pm`, `09.30`, `9h30`, `0930` or `noon`.
+fn parse_time(text: &str) -> Option<Time> {
+    let lowercase = text.trim().to_lowercase();
+    let text = match lowercase.as_str() {
         "noon" => "12pm",
         "midnight" => "12am",
-        text => text,
+        other => other,
     };
-    let halves = [("am", 0), ("a.m", 0), ("pm", NOON), ("p.m", NOON)];
-    let half = halves.into_iter().find_map(|(suffix, half)| {
-        let digits = text.trim_end_matches('.').strip_suffix(suffix)?;
-        Some((digits.trim_end(), half))
-    });
-    let digits = half.map_or(text, |(digits, _)| digits);
-    let digits = digits.strip_suffix('h').unwrap_or(digits);
-    let parts: Vec<&str> = digits.split([':', '.', 'h']).collect();
-    let (hour_text, minute_text) = match parts[..] {
-        [hour] if hour.len() <= 2 => (hour, None),
-        [both] => {
-            both.split_at_checked(both.len() - 2).map(|(hour, minute)| (hour, Some(minute)))?
-        }
-        [hour, minute] | [hour, minute, "00"] | [hour @ "23", minute @ "59", "59"] => {
-            (hour, Some(minute))
-        }
-        _ => return None,
-    };
+
+    let (digits, half_day_start) = split_am_pm(text);
+    let (hour_text, minute_text) = split_hour_and_minutes(digits)?;
     let hour = number(hour_text)?;
     let minutes = match minute_text {
         Some(text) => number(text).filter(|minutes| text.len() == 2 && *minutes < 60)?,
         None => 0,
     };
+
+    // Without am or pm, `09` and `10:30` are on the 24-hour clock, while `9:30` and `10` may be on
+    // either.
     let is_on_dial = (1..=12).contains(&hour);
     let is_padded = hour_text.len() == 2 && (hour < 10 || minute_text.is_some());
-    let (minute, clock) = match half {
-        Some((_, half)) if is_on_dial => (hour % 12 * 60 + half + minutes, Clock::Twelve),
+    let (minute, clock) = match half_day_start {
+        Some(start) if is_on_dial => (hour % 12 * 60 + start + minutes, Clock::Twelve),
         Some(_) => return None,
         None if is_on_dial && !is_padded => (hour * 60 + minutes, Clock::Either),
         None => (hour * 60 + minutes, Clock::TwentyFour),
@@ -131,8 +129,35 @@ fn time(text: &str) -> Option<Time> {
     (minute <= DAY_MINUTES).then_some(Time { minute, clock })
 }
 
-/// One or two digits.
+/// Splits off a final `am` or `pm`. Returns the rest, and the minute at which that half of the day
+/// starts if there was one.
+fn split_am_pm(text: &str) -> (&str, Option<u16>) {
+    for (suffix, start) in [("am", 0), ("a.m", 0), ("pm", NOON), ("p.m", NOON)] {
+        if let Some(digits) = text.trim_end_matches('.').strip_suffix(suffix) {
+            return (digits.trim_end(), Some(start));
+        }
+    }
+    (text, None)
+}
+
+/// Splits a time into the text of its hour and, if it has any, that of its minutes.
+fn split_hour_and_minutes(text: &str) -> Option<(&str, Option<&str>)> {
+    let digits = text.strip_suffix('h').unwrap_or(text);
+    let parts: Vec<&str> = digits.split([':', '.', 'h']).collect();
+    match parts[..] {
+        [hour] if hour.len() <= 2 => Some((hour, None)),
+        // Without a separator, as in `930`, the last two digits are the minutes.
+        [both] => both.split_at_checked(both.len() - 2).map(|(hour, minute)| (hour, Some(minute))),
+        // Seconds must be `00`, except in 23:59:59.
+        [hour, minute] | [hour, minute, "00"] | [hour @ "23", minute @ "59", "59"] => {
+            Some((hour, Some(minute)))
+        }
+        _ => None,
+    }
+}
+
+/// Parses one or two digits.
 fn number(text: &str) -> Option<u16> {
     let is_digits = text.len() <= 2 && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|_| is_digits)
+    if is_digits { text.parse().ok() } else { None }
 }
