@@ -14,6 +14,7 @@ const CHALLENGES: [u8; 2] = [KIND, 1];
 const ATTEMPT: [u8; 2] = [KIND, 2];
 const CERTIFICATE: [u8; 2] = [KIND, 3];
 
+/// The keys of the chain's certificates, in order.
 fn chain_keys() -> impl Iterator<Item = [u8; 2]> {
     (4..).take(MAX_CHAIN).map(|part| [KIND, part])
 }
@@ -25,6 +26,8 @@ pub(crate) fn put(store: &mut dyn StoreMut, record: &AcmeRecord) {
         AcmeRecord::Attempt(attempt) => super::put(store, &ATTEMPT, attempt),
         AcmeRecord::Certificate(new) => {
             super::put(store, &CERTIFICATE, &(&new.directory, &new.key));
+
+            // The keys beyond the new chain are deleted, because the old one may have been longer.
             for (position, key) in chain_keys().enumerate() {
                 match new.chain.get(position) {
                     Some(der) => super::put(store, &key, der),

@@ -24,13 +24,14 @@ pub(crate) fn delete(store: &mut dyn StoreMut, block: &Block) {
     store.delete(&key(block.space, block.interval.ends(), block.id));
 }
 
-/// At most `limit` blocks of a space in order of their end, those after `after`.
+/// At most `limit` blocks of a space in order of their end, starting after the position `(moment, block)`.
 pub(crate) fn ending_after(
     store: &dyn Store,
     space: SpaceId,
     (moment, block): (Instant, BlockId),
     limit: usize,
 ) -> Vec<BlockId> {
+    // A zero byte at the end gives the least key after that position.
     let mut from = key(space, moment, block);
     from.push(0);
     let to = super::after(&super::key(KIND, &[&space.number().to_be_bytes()]));

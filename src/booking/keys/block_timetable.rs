@@ -4,8 +4,8 @@
 //! the timetable was last written. A desk without blocks has no timetable.
 //!
 //! So whether a desk is blocked is one read, however long the blocks are, and which desks of a space are is one scan. The
-//! timetable is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and each new one makes
-//! those that have ended go.
+//! timetable is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and adding one removes
+//! those that have ended.
 
 use super::table::Table;
 use crate::{
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 
 pub(super) const TABLE: Table<(SpaceId, DeskId), Vec<Blocked>> = Table::new(0x25);
 
-/// A desk is blocked.
+/// An interval in which a desk is blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Blocked {
     pub interval: Interval,
@@ -51,7 +51,7 @@ pub(crate) fn insert(
     TABLE.put(store, (space, desk), &timetable);
 }
 
-/// Takes a block off, if it is still there.
+/// Removes a block, if the timetable still has it.
 pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, block: BlockId) {
     let mut timetable = get(store, space, desk);
     timetable.retain(|other| other.block != block);
@@ -63,7 +63,7 @@ pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId) {
 }
 
 impl Blocked {
-    /// Whether it still keeps the slots that it touches from being booked.
+    /// Whether the block still prevents booking the slots that it touches.
     #[must_use]
     pub fn is_in_force(&self, now: crate::Instant, format: u32) -> bool {
         self.interval.ends() > now || !gate::IGNORES_ENDED_BLOCKS.is_enabled(format)

@@ -15,6 +15,7 @@ use crate::{
 
 const TABLE: Table<(UserId, BookingId), BookingInfo> = Table::new(0x78);
 
+// Each long text is a value of its own, because together they may not fit one.
 const WAIVER_REASON: Table<BookingId, Option<Notice>> = Table::new(0xf1);
 const DESCRIPTION: Table<BookingId, Option<Description>> = Table::new(0xf2);
 const APPROVED_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf3);
@@ -22,9 +23,11 @@ const FORMER_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf8);
 
 /// A booking's text, which is empty if it has none. A booking that never had any costs no read.
 pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
-    let stored = booking.info.get();
-    let mut info =
-        stored.and_then(|()| TABLE.get(store, (booking.user, booking.id))).unwrap_or_default();
+    if booking.info.is_none() {
+        return BookingInfo::default();
+    }
+
+    let mut info = TABLE.get(store, (booking.user, booking.id)).unwrap_or_default();
     if info.has_more.is_some() {
         info.waiver_reason = WAIVER_REASON.get(store, booking.id).flatten();
         info.description = DESCRIPTION.get(store, booking.id).flatten();
@@ -42,12 +45,15 @@ pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking, info: &BookingInf
         || info.description.is_some()
         || info.approved_answers.is_some()
         || info.former_answers.is_some();
-    if has_more || TABLE.get(store, key).is_some_and(|it| it.has_more.is_some()) {
+
+    // If the stored record had long texts, those that are gone now must be deleted.
+    if has_more || TABLE.get(store, key).is_some_and(|old| old.has_more.is_some()) {
         WAIVER_REASON.put_unless_default(store, id, &info.waiver_reason);
         DESCRIPTION.put_unless_default(store, id, &info.description);
         APPROVED_ANSWERS.put_unless_default(store, id, &info.approved_answers);
         FORMER_ANSWERS.put_unless_default(store, id, &info.former_answers);
     }
+
     let has_more = Added(has_more.then_some(()));
     TABLE.put_unless_default(store, key, &BookingInfo { has_more, ..info.clone() });
 }
@@ -58,7 +64,7 @@ pub(crate) fn of_user(store: &dyn Store, user: UserId, limit: usize) -> Vec<Book
     entries.into_iter().map(|(id, _)| id).collect()
 }
 
-/// At most `limit` texts of all users, after this one. They lack the longest texts, so do not store them again.
+/// At most `limit` texts of all users, starting after the key `after`. They lack the long texts, so storing one again would lose those.
 pub(crate) fn after(
     store: &dyn Store,
     after: Option<(UserId, BookingId)>,

@@ -2,7 +2,7 @@
 //!
 //! Key: `0x51`, space 8, month 4 (since January 1970), desk 8. Value: [`Counts`]. There is no record if all counts are zero.
 //!
-//! A month of a space is one scan. How it is kept: see [`Counts`].
+//! Reading a month of a space is one scan. [`Counts`] describes how they are kept up to date.
 
 use crate::{
     ids::{DeskId, SpaceId},
@@ -26,6 +26,7 @@ pub(crate) fn change(
     let key = key(place);
     let mut counts: Counts = super::get(store, &key).unwrap_or_default();
     change(&mut counts);
+
     if counts == Counts::default() {
         store.delete(&key);
     } else {

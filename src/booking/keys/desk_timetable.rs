@@ -18,7 +18,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x22;
 
-/// A desk is taken.
+/// An interval in which a booking has a desk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Taken {
     pub interval: Interval,
@@ -56,10 +56,10 @@ fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> super::Key {
     super::key(KIND, &[&numbers[0], &day.number().to_be_bytes(), &numbers[1]])
 }
 
-/// The length of the key prefix that all timetables of a day share.
+/// The length of the key prefix that all of a space's timetables of one day share.
 pub(super) const DAY_PREFIX_BYTES: usize = 1 + 8 + 4;
 
-/// See [`DAY_PREFIX_BYTES`].
+/// The key prefix that all of a space's timetables of one day share. It is also their [change mark](super::mark).
 pub(crate) fn day_prefix(space: SpaceId, day: UtcDay) -> Vec<u8> {
     key(space, day, DeskId::from_number(0))[..DAY_PREFIX_BYTES].to_vec()
 }
@@ -84,7 +84,7 @@ pub(crate) fn of_day(store: &dyn Store, space: SpaceId, day: UtcDay) -> Vec<(Des
 pub(crate) const ALL_DESKS: RangeInclusive<DeskId> =
     DeskId::from_number(0)..=DeskId::from_number(u64::MAX);
 
-/// As [`of_day`], of the desks in a range of ids, and with no line decoded yet.
+/// Like [`of_day`], for the desks in a range of ids. The rows are not decoded yet.
 pub(crate) fn of_desks(
     store: &dyn Store,
     space: SpaceId,
@@ -99,11 +99,12 @@ pub(crate) fn of_desks(
     })
 }
 
-/// The first day from `first` on that has a timetable of the space at all.
+/// The first day from `first` on for which any desk of the space has a timetable.
 pub(crate) fn next_day(store: &dyn Store, space: SpaceId, first: UtcDay) -> Option<UtcDay> {
     let prefix = super::key(KIND, &[&space.number().to_be_bytes()]);
     let from = key(space, first, DeskId::from_number(0));
     let pairs = store.scan(&from, &super::after(&prefix), Order::Ascending, 1);
+
     let day = |key: &[u8]| {
         let bytes = key.get(9..).and_then(<[u8]>::first_chunk);
         let bytes = bytes.expect("the scanned range holds keys of one layout only");
@@ -123,11 +124,10 @@ pub(crate) fn days(
     std::iter::successors(next(interval.starts().day()), move |day| next(day.next()))
 }
 
-/// Enters a booking on every day it touches.
+/// Adds a booking to the timetable of every day that it touches.
 ///
 /// # Panics
-/// Another booking of the desk overlaps: the promise of the whole system is broken, and a replica
-/// that sees that must stop rather than confirm it.
+/// If another booking of the desk overlaps. A replica that is about to book a desk twice must stop rather than confirm it.
 pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
         super::change_timetable(store, &key(space, day, desk), |timetable| {
@@ -141,10 +141,10 @@ pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, tak
     }
 }
 
-/// Takes a booking off every day it touches.
+/// Removes a booking from the timetable of every day that it touches.
 ///
 /// # Panics
-/// It isn't there: timetables and bookings have come apart.
+/// If one of the timetables lacks it, which means that timetables and bookings disagree.
 pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
         super::change_timetable(store, &key(space, day, desk), |timetable| {

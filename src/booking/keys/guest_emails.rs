@@ -14,6 +14,7 @@ fn key(host: UserId) -> super::Key {
     super::key(KIND, &[&host.number().to_be_bytes()])
 }
 
+/// The count of a day. It is 0 unless that is the stored day.
 pub(crate) fn get(store: &dyn Store, host: UserId, day: UtcDay) -> u16 {
     let stored = super::get::<(u32, u16)>(store, &key(host));
     let of_day = stored.filter(|(number, _)| *number == day.number());

@@ -35,7 +35,7 @@ pub(crate) fn delete(store: &mut dyn StoreMut, booking: &Booking) {
     store.delete(&key_of(booking));
 }
 
-/// The first `limit` that end after a moment.
+/// The first `limit` guest bookings of a host that end after a moment.
 pub(crate) fn ending_after(
     store: &dyn Store,
     host: UserId,
@@ -44,6 +44,7 @@ pub(crate) fn ending_after(
 ) -> Vec<GuestStay> {
     let end = super::after(&super::key(KIND, &[&host.number().to_be_bytes()]));
     let pairs = store.scan(&key(host, moment, u64::MAX), &end, Order::Ascending, limit);
+
     let stay = |key: &[u8], value: &[u8]| {
         let (interval, space) = super::read(key, value);
         GuestStay { booking: BookingId::from_number(super::number_at(key, 17)), interval, space }

@@ -30,7 +30,7 @@ pub(crate) fn put(store: &mut dyn StoreMut, part: &ImagePart) {
     }
 }
 
-/// Returns how many chunks there were.
+/// Deletes an image's chunks, and returns how many there were.
 pub(crate) fn delete_all(store: &mut dyn StoreMut, image: &ImageRecord) -> usize {
     for offset in (0..image.received_bytes).step_by(CHUNK_BYTES) {
         store.delete(&key(image.info.id, offset));

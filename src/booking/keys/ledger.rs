@@ -29,7 +29,7 @@ pub(crate) fn before(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Led
     scan(store, &[KIND], &key(at), Order::Descending, limit)
 }
 
-/// As [`from`], for verification: each record comes with the position in its key, and is `None` if it does not decode as a record of
+/// Like [`from`], for verification: each record comes with the position in its key, and is `None` if it does not decode as a record of
 /// that position.
 pub(crate) fn unverified(
     store: &dyn Store,
@@ -41,19 +41,20 @@ pub(crate) fn unverified(
     pairs.iter().map(row).collect()
 }
 
-/// The place that a key says, and the record there if it is one of that place.
+/// Returns the position in a key, and the record if it decodes and names that position itself. A damaged pair does not panic here.
 pub(crate) fn read_unverified(key: &[u8], value: &[u8]) -> ((u64, u16), Option<LedgerRecord>) {
     let index = key.get(1..).and_then(<[u8]>::first_chunk);
     let ordinal = key.get(9..).and_then(<[u8]>::first_chunk);
-    let place = (
+    let position = (
         index.map_or(0, |bytes| u64::from_be_bytes(*bytes)),
         ordinal.map_or(0, |bytes| u16::from_be_bytes(*bytes)),
     );
+
     let record: Option<LedgerRecord> = codec::decode(value).ok();
-    let is_of_place = |record: &LedgerRecord| {
-        key.len() == 11 && (record.event.index, record.event.ordinal) == place
+    let matches_key = |record: &LedgerRecord| {
+        key.len() == 11 && (record.event.index, record.event.ordinal) == position
     };
-    (place, record.filter(is_of_place))
+    (position, record.filter(matches_key))
 }
 
 fn scan(

@@ -2,7 +2,7 @@
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through
-//! [`codec`](crate::codec), except [timetables](crate::bookings::timetable) and chunks of images, and where a key alone says everything and the value is empty.
+//! [`codec`](crate::codec), except [timetables](crate::bookings::timetable), chunks of images, and the empty values of indexes.
 //!
 //! | byte | record | layout of the key |
 //! |---|---|---|
@@ -16,7 +16,7 @@
 //! | `0x2d` | [`wait_of_space`] | space 8, wait 8 |
 //! | `0x2f` | [`pending_work`] | kind 1, id 8 |
 //! | `0x30` | [`ledger`] | index 8, ordinal 2 |
-//! | `0x40` | [`answer`] | kind of key 1, generation 4, key 16 |
+//! | `0x40` | [`stored_reply`] | kind of key 1, generation 4, key 16 |
 //! | `0x51` | [`desk_month`] | space 8, month 4, desk 8 |
 //! | `0x54` | [`notice`] | index 8 |
 //! | `0x60` | [`timer`] | due 8, kind 1, id 8 |
@@ -65,8 +65,13 @@ pub(crate) use table::{KeyPart, Table};
 pub(crate) use tables::*;
 
 use crate::{
-    bookings::timetable::{Timetable, TimetableRow},
+    bookings::{
+        booking::Booking,
+        timetable::{Timetable, TimetableRow},
+    },
     codec,
+    ids::{SpaceId, UserId},
+    spaces::layout::Desk,
     store::{Store, StoreMut},
 };
 use serde::Serialize;
@@ -87,13 +92,15 @@ pub fn mark(key: &[u8]) -> Option<&[u8]> {
     if kind == desk_timetable::KIND {
         return key.get(..desk_timetable::DAY_PREFIX_BYTES);
     }
+
+    // The kinds of spaces, halls, desks and zone rules have consecutive bytes.
     let is_layout = (SPACE.kind..=zone_rules::TABLE.kind).contains(&kind)
         || kind == block_timetable::TABLE.kind;
     is_layout.then_some(LAYOUT_MARK)
 }
 
 /// The space that a stored pair belongs to, if it belongs to one.
-pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> {
+pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<SpaceId> {
     const START_WITH_SPACE: [u8; 8] = [
         SPACE.kind,
         HALL.kind,
@@ -104,25 +111,23 @@ pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> 
         block_timetable::TABLE.kind,
         desk_month::KIND,
     ];
+
     match *key.first()? {
         kind if kind == SPACE_BY_SLUG.kind || kind == HALL_BY_ID.kind => Some(read(key, value)),
-        kind if kind == DESK.kind => Some(read::<crate::spaces::layout::Desk>(key, value).space),
-        kind if kind == BOOKING.kind => {
-            Some(read::<crate::bookings::booking::Booking>(key, value).space)
-        }
-        kind => START_WITH_SPACE
-            .contains(&kind)
-            .then(|| crate::ids::SpaceId::from_number(number_at(key, 1))),
+        kind if kind == DESK.kind => Some(read::<Desk>(key, value).space),
+        kind if kind == BOOKING.kind => Some(read::<Booking>(key, value).space),
+        kind if START_WITH_SPACE.contains(&kind) => Some(SpaceId::from_number(number_at(key, 1))),
+        _ => None,
     }
 }
 
-/// The user of a stored pair that is a booking.
-pub(crate) fn user_of_booking(key: &[u8], value: &[u8]) -> Option<crate::ids::UserId> {
-    let user = || read::<crate::bookings::booking::Booking>(key, value).user;
-    (key.first() == Some(&BOOKING.kind)).then(user)
+/// The booking's user, if a stored pair is a booking.
+pub(crate) fn user_of_booking(key: &[u8], value: &[u8]) -> Option<UserId> {
+    let is_booking = key.first() == Some(&BOOKING.kind);
+    is_booking.then(|| read::<Booking>(key, value).user)
 }
 
-/// Keys up to this length are built on the stack. All keys that a booking reads or writes are.
+/// Keys up to this length are built on the stack. That includes all keys that a booking reads or writes.
 const INLINE_KEY_BYTES: usize = 32;
 
 pub(crate) type Key = SmallVec<[u8; INLINE_KEY_BYTES]>;
@@ -134,6 +139,7 @@ fn key(kind: u8, parts: &[&[u8]]) -> Key {
     if length > INLINE_KEY_BYTES {
         return Key::from_vec([&[kind][..], &parts.concat()].concat());
     }
+
     let mut bytes = [kind; INLINE_KEY_BYTES];
     let mut at = 1;
     for part in parts {
@@ -145,6 +151,7 @@ fn key(kind: u8, parts: &[&[u8]]) -> Key {
 
 /// The first key after all that start with `prefix`: the end of its range.
 pub(super) fn after(prefix: &[u8]) -> Vec<u8> {
+    // Increment the last byte that is not 0xff, and drop the bytes after it.
     let mut end = prefix.to_vec();
     while let Some(last) = end.pop() {
         if last < u8::MAX {
@@ -163,15 +170,15 @@ pub(super) fn number_at(key: &[u8], at: usize) -> u64 {
 
 /// The value under a key.
 ///
-/// Stored bytes that don't decode mean that this replica's state is damaged; going on would make
-/// it decide otherwise than the others, so it stops here.
+/// # Panics
+/// If the stored bytes do not decode. This replica's state is then damaged, and it would decide differently from the others.
 pub(super) fn get<T: DeserializeOwned>(store: &dyn Store, key: &[u8]) -> Option<T> {
     let mut value = None;
     store.visit(key, &mut |bytes| value = Some(read(key, bytes)));
     value
 }
 
-/// The value in these stored bytes.
+/// Decodes the bytes that are stored under `key`. Panics like [`get`].
 pub(super) fn read<T: DeserializeOwned>(key: &[u8], bytes: &[u8]) -> T {
     readable(key, codec::decode(bytes))
 }
@@ -191,12 +198,12 @@ fn get_timetable<L: TimetableRow>(store: &dyn Store, key: &[u8]) -> Timetable<L>
     store.get(key).map_or_else(Timetable::default, |bytes| read_timetable(key, bytes))
 }
 
-/// The timetable in these stored bytes.
+/// Decodes the timetable that is stored under `key`. Panics like [`get`].
 fn read_timetable<L: TimetableRow>(key: &[u8], bytes: Vec<u8>) -> Timetable<L> {
     readable(key, Timetable::decode(bytes))
 }
 
-/// Changes the timetable under a key; one that is empty then is removed.
+/// Changes the timetable under a key, and deletes it if that leaves it empty.
 fn change_timetable<L: TimetableRow>(
     store: &mut dyn StoreMut,
     key: &[u8],
@@ -204,11 +211,13 @@ fn change_timetable<L: TimetableRow>(
 ) {
     let mut timetable = None;
     store.visit(key, &mut |stored| {
+        // Room for one more row, so that an insertion does not allocate again.
         let mut bytes = Vec::with_capacity(stored.len() + Timetable::<L>::LINE_BYTES);
         bytes.extend_from_slice(stored);
         timetable = Some(read_timetable(key, bytes));
     });
     let mut timetable = timetable.unwrap_or_default();
+
     change(&mut timetable);
     match timetable.into_bytes() {
         Some(bytes) => put_bytes(store, key, bytes),
@@ -225,12 +234,12 @@ pub(super) fn put_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
     store.put(key, bytes);
 }
 
-/// Writes a value under a key that names the entry which is being applied, and so has none yet.
+/// Writes a value under a key that contains the index of the entry being applied, and so has no value yet.
 pub(super) fn put_new<T: Serialize>(store: &mut dyn StoreMut, key: &[u8], value: &T) {
     put_new_bytes(store, key, codec::encode(value));
 }
 
-/// Writes bytes under a key that has no value for certain; see [`StoreMut::put_new`].
+/// Writes bytes under a key that certainly has no value yet; see [`StoreMut::put_new`].
 fn put_new_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
     check_length(key, &bytes);
     store.put_new(key, bytes);

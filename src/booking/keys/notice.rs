@@ -20,7 +20,7 @@ const KIND: u8 = 0x54;
 #[derive(Serialize, Deserialize)]
 struct StoredNotice {
     notice: Notice,
-    /// In order.
+    /// Sorted, for a binary search.
     bookings: Vec<BookingId>,
 }
 
@@ -46,6 +46,7 @@ pub(crate) fn put(
         bookings.len() <= MAX_BULK_CANCEL_BOOKINGS,
         "an entry cancels a bounded number of bookings"
     );
+
     bookings.sort_unstable();
     let notice = notice.clone();
     super::put(store, &key(index), &StoredNotice { notice, bookings });

@@ -20,7 +20,7 @@ const RECOUNT: u8 = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum PendingWork {
-    /// Desks are free, and the list was looked at up to an entry.
+    /// Desks have become free, and their space's waitlist was examined up to an entry.
     Freed {
         space: SpaceId,
         /// The freed desks and intervals, few enough to fit in one value.
@@ -28,7 +28,7 @@ pub(crate) enum PendingWork {
         /// The last entry that was looked at.
         after: Option<WaitId>,
     },
-    /// An entry may get a desk that has been free all the while.
+    /// A waitlist entry is tried again, because it may now get a desk that was free all along.
     Retry(WaitId),
     /// A plan has changed, so its members may get desks that it did not allow. From format 7.
     PlanChanged {
@@ -72,6 +72,7 @@ pub(crate) enum AffectedUsers {
     Team(TeamId),
 }
 
+/// The key of a record; `kind` is [`PENDING_WORK`], [`STALE`] or [`RECOUNT`].
 fn key(kind: u8, id: u64) -> super::Key {
     super::key(KIND, &[&[kind], &id.to_be_bytes()])
 }
@@ -88,17 +89,17 @@ pub(crate) fn take(store: &mut dyn StoreMut, id: u64) -> Option<PendingWork> {
     pending
 }
 
-/// Notes that the list of a space is to be placed again.
+/// Notes that a space's waitlist must be re-resolved.
 pub(crate) fn put_stale(store: &mut dyn StoreMut, space: SpaceId) {
     store.put(&key(STALE, space.number()), Vec::new());
 }
 
-/// Notes that the list has been re-resolved.
+/// Notes that a space's waitlist has been re-resolved.
 pub(crate) fn delete_stale(store: &mut dyn StoreMut, space: SpaceId) {
     store.delete(&key(STALE, space.number()));
 }
 
-/// The first spaces whose lists are to be placed again.
+/// The first `limit` spaces whose waitlists must be re-resolved.
 pub(crate) fn stale(store: &dyn Store, limit: usize) -> Vec<SpaceId> {
     let end = super::after(&[KIND, STALE]);
     let pairs = store.scan(&[KIND, STALE], &end, Order::Ascending, limit);

@@ -20,7 +20,7 @@ pub(crate) fn get(store: &dyn Store, hash: TokenHash) -> Option<SessionId> {
     super::get(store, &key(hash))
 }
 
-/// Notes the session of a token and of all that will take its place.
+/// Stores the session of a token, and so of all the tokens that will replace it.
 pub(crate) fn put(store: &mut dyn StoreMut, hash: TokenHash, session: SessionId) {
     super::put(store, &key(hash), &session);
 }

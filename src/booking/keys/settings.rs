@@ -8,14 +8,17 @@ pub(crate) fn read<T>(store: &dyn Store, part: impl Fn(&Settings) -> T) -> T {
     thread_local! {
         static CACHE: RefCell<Option<(Vec<u8>, Settings)>> = RefCell::default();
     }
+
     let key = [super::SETTINGS.kind];
     let mut found = None;
     store.visit(&key, &mut |bytes| {
         CACHE.with_borrow_mut(|cache| {
-            cache.take_if(|(cached, _)| cached != bytes);
-            let decode = || (bytes.to_vec(), super::read(&key, bytes));
-            found = Some(part(&cache.get_or_insert_with(decode).1));
+            cache.take_if(|(cached_bytes, _)| cached_bytes != bytes);
+            let (_, settings) =
+                cache.get_or_insert_with(|| (bytes.to_vec(), super::read(&key, bytes)));
+            found = Some(part(settings));
         });
     });
+
     found.unwrap_or_else(|| part(&Settings::default()))
 }

@@ -18,14 +18,18 @@ pub(crate) fn get_shared(store: &dyn Store, id: SpaceId) -> Option<Arc<Space>> {
     thread_local! {
         static CACHE: RefCell<[Decoded; CACHED_SPACES as usize]> = RefCell::default();
     }
-    let place = usize::try_from(index_of(id.number()) % u64::from(CACHED_SPACES)).ok()?;
+
+    // Each space has one slot, which it may share with others.
+    let slot = usize::try_from(index_of(id.number()) % u64::from(CACHED_SPACES)).ok()?;
+
     let key = super::SPACE.key(id);
     let mut found = None;
     store.visit(&key, &mut |bytes| {
         CACHE.with_borrow_mut(|cache| {
-            cache[place].take_if(|(cached, _)| cached != bytes);
+            cache[slot].take_if(|(cached_bytes, _)| cached_bytes != bytes);
             let decode = || (bytes.to_vec(), Arc::new(super::read(&key, bytes)));
-            found = Some(Arc::clone(&cache[place].get_or_insert_with(decode).1));
+            let (_, space) = cache[slot].get_or_insert_with(decode);
+            found = Some(Arc::clone(space));
         });
     });
     found

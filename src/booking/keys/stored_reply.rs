@@ -1,8 +1,8 @@
 //! Idempotency: stored replies, so that a repeated request gets the same reply.
 //!
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
-//! Value: [`StoredReply`]. One that is too long for a value, such as a year's series, is in parts under the key and a further byte, and
-//! the key itself then has [`IN_PARTS`].
+//! Value: [`StoredReply`]. A reply that is too long for one value, such as that of a year's series, is stored in parts: each under the key
+//! followed by the part's number. The key itself then holds [`IN_PARTS`].
 //!
 //! Time is divided into generations of one day. A reply is stored in the current generation and looked up in the current and
 //! the previous one, so it is found for one to two days. Older generations are at the front of their key space, where a few
@@ -24,13 +24,13 @@ use serde::{Deserialize, Serialize};
 const KIND: u8 = 0x40;
 const CLIENT: u8 = 0;
 const NODE: u8 = 1;
-/// No encoded value begins with this byte.
+/// The value that marks a reply as stored in parts. No encoded value begins with this byte.
 const IN_PARTS: u8 = 0xff;
 
 /// How long a generation lasts, in milliseconds.
 const GENERATION_MS: u64 = DAY_MS;
 
-/// A stored reply.
+/// The reply to a command, with the fingerprint of the request that got it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StoredReply {
     pub(crate) fingerprint: Fingerprint,
@@ -62,7 +62,8 @@ fn generation(now: Instant) -> u32 {
     u32::try_from(now.as_ms() / GENERATION_MS).expect("an instant ends with the year 9999")
 }
 
-fn parts(key: DedupKey) -> (u8, [u8; 16]) {
+/// Splits a deduplication key into its key space and its bytes.
+fn split(key: DedupKey) -> (u8, [u8; 16]) {
     match key {
         DedupKey::Client(bytes) => (CLIENT, bytes),
         DedupKey::Node(bytes) => (NODE, bytes),
@@ -75,27 +76,27 @@ fn key(key_space: u8, generation: u32, bytes: &[u8; 16]) -> super::Key {
 
 /// Returns the reply stored under a key in this generation or the previous one.
 pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<StoredReply> {
-    let (key_space, bytes) = parts(dedup);
+    let (key_space, bytes) = split(dedup);
+    let in_generation = |number| read(store, &key(key_space, number, &bytes));
+
     let current = generation(now);
-    let in_generation = |number| {
-        let key = key(key_space, number, &bytes);
-        let stored = store.get(&key)?;
-        let whole = (stored[..] == [IN_PARTS]).then(|| {
-            let parts = store.scan(
-                &[&key[..], &[0]].concat(),
-                &super::after(&key),
-                Order::Ascending,
-                usize::MAX,
-            );
-            Vec::from_iter(parts.iter().flat_map(|(_, part)| part.iter().copied()))
-        });
-        let read = codec::decode_with::<StoredReply, _, MAX_REPLY_BYTES>(
-            whole.as_deref().unwrap_or(&stored),
-        );
-        let (answer, draw) = super::readable(&key, read);
-        Some(StoredReply { draw, ..answer })
-    };
     in_generation(current).or_else(|| in_generation(current.checked_sub(1)?))
+}
+
+/// Reads the reply under a key of the store, whether it is one value or in parts.
+fn read(store: &dyn Store, key: &[u8]) -> Option<StoredReply> {
+    let value = store.get(key)?;
+    let bytes = if value == [IN_PARTS] { join_parts(store, key) } else { value };
+
+    let decoded = codec::decode_with::<StoredReply, _, MAX_REPLY_BYTES>(&bytes);
+    let (reply, draw) = super::readable(key, decoded);
+    Some(StoredReply { draw, ..reply })
+}
+
+fn join_parts(store: &dyn Store, key: &[u8]) -> Vec<u8> {
+    let first = [key, &[0]].concat();
+    let parts = store.scan(&first, &super::after(key), Order::Ascending, usize::MAX);
+    parts.iter().flat_map(|(_, part)| part.iter().copied()).collect()
 }
 
 /// Stores the reply for a key for which [`get`] has just found none.
@@ -103,21 +104,23 @@ pub(crate) fn put_new(
     store: &mut dyn StoreMut,
     dedup: DedupKey,
     now: Instant,
-    answer: &StoredReply,
+    reply: &StoredReply,
 ) {
-    let (key_space, bytes) = parts(dedup);
+    let (key_space, bytes) = split(dedup);
     let key = key(key_space, generation(now), &bytes);
-    let mut value = codec::encode_with(answer, answer.draw.as_ref());
+
+    let mut value = codec::encode_with(reply, reply.draw.as_ref());
     if value.len() > super::MAX_VALUE_BYTES {
         for (part, number) in value.chunks(super::MAX_VALUE_BYTES).zip(0u8..) {
             super::put_bytes(store, &[&key[..], &[number]].concat(), part.to_vec());
         }
         value = vec![IN_PARTS];
     }
+
     super::put_new_bytes(store, &key, value);
 }
 
-/// Returns the time at which all replies given up to `now` have expired.
+/// Returns the time at which all replies given up to `now` have expired: the end of the next generation.
 pub(crate) fn expiry(now: Instant) -> Instant {
     Instant::from_ms(u64::from(generation(now)) * GENERATION_MS).plus_ms(2 * GENERATION_MS)
 }
@@ -127,6 +130,7 @@ pub(crate) fn sweep(store: &mut dyn StoreMut, now: Instant, limit: usize) -> boo
     let Some(previous) = generation(now).checked_sub(1) else {
         return false;
     };
+
     let mut has_more = false;
     for key_space in [CLIENT, NODE] {
         let from = key(key_space, 0, &[0; 16]);

@@ -12,7 +12,7 @@ use crate::{
     store::{Order, Pair, Store, StoreMut},
 };
 
-/// A part of a key. Its bytes sort as it does.
+/// A part of a key. Its bytes sort in the same order as its values.
 pub(crate) trait KeyPart {
     fn write(&self, key: &mut Key);
 }
@@ -53,7 +53,7 @@ fn key_of(kind: u8, parts: &impl KeyPart) -> Key {
     key
 }
 
-/// At most `limit` pairs under a prefix. The scan starts behind the key `past`, in its direction.
+/// At most `limit` pairs under a prefix, in the given order. With `past`, the scan starts just beyond that key.
 fn scan(
     store: &dyn Store,
     prefix: &[u8],
@@ -65,12 +65,14 @@ fn scan(
         (None, _) => store.scan(prefix, &after(prefix), order, limit),
         (Some(past), Order::Descending) => store.scan(prefix, &past, order, limit),
         (Some(mut past), Order::Ascending) => {
+            // A zero byte at the end gives the least key after `past`.
             past.push(0);
             store.scan(&past, &after(prefix), order, limit)
         }
     }
 }
 
+/// The number in the last eight bytes of a key.
 fn last_part<N: Number>(key: &[u8]) -> N {
     N::from_number(number_at(key, key.len() - size_of::<u64>()))
 }
@@ -155,7 +157,7 @@ impl<K: KeyPart, V: Serialize + DeserializeOwned> Table<K, V> {
         scan(store, &key_of(self.kind, prefix), past, order, limit)
     }
 
-    /// At most `limit` values in order of key, those after `after`.
+    /// At most `limit` values in order of key, starting after the key `after`.
     pub(crate) fn list(&self, store: &dyn Store, after: Option<K>, limit: usize) -> Vec<V> {
         values(&self.scan(store, &(), after, Order::Ascending, limit))
     }
@@ -168,19 +170,19 @@ impl<K: KeyPart, V: Serialize + DeserializeOwned> Table<K, V> {
         entries(&self.scan(store, &(), after, Order::Ascending, limit))
     }
 
-    /// At most `limit` values from the greatest key down, those before `before`.
+    /// At most `limit` values in descending order of key, starting below the key `before`.
     pub(crate) fn newest(&self, store: &dyn Store, before: Option<K>, limit: usize) -> Vec<V> {
         values(&self.scan(store, &(), before, Order::Descending, limit))
     }
 
-    /// All values, of a table that `apply` keeps small.
+    /// All values. Use it only for a table that `apply` keeps small.
     pub(crate) fn all(&self, store: &dyn Store) -> Vec<V> {
         self.list(store, None, usize::MAX)
     }
 }
 
 impl<A: KeyPart + Copy, B: KeyPart, V: Serialize + DeserializeOwned> Table<(A, B), V> {
-    /// At most `limit` values whose keys start with `first`, those after `after`.
+    /// At most `limit` values whose keys start with `first`, starting after the second part `after`.
     pub(crate) fn list_of(
         &self,
         store: &dyn Store,
@@ -238,12 +240,12 @@ impl<A: KeyPart + Copy, B: KeyPart, V: Serialize + DeserializeOwned> Table<(A, B
         pairs.iter().map(entry).collect()
     }
 
-    /// All values whose keys start with `first`, where `apply` keeps those few.
+    /// All values whose keys start with `first`. Use it only where `apply` limits their number.
     pub(crate) fn all_of(&self, store: &dyn Store, first: A) -> Vec<V> {
         self.list_of(store, first, None, usize::MAX)
     }
 
-    /// Removes all values whose keys start with `first`, where `apply` keeps those few.
+    /// Removes all values whose keys start with `first`. Use it only where `apply` limits their number.
     pub(crate) fn delete_all_of(&self, store: &mut dyn StoreMut, first: A) {
         for (key, _) in self.scan(store, &first, None, Order::Ascending, usize::MAX) {
             store.delete(&key);
@@ -269,14 +271,15 @@ impl<A: KeyPart + Copy, B: KeyPart + Copy, C: Number, V: Serialize + Deserialize
     }
 }
 
-/// A history: each value held up to the month in its key.
+/// A history by month. Each value was in effect up to and including the month in its key; the present value is stored elsewhere.
 impl<A: KeyPart + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
-    /// The value that held in a month, unless that is the present one.
+    /// The value that was in effect in a month: the first one stored under it or later. `None` if the present value applies.
     pub(crate) fn first_from(&self, store: &dyn Store, owner: A, month: Month) -> Option<V> {
         self.list_of(store, owner, month.previous(), 1).pop()
     }
 
-    /// Keeps a value for the months before `current`, unless it was set within `current`.
+    /// Stores the value that is being replaced, for the months before `current`. If last month has a value already, the replaced one was set
+    /// within `current`, and nothing is stored.
     pub(crate) fn keep_before(
         &self,
         store: &mut dyn StoreMut,
@@ -284,13 +287,15 @@ impl<A: KeyPart + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
         current: Month,
         value: &V,
     ) {
-        let last = current.previous();
-        if let Some(last) = last.filter(|last| self.first_from(store, owner, *last).is_none()) {
+        if let Some(last) = current.previous()
+            && self.first_from(store, owner, last).is_none()
+        {
             self.put(store, (owner, last), value);
         }
     }
 
-    /// As [`Self::keep_before`], for a history that may have a value under `current` already.
+    /// Like [`Self::keep_before`], for a history that may have a value under `current` already. Last month gets a record of its own, with the
+    /// value that was in effect then.
     pub(crate) fn keep_last_month(
         &self,
         store: &mut dyn StoreMut,
@@ -335,12 +340,12 @@ impl<K: KeyPart> Index<K> {
 }
 
 impl<A: KeyPart + Copy, B: Number> Index<(A, B)> {
-    /// The last part of all keys that start with `first`, where `apply` keeps those few.
+    /// The last part of all keys that start with `first`. Use it only where `apply` limits their number.
     pub(crate) fn all_of(&self, store: &dyn Store, first: A) -> Vec<B> {
         self.last_parts(store, &first, None, Order::Ascending, usize::MAX)
     }
 
-    /// At most `limit` of them from the greatest down, those before `before`.
+    /// Like [`Self::all_of`], for at most `limit` keys in descending order, starting below `before`.
     pub(crate) fn newest_of(
         &self,
         store: &dyn Store,

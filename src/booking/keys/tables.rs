@@ -159,27 +159,27 @@ pub(crate) const FORMER_MEMBER: Table<(TeamId, UserId), FormerMember> = Table::n
 pub(crate) const FUTURE_MEMBER: Index<(TeamId, UserId)> = Index::new(0xd9);
 /// The recent changes of a member's month that can be undone, oldest first.
 pub(crate) const RECENT_CHANGES: Table<(UserId, Month), Vec<SavedChange>> = Table::new(0xda);
-/// By that member's month and the change's log index, and then by the user whose day it is.
+/// The charges that such a change has saved: by the member's month and the change's log index, and then by the user whose day it is.
 pub(crate) const SAVED_DAY: Table<(ChangeKey, (UserId, DateAndPerson)), SavedDay> =
     Table::new(0xdb);
 /// A member's anonymous bookings, until the month has no other.
 pub(crate) const ANONYMOUS_BOOKING: Table<((Month, UserId), BookingId), CountedBooking> =
     Table::new(0xdc);
-/// Their sums from then on. [`UserId::NOBODY`] has those that became anonymous before format 9.
+/// The sums that replace those bookings. [`UserId::NOBODY`] has those that became anonymous before format 9.
 pub(crate) const ANONYMOUS_SUMS: Table<(Month, UserId), Sums> = Table::new(0xdd);
 
 // Statements.
 pub(crate) const SOLD_PASS: Table<(UserId, PassId), SoldPass> = Table::new(0xde);
 pub(crate) const PASS_OF_MONTH: Index<((Month, UserId), PassId)> = Index::new(0xdf);
 pub(crate) const PLAN_DATES: Table<(Month, UserId), PlanDates> = Table::new(0xe0);
-/// By the first date.
+/// The periods in which a desk was assigned to a user, by their first date.
 pub(crate) const ASSIGNED_DESK: Table<(UserId, (DeskId, LocalDate)), AssignmentPeriod> =
     Table::new(0xe1);
-/// Deleted teams too.
+/// Includes deleted teams.
 pub(crate) const TEAM_PERIOD: Table<TeamId, Option<SalesPeriod>> = Table::new(0xe2);
 /// It is deleted when the customer's name is erased.
 pub(crate) const CUSTOMER: Table<CustomerId, Customer> = Table::new(0xe3);
-/// By the hash of name and address.
+/// By the hash of the customer's name and address.
 pub(crate) const CUSTOMER_BY_NAME: Table<[u8; 32], CustomerId> = Table::new(0xe4);
 pub(crate) const CUSTOMER_OF_BOOKING: Table<BookingId, CustomerId> = Table::new(0xe5);
 /// Every booking that is or was in the month.
@@ -192,7 +192,7 @@ pub(crate) const SALES_PROGRESS: Single<Option<UserId>> = Single::new(0xe8);
 pub(crate) const CLOSED_MONTHS: Single<ClosedMonths> = Single::new(0xe9);
 /// A month without a record was closed with the next one that has one.
 pub(crate) const CLOSED_AT: Table<((), Month), Instant> = Table::new(0xea);
-/// Without its lines.
+/// A payer's closed month without its lines, which are in [`CLOSED_LINE`].
 pub(crate) const CLOSED_PAYER: Table<(Month, Payer), PayerMonth> = Table::new(0xeb);
 pub(crate) const CLOSED_LINE: Table<((Month, Payer), u64), Line> = Table::new(0xec);
 /// The corrections in closed months, by the month that they correct.
@@ -210,14 +210,14 @@ type ByEnd = (Instant, BookingId);
 type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
 
 // Bookings.
-/// Active, past and cancelled ones.
+/// All bookings: active, past and cancelled ones.
 pub(crate) const BOOKING: Table<BookingId, Booking> = Table::new(0x20);
 pub(crate) const BOOKING_OF_USER: Index<(UserId, BookingId)> = Index::new(0x21);
 /// A user's bookings that are not on their timetables, by start: cancelled and released ones, and those of their guests.
 pub(crate) const HISTORY: Table<(UserId, StartCursor), StartCursor> = Table::new(0xd4);
 /// The last booking from before format 9 that was indexed; `None` once all are.
 pub(crate) const HISTORY_PROGRESS: Single<Option<BookingId>> = Single::new(0xd5);
-/// By the end of the group's time.
+/// The groups that a user has booked, by the end of their time.
 pub(crate) const GROUP_OF_ORGANISER: Table<(UserId, (Instant, GroupId)), GroupId> =
     Table::new(0xd6);
 /// The last date on which a member's running booking was undone.
@@ -243,10 +243,10 @@ pub(crate) const RECIPIENTS: Table<UserId, Vec<([u8; 32], bool)>> = Table::new(0
 pub(crate) const OPTED_OUT: Index<[u8; 32]> = Index::new(0xf7);
 /// The bookings that await approval.
 pub(crate) const PENDING: Index<((), BookingId)> = Index::new(0xc0);
-/// Those of them that the public has asked for.
+/// The pending bookings that the public has asked for.
 pub(crate) const PUBLIC_PENDING: Index<(SpaceId, BookingId)> = Index::new(0xc1);
 pub(crate) const BOOKING_BY_REQUEST: Table<TokenHash, BookingId> = Table::new(0xc2);
-/// Every administrator and front desk, and some who were one. It is filled when approval is first switched on.
+/// Every administrator and front desk user, and some former ones. It is filled when approval is first switched on.
 pub(crate) const STAFF: Index<((), UserId)> = Index::new(0xc3);
 pub(crate) const IS_STAFF_INDEXED: Single<()> = Single::new(0xc4);
 /// How many of a user's requests staff were emailed about on the last UTC day with any. [`UserId::NOBODY`] is the public.
@@ -256,7 +256,7 @@ pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
 pub(crate) const BOOKING_OF_ATTENDEE: Index<(UserId, BookingId)> = Index::new(0xc7);
 /// The keys of the attendees with this address and no account, newest first.
 pub(crate) const OUTSIDER: Table<Email, Vec<(BookingId, u16)>> = Table::new(0xcd);
-/// They are apart from the entry, which stored replies and lists hold whole.
+/// The answers of a waitlist entry. They are stored apart from it, because stored replies and lists hold the whole entry.
 pub(crate) const WAIT_ANSWERS: Table<WaitId, Vec<Answer>> = Table::new(0xce);
 /// The erased accounts whose address is still being searched for.
 pub(crate) const ADDRESS_SEARCH: Table<UserId, AddressSearch> = Table::new(0xcf);
@@ -264,7 +264,7 @@ pub(crate) const VISITOR: Table<VisitorId, Visitor> = Table::new(0xc8);
 pub(crate) const VISITOR_OF_DAY: Index<((SpaceId, UtcDay), VisitorId)> = Index::new(0xc9);
 pub(crate) const VISITOR_OF_HOST: Index<(UserId, VisitorId)> = Index::new(0xca);
 pub(crate) const DEVICE: Table<DeviceId, Device> = Table::new(0xcb);
-/// By the hash of its token, and of its pairing code.
+/// A device by the hash of its token, and by that of its pairing code.
 pub(crate) const DEVICE_BY_SECRET: Table<TokenHash, DeviceId> = Table::new(0xcc);
 
 // The cluster.
@@ -282,6 +282,7 @@ pub(crate) const WEBHOOK_KEY: Single<Wrappable<KeySecret>> = Single::new(0x66);
 pub(crate) const DATA_KEY: Single<ActiveDataKey> = Single::new(0x86);
 pub(crate) const BRANDING: Single<Branding> = Single::new(0x90);
 
+/// Makes ids usable as parts of keys: eight bytes, big-endian.
 macro_rules! numbers {
     ($($id:ty),*) => {$(
         impl KeyPart for $id {
@@ -300,15 +301,17 @@ macro_rules! numbers {
 }
 
 numbers! {
-    ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId,
-    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId
+    ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId,
+    MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId, TeamInvitationId,
+    UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId
 }
 
+/// Implements [`KeyPart`] for each type, from an expression for its bytes.
 macro_rules! parts {
-    ($($part:ty: |$it:ident| $bytes:expr;)*) => {$(
+    ($($part:ty: |$value:ident| $bytes:expr;)*) => {$(
         impl KeyPart for $part {
             fn write(&self, key: &mut Key) {
-                let $it = self;
+                let $value = self;
                 key.extend_from_slice($bytes);
             }
         }
@@ -317,19 +320,19 @@ macro_rules! parts {
 
 // A text has no fixed length, so it can only be the last part.
 parts! {
-    Email: |it| it.as_str().as_bytes();
-    Slug: |it| it.as_str().as_bytes();
-    Name: |it| it.as_str().as_bytes();
-    Month: |it| &it.number().to_be_bytes();
-    LocalDate: |it| &it.days_since_epoch().to_be_bytes();
-    Instant: |it| &it.as_ms().to_be_bytes();
-    u16: |it| &it.to_be_bytes();
-    u64: |it| &it.to_be_bytes();
-    UtcDay: |it| &it.number().to_be_bytes();
-    TokenHash: |it| it.expose();
-    ImageId: |it| &it.0;
-    Purpose: |it| &[it.number()];
-    [u8; 32]: |it| it;
+    Email: |email| email.as_str().as_bytes();
+    Slug: |slug| slug.as_str().as_bytes();
+    Name: |name| name.as_str().as_bytes();
+    Month: |month| &month.number().to_be_bytes();
+    LocalDate: |date| &date.days_since_epoch().to_be_bytes();
+    Instant: |instant| &instant.as_ms().to_be_bytes();
+    u16: |number| &number.to_be_bytes();
+    u64: |number| &number.to_be_bytes();
+    UtcDay: |day| &day.number().to_be_bytes();
+    TokenHash: |hash| hash.expose();
+    ImageId: |id| &id.0;
+    Purpose: |purpose| &[purpose.number()];
+    [u8; 32]: |bytes| bytes;
 }
 
 impl KeyPart for Payer {
@@ -344,11 +347,12 @@ impl KeyPart for Payer {
     }
 }
 
+/// Implements [`Keyed`] for each record, from an expression for its key.
 macro_rules! keyed {
-    ($($record:ty: |$it:ident| -> $key:ty { $own:expr })*) => {$(
+    ($($record:ty: |$value:ident| -> $key:ty { $own:expr })*) => {$(
         impl Keyed<$key> for $record {
             fn key(&self) -> $key {
-                let $it = self;
+                let $value = self;
                 $own
             }
         }
@@ -356,27 +360,27 @@ macro_rules! keyed {
 }
 
 keyed! {
-    User: |it| -> UserId { it.id }
-    Session: |it| -> SessionId { it.id }
-    SigningKey: |it| -> KeyId { it.id }
-    ApiToken: |it| -> ApiTokenId { it.id }
-    Invite: |it| -> InviteId { it.id }
-    Provider: |it| -> ProviderId { it.id }
-    Space: |it| -> SpaceId { it.id }
-    Hall: |it| -> (SpaceId, HallId) { (it.space, it.id) }
-    Desk: |it| -> DeskId { it.id }
-    Block: |it| -> (SpaceId, BlockId) { (it.space, it.id) }
-    MembershipPlan: |it| -> MembershipPlanId { it.id }
-    Team: |it| -> TeamId { it.id }
-    TeamInvitation: |it| -> TeamInvitationId { it.id }
-    Pass: |it| -> (UserId, PassId) { (it.user, it.id) }
-    ImageRecord: |it| -> ImageId { it.info.id }
-    Booking: |it| -> BookingId { it.id }
-    Group: |it| -> GroupId { it.id }
-    Series: |it| -> SeriesId { it.id }
-    Wait: |it| -> WaitId { it.id }
-    Visitor: |it| -> VisitorId { it.id }
-    Device: |it| -> DeviceId { it.id }
-    FailedEmail: |it| -> EmailId { it.email }
-    Webhook: |it| -> WebhookId { it.id }
+    User: |user| -> UserId { user.id }
+    Session: |session| -> SessionId { session.id }
+    SigningKey: |key| -> KeyId { key.id }
+    ApiToken: |token| -> ApiTokenId { token.id }
+    Invite: |invite| -> InviteId { invite.id }
+    Provider: |provider| -> ProviderId { provider.id }
+    Space: |space| -> SpaceId { space.id }
+    Hall: |hall| -> (SpaceId, HallId) { (hall.space, hall.id) }
+    Desk: |desk| -> DeskId { desk.id }
+    Block: |block| -> (SpaceId, BlockId) { (block.space, block.id) }
+    MembershipPlan: |plan| -> MembershipPlanId { plan.id }
+    Team: |team| -> TeamId { team.id }
+    TeamInvitation: |invitation| -> TeamInvitationId { invitation.id }
+    Pass: |pass| -> (UserId, PassId) { (pass.user, pass.id) }
+    ImageRecord: |image| -> ImageId { image.info.id }
+    Booking: |booking| -> BookingId { booking.id }
+    Group: |group| -> GroupId { group.id }
+    Series: |series| -> SeriesId { series.id }
+    Wait: |wait| -> WaitId { wait.id }
+    Visitor: |visitor| -> VisitorId { visitor.id }
+    Device: |device| -> DeviceId { device.id }
+    FailedEmail: |failed| -> EmailId { failed.email }
+    Webhook: |webhook| -> WebhookId { webhook.id }
 }

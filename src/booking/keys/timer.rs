@@ -33,7 +33,7 @@ pub(crate) enum TimerKind {
     ImageExpires = 24,
     /// Removes expired replies after an erasure. The id is 0.
     SweepReplies = 32,
-    /// Searches on for an erased account's address. The id is the user's.
+    /// Continues the search for an erased account's address. The id is the user's.
     EraseAddress = 33,
     /// Gives a user their next plan. The id is the user's.
     NextPlan = 40,
@@ -45,7 +45,7 @@ pub(crate) enum TimerKind {
     SavedChargesExpire = 43,
     /// Erases an erased account's names for invoices if their time has come. The id is the user's.
     InvoiceNamesExpire = 44,
-    /// Likewise for an outside customer, whose id it has.
+    /// Erases an outside customer's name if its time has come. The id is the customer's.
     CustomerExpires = 45,
     /// Erases the reason of a waiver whose payer was erased before it. The id is the booking's.
     WaiverReasonExpires = 46,
@@ -55,7 +55,7 @@ pub(crate) enum TimerKind {
     IndexStaff = 49,
     /// Erases a booking's attendees if their time has come. The id is the booking's.
     AttendeesExpire = 50,
-    /// Likewise for a visitor, whose id it has.
+    /// Erases a visitor's data if its time has come. The id is the visitor's.
     VisitorExpires = 51,
     /// Deletes the addresses that count towards a daily limit. The id is the host's.
     RecipientsExpire = 52,
@@ -63,7 +63,7 @@ pub(crate) enum TimerKind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Timer {
-    /// When; not before.
+    /// The earliest time at which it fires.
     pub(crate) due: Instant,
     pub(crate) kind: TimerKind,
     /// The id of the timer's subject, whose type depends on the kind.
@@ -102,6 +102,7 @@ pub(crate) fn all(store: &dyn Store) -> Vec<Timer> {
     pairs.iter().map(|(key, _)| read(key)).collect()
 }
 
+/// Decodes a timer from its key.
 fn read(key: &[u8]) -> Timer {
     Timer {
         due: Instant::from_ms(super::number_at(key, 1)),

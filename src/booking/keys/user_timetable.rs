@@ -22,19 +22,19 @@ const fn first_byte(kind: DeskKind) -> u8 {
     }
 }
 
-/// A user is expected in a space.
+/// An interval in which a user is expected in a space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stay {
     pub interval: Interval,
     pub booking: BookingId,
     pub space: SpaceId,
-    /// In which zone: quotas may be the zone's own.
+    /// The desk's zone, which may have quotas of its own.
     pub zone: Option<ZoneId>,
     /// Whether it is approved time that a [waiting change](crate::meetings::approval) does not cover. Only the rules read those.
     pub is_reserved: bool,
 }
 
-/// The bit of the space's number that holds [`Stay::is_reserved`]. It is the highest of the ordinal, and no entry makes that many things.
+/// The bit of the space's number that holds [`Stay::is_reserved`]. It is the highest bit of the id's ordinal, and no log entry assigns that many ids.
 const RESERVED: u64 = 1 << 15;
 
 /// Represents no zone. No id has this number, because the first entry of a log is not a command.
@@ -73,7 +73,7 @@ pub(crate) fn get(store: &dyn Store, user: UserId, kind: DeskKind, day: UtcDay) 
     super::get_timetable(store, &key(user, kind, day))
 }
 
-/// The stays of all kinds, on at most `max_days` timetables of each from a day on, in order of start.
+/// A user's stays of all kinds from a day on, in order of start, without the reserved ones. It reads at most `max_days` timetables of each kind.
 pub(crate) fn from_day(
     store: &dyn Store,
     user: UserId,
@@ -87,7 +87,7 @@ pub(crate) fn from_day(
     stays
 }
 
-/// The stays of one kind on at most `max_days` timetables from a day on, in order, each once, with the reserved ones.
+/// A user's stays of one kind from a day on, in order, each once, with the reserved ones. It reads at most `max_days` timetables.
 pub(crate) fn of_kind_from_day(
     store: &dyn Store,
     user: UserId,
@@ -98,6 +98,7 @@ pub(crate) fn of_kind_from_day(
     let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
     let pairs =
         store.scan(&key(user, kind, first), &super::after(&prefix), Order::Ascending, max_days);
+
     let mut stays: Vec<Stay> = Vec::new();
     for (key, value) in pairs {
         for stay in super::read_timetable(&key, value).lines() {
@@ -110,7 +111,7 @@ pub(crate) fn of_kind_from_day(
     stays
 }
 
-/// The stays of one kind that start on `first` or beyond it in the direction of `order`. Timetables are read as stays are taken.
+/// A user's stays of one kind that start on `first` or beyond it in the direction of `order`, without the reserved ones. The timetables are read lazily.
 pub(crate) fn by_start(
     store: &dyn Store,
     user: UserId,
@@ -119,6 +120,7 @@ pub(crate) fn by_start(
     order: Order,
 ) -> impl Iterator<Item = Stay> {
     const PAGE_TIMETABLES: usize = 32;
+
     let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
     let mut low = prefix.to_vec();
     let mut high = super::after(&prefix);
@@ -126,6 +128,8 @@ pub(crate) fn by_start(
         Order::Ascending => low = key(user, kind, first).to_vec(),
         Order::Descending => high = super::after(&key(user, kind, first)),
     }
+
+    // Each page narrows the range to the keys beyond its last one.
     let pages = std::iter::from_fn(move || {
         let pairs = store.scan(&low, &high, order, PAGE_TIMETABLES);
         let (last, _) = pairs.last()?;
@@ -135,13 +139,14 @@ pub(crate) fn by_start(
         }
         Some(pairs)
     });
-    pages.flatten().flat_map(move |(own, value)| {
+
+    pages.flatten().flat_map(move |(own_key, value)| {
         // A stay across midnight counts on its first timetable.
         let starts_here =
-            |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own[..];
-        let timetable = super::read_timetable(&own, value);
+            |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own_key[..];
+        let timetable = super::read_timetable(&own_key, value);
         let mut stays = Vec::from_iter(
-            timetable.lines().filter(|it: &Stay| !it.is_reserved && starts_here(it)),
+            timetable.lines().filter(|stay: &Stay| !stay.is_reserved && starts_here(stay)),
         );
         if order == Order::Descending {
             stays.reverse();
@@ -150,10 +155,10 @@ pub(crate) fn by_start(
     })
 }
 
-/// Enters a booking on every day it touches.
+/// Adds a booking to the timetable of every day that it touches.
 ///
 /// # Panics
-/// Another booking of that user and kind overlaps: rule 7 is broken.
+/// If another booking of that user and kind overlaps, which rule 7 forbids.
 pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, stay: Stay) {
     for day in stay.interval.days() {
         super::change_timetable(store, &key(user, kind, day), |timetable| {
@@ -167,10 +172,10 @@ pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, sta
     }
 }
 
-/// Takes a booking off every day it touches.
+/// Removes a booking from the timetable of every day that it touches.
 ///
 /// # Panics
-/// It isn't there: timetables and bookings have come apart.
+/// If one of the timetables lacks it, which means that timetables and bookings disagree.
 pub(crate) fn remove(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, stay: Stay) {
     for day in stay.interval.days() {
         super::change_timetable(store, &key(user, kind, day), |timetable| {

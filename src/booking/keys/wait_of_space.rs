@@ -19,9 +19,9 @@ const TABLE: Table<(SpaceId, WaitId), ListedWait> = Table::new(0x2d);
 pub(crate) struct ListedWait {
     pub(crate) interval: Interval,
     pub(crate) wanted: WantedDesks,
-    /// By which schedule it was placed.
+    /// The schedule revision by which its interval was resolved to slots.
     pub(crate) revision: u32,
-    /// Whether something is held for it already.
+    /// Whether a desk is held for it already.
     pub(crate) held: bool,
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, id: WaitId) {
     TABLE.delete(store, (space, id));
 }
 
-/// The entries after one, in order.
+/// At most `limit` entries in order, starting after the entry `after`.
 pub(crate) fn after(
     store: &dyn Store,
     space: SpaceId,
@@ -49,7 +49,7 @@ pub(crate) fn after(
     TABLE.entries_of(store, space, after, limit)
 }
 
-/// The entries before one, in order.
+/// All entries that come before the entry `id`, in order.
 pub(crate) fn before(store: &dyn Store, space: SpaceId, id: WaitId) -> Vec<(WaitId, ListedWait)> {
     let mut all = after(store, space, None, usize::MAX);
     all.retain(|(other, _)| *other < id);

@@ -22,12 +22,13 @@ pub(crate) fn get(store: &dyn Store, space: SpaceId, zone: ZoneId) -> Option<Zon
     TABLE.get(store, (space, zone))
 }
 
-/// The rules that a desk has in place of its space's: its zone's, and over those a room's own.
+/// The rules that override the space's at a desk: those of its zone, which a room's own rules override in turn.
 pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
     let of_zone = desk.zone.and_then(|zone| get(store, desk.space, zone));
     let Some(room) = desk.room() else {
         return of_zone;
     };
+
     let mut rules = of_zone.unwrap_or_default();
     rules.approval = Added(room.approval.map(Some).or(rules.approval.get()));
     rules.public_requests = Added(room.public_requests.map(Some).or(rules.public_requests.get()));
