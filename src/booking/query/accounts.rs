@@ -16,6 +16,7 @@ use crate::{
     store::Store,
     text::Email,
 };
+
 #[must_use]
 pub fn user(store: &dyn Store, id: UserId) -> Option<User> {
     keys::USER.get(store, id)
@@ -38,14 +39,13 @@ pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
     keys::CREDENTIAL.get(store, user)
 }
 
-/// Invitations, oldest first, those included that were used or have expired not long ago; `after` is the last one of the page
-/// before.
+/// Invitations, oldest first, including those that were recently used or expired; `after` is the last one of the page before.
 #[must_use]
 pub fn invites(store: &dyn Store, after: Option<InviteId>, limit: usize) -> Page<Invite, InviteId> {
     page(limit, |limit| keys::INVITE.list(store, after, limit), |invite| invite.id)
 }
 
-/// The invitations that a user made, was sent by their address, or used.
+/// The invitations that a user has made or used, or that were sent to their address.
 #[must_use]
 pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
     let is_about = |invite: &Invite| {
@@ -53,6 +53,7 @@ pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
             || invite.used.is_some_and(|used| used.by == user.id)
             || (invite.email.is_some() && invite.email == user.email)
     };
+
     let mut all = keys::INVITE.list(store, None, MAX_INVITES);
     all.retain(is_about);
     all
@@ -71,13 +72,13 @@ pub fn api_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<ApiToken> {
     tokens.into_iter().filter_map(|id| api_token(store, id)).collect()
 }
 
-/// A user's second factor, also one that was not confirmed yet.
+/// A user's second factor, even if it is not confirmed yet.
 #[must_use]
 pub fn second_factor(store: &dyn Store, user: UserId) -> Option<SecondFactor> {
     keys::SECOND_FACTOR.get(store, user)
 }
 
-/// The tokens that went out to a user by mail and were not used.
+/// The unused tokens that were emailed to a user.
 #[must_use]
 pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeToken> {
     let hashes = Purpose::ALL
@@ -120,19 +121,20 @@ pub fn copied_invitations(
     user: UserId,
     maker: Actor,
 ) -> Vec<(TokenHash, OneTimeToken)> {
-    let is_makers = |token: &OneTimeToken| match token.copied_by.get() {
+    let is_by_maker = |token: &OneTimeToken| match token.copied_by.get() {
         Some(Copier::Admin { user, .. }) => maker == Actor::Member(user),
         Some(Copier::Operator) => maker == Actor::Operator,
         None => false,
     };
+
     let hashes = keys::COPIED_INVITATION.get(store, user).unwrap_or_default().into_iter();
     hashes
         .filter_map(|hash| Some((hash, one_time_token(store, hash)?)))
-        .filter(|(_, token)| is_makers(token) && is_backed_by_its_maker(store, token))
+        .filter(|(_, token)| is_by_maker(token) && is_backed_by_its_maker(store, token))
         .collect()
 }
 
-/// A copied link works only while its maker could copy it: the maker has been an administrator ever since, and the member is none.
+/// Whether a token still has its maker's backing. A copied link works only while its maker could copy it: the maker has been an administrator ever since, and the member is not one.
 fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
     let has_right = match token.copied_by.get() {
         None => return true,

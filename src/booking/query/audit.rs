@@ -49,7 +49,7 @@ fn account_of(store: &dyn Store, kind: &EventKind) -> Option<UserId> {
 /// A place in the ledger: log index and ordinal.
 pub type LedgerPosition = (u64, u16);
 
-/// Records, the newest first; `before` is the last one looked at for the page before.
+/// The records that match a filter, newest first; `before` is the last one examined for the page before.
 #[must_use]
 pub fn audit(
     store: &dyn Store,
@@ -58,21 +58,22 @@ pub fn audit(
     limit: usize,
 ) -> Page<LedgerRecord, LedgerPosition> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
-    let after_all = filter.to.map_or((u64::MAX, u16::MAX), |to| (to.saturating_add(1), 0));
-    let mut cursor = before.map_or(after_all, |before| before.min(after_all));
+    let end = filter.to.map_or((u64::MAX, u16::MAX), |to| (to.saturating_add(1), 0));
+    let mut cursor = before.map_or(end, |before| before.min(end));
+
     let mut items: Vec<LedgerRecord> = Vec::new();
     for _ in 0..MAX_EXAMINED / CHUNK {
         let chunk = keys::ledger::before(store, cursor, CHUNK);
         let is_last = chunk.len() < CHUNK;
         for record in chunk {
-            let place = (record.event.index, record.event.ordinal);
-            if filter.from.is_some_and(|from| place.0 < from) {
+            if filter.from.is_some_and(|from| record.event.index < from) {
                 return Page { items, next: None };
             }
             if items.len() == limit {
                 return Page { items, next: Some(cursor) };
             }
-            cursor = place;
+
+            cursor = (record.event.index, record.event.ordinal);
             if filter.takes(store, &record) {
                 items.push(record);
             }
@@ -81,6 +82,8 @@ pub fn audit(
             return Page { items, next: None };
         }
     }
+
+    // The page has examined as many records as it may, so it ends here even if it is empty.
     Page { items, next: Some(cursor) }
 }
 
@@ -93,11 +96,14 @@ pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bo
         0 => (0, 0),
         _ => (walked.place.0, walked.place.1.saturating_add(1)),
     };
+
+    // One record beyond the limit shows whether the ledger goes on.
     let records = keys::ledger::unverified(store, next, limit + 1);
-    for (place, record) in records.iter().take(limit) {
-        let record = record.as_ref().ok_or(Break::Misplaced(place.0, place.1))?;
+    for ((index, ordinal), record) in records.iter().take(limit) {
+        let record = record.as_ref().ok_or(Break::Misplaced(*index, *ordinal))?;
         walked.step(record)?;
     }
+
     let at_end = records.len() <= limit;
     if at_end {
         walked.ends_at(&keys::HEAD.get_or_default(store))?;

@@ -19,19 +19,21 @@ use std::collections::BTreeSet;
 /// Returns a user's stays within a span of time, in order of start. Stays of different kinds may overlap.
 #[must_use]
 pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
-    let mut row: Vec<Stay> = Vec::new();
+    let mut stays: Vec<Stay> = Vec::new();
     for kind in DeskKind::ALL {
         for day in span.days() {
             let timetable = keys::user_timetable::get(store, user, kind, day);
             for stay in timetable.overlapping(span) {
-                if !stay.is_reserved && row.last() != Some(&stay) {
-                    row.push(stay);
+                // A stay across midnight is on the timetables of both days.
+                if !stay.is_reserved && stays.last() != Some(&stay) {
+                    stays.push(stay);
                 }
             }
         }
     }
-    row.sort_by_key(|stay| stay.interval.starts());
-    row
+
+    stays.sort_by_key(|stay| stay.interval.starts());
+    stays
 }
 
 #[must_use]
@@ -43,7 +45,7 @@ pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
 #[must_use]
 pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
     let group = keys::GROUP.get(store, id)?;
-    Some((group, parts(store, group.bookings())))
+    Some((group, read_bookings(store, group.bookings())))
 }
 
 /// The time for which a group was booked. Its seats may have moved since.
@@ -63,7 +65,8 @@ pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec
     keys::GROUP_OF_ORGANISER.list_of(store, user, Some(past), MAX_PAGE_ITEMS)
 }
 
-/// The booking that has a line of a desk's timetable. For approved time that is reserved, it has that line's place.
+/// The booking behind a row of a desk's timetable. If the row is approved time that a waiting change keeps reserved, the booking is returned
+/// with its approved place and the row's interval.
 #[must_use]
 pub fn booking_on_timetable(
     store: &dyn Store,
@@ -79,16 +82,16 @@ pub fn booking_on_timetable(
     }
 }
 
-/// A series with its bookings, in order of time as it was made. One with added dates is in order of start.
+/// A series with its bookings, in order of time.
 #[must_use]
 pub fn series(store: &dyn Store, id: SeriesId) -> Option<(Series, Vec<Booking>)> {
     let series = keys::SERIES.get(store, id)?;
-    let mut bookings = parts(store, series.bookings());
+    let mut bookings = read_bookings(store, series.bookings());
     series.sort(&mut bookings);
     Some((series, bookings))
 }
 
-fn parts(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking> {
+fn read_bookings(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking> {
     let read = |id| booking(store, id).expect("a group and a series have bookings that exist");
     ids.map(read).collect()
 }
@@ -108,31 +111,33 @@ pub fn bookings_of_user(
     if status == Some(BookingStatus::Active) {
         return active_bookings(store, user, before, limit, now);
     }
+
     let mut items = Vec::new();
     let mut cursor = before;
     for _ in 0..MAX_EXAMINED.div_ceil(limit) {
         let ids = keys::BOOKING_OF_USER.newest_of(store, user, cursor, limit);
-        let last = ids.len() < limit;
+        let is_last = ids.len() < limit;
         for id in ids {
             let booking = booking(store, id).expect("the index of a user's bookings names them");
             cursor = Some(id);
             if status.is_none_or(|wanted| booking.status(now) == wanted) {
                 items.push(booking);
                 if items.len() == limit {
-                    return finish(items, |id| {
+                    return into_page(items, |id| {
                         !keys::BOOKING_OF_USER.newest_of(store, user, Some(id), 1).is_empty()
                     });
                 }
             }
         }
-        if last {
+        if is_last {
             return Page { items, next: None };
         }
     }
+
     Page { items, next: cursor }
 }
 
-/// Active bookings are few among many: the user's timetables from today on and the list of their guests name exactly those.
+/// A page of a user's active bookings. They are few among many, so they are found on the user's timetables from today on and in the list of their guests.
 fn active_bookings(
     store: &dyn Store,
     user: UserId,
@@ -140,23 +145,25 @@ fn active_bookings(
     limit: usize,
     now: Instant,
 ) -> Page<Booking, BookingId> {
-    let timetables = usize::from(MAX_DAYS_AHEAD) + 31;
+    let max_timetables = usize::from(MAX_DAYS_AHEAD) + 31;
     let guests = keys::guest_of_host::ending_after(store, user, now, MAX_OPEN_GUESTS.into());
     let ids: BTreeSet<BookingId> =
-        keys::user_timetable::from_day(store, user, now.day(), timetables)
+        keys::user_timetable::from_day(store, user, now.day(), max_timetables)
             .into_iter()
             .filter(|stay| stay.interval.ends() > now)
             .map(|stay| stay.booking)
             .chain(guests.iter().map(|stay| stay.booking))
             .filter(|id| before.is_none_or(|before| *id < before))
             .collect();
+
     let oldest = ids.first().copied();
     let read = |id: &BookingId| booking(store, *id).expect("a timetable names bookings that exist");
     let items = ids.iter().rev().take(limit).map(read).collect();
-    finish(items, |id| oldest.is_some_and(|oldest| oldest < id))
+    into_page(items, |id| oldest.is_some_and(|oldest| oldest < id))
 }
 
-fn finish(
+/// Makes a page of bookings. It has a cursor if `more_after` says that more follow its last booking.
+fn into_page(
     items: Vec<Booking>,
     more_after: impl FnOnce(BookingId) -> bool,
 ) -> Page<Booking, BookingId> {

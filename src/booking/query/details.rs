@@ -19,24 +19,19 @@ use crate::{
     text::{Description, Label, Notice, TimeZoneName, Title},
 };
 
+/// Who reads a booking. Together with the booking, it decides which texts are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DetailsReader {
     /// An account or the operator, with the rights that it has in this state.
     Account(Actor),
-    /// The same, reading the reply to its own command at this log index. The reply may be an old one.
-    Proposer {
-        actor: Actor,
-        index: u64,
-    },
+    /// An account or the operator, reading the reply to its own command at this log index. The reply may be an old one.
+    Proposer { actor: Actor, index: u64 },
     /// The booking's guest, or the person who has requested it.
     Guest,
-    Display {
-        shows_titles: bool,
-    },
+    /// A room's display.
+    Display { shows_titles: bool },
     /// An attendee, in an email or by its link. `is_verified` says that the address is proven to be a member's.
-    Invitee {
-        is_verified: bool,
-    },
+    Invitee { is_verified: bool },
     /// Anybody else without an account.
     Outsider,
 }
@@ -50,7 +45,7 @@ impl From<Actor> for DetailsReader {
 /// A reader's relation to one booking.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Audience {
-    /// Its user, staff of its space, or whoever has just made it.
+    /// Its user, staff of its space, or the actor who has just made it.
     Holder,
     /// An invited member, or a display that shows titles.
     Attendee,
@@ -87,7 +82,7 @@ pub struct BookingDetails {
     pub attendees: Vec<Attendee>,
 }
 
-/// A booking as `reader` may see it now. The booking may be newer than the state: `None` if the state lacks its desk.
+/// A booking as `reader` may see it now. The booking may be newer than the state, so the result is `None` if the state lacks its desk or space.
 #[must_use]
 pub fn booking_details(
     store: &dyn Store,
@@ -95,8 +90,10 @@ pub fn booking_details(
     reader: DetailsReader,
 ) -> Option<BookingDetails> {
     use Audience::{Attendee, Colleague, Guest, Holder};
+
     let desk = super::desk(store, booking.desk)?;
     let space = keys::space::get_shared(store, booking.space)?;
+
     // No `..`: a new field does not compile until it has an audience here.
     let BookingInfo {
         title,
@@ -111,42 +108,55 @@ pub fn booking_details(
         language,
         has_more: _,
     } = keys::booking_info::get(store, &booking);
+
     let has_account = matches!(reader, DetailsReader::Account(_) | DetailsReader::Proposer { .. });
     let mut attendees = if has_account { super::attendees(store, &booking) } else { Vec::new() };
-    let bulk_notice =
-        (booking.cancelled_at).and_then(|_| keys::notice::get(store, booking.index, booking.id));
+    let bulk_notice = if booking.cancelled_at.is_some() {
+        keys::notice::get(store, booking.index, booking.id)
+    } else {
+        None
+    };
+    let approved_desk =
+        booking.approved_as.as_ref().and_then(|approved| super::desk(store, approved.desk));
+
+    // Finding the audience may cost reads, which a booking without any text does not need.
     let has_text = booking.info.is_some() || bulk_notice.is_some();
     let audience = has_text.then(|| reader.audience(store, &booking, &attendees));
     let is = |wanted| audience == Some(wanted);
+
     // Staff write the reason for declining, and every reason of a guest without a host.
     let is_requester = is(Guest) && booking.has_no_host();
     let sees_reason = is(Holder)
         || is_requester
-        || is(Guest) && booking.approval.get() == Some(Approval::Declined);
-    let is_display = matches!(reader, DetailsReader::Display { .. });
-    let approved_desk = booking.approved_as.as_ref().and_then(|it| super::desk(store, it.desk));
-    let sees_answers = is(Holder) || is(Guest) && request_token.is_some();
-    attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
-    let is_staff = || match reader {
-        DetailsReader::Account(actor) | DetailsReader::Proposer { actor, .. } => {
-            authority(store, actor).is_ok_and(|it| it.manages(booking.space))
-        }
-        _ => false,
+        || (is(Guest) && booking.approval.get() == Some(Approval::Declined));
+    let sees_bulk_notice = is(Holder) || is(Colleague) || is_requester;
+    let notice = match reason {
+        Some(reason) if sees_reason => Some(reason),
+        _ if sees_bulk_notice => bulk_notice,
+        _ => None,
     };
-    for picked in attendees.iter_mut().filter(|it| it.person.is_picked.is_some() && !is_staff()) {
-        picked.person.email = None;
+
+    // Only a holder sees the attendees, and only staff see the address of a member who was picked by name.
+    attendees.retain(|attendee| is(Holder) && attendee.state != Attendance::Removed);
+    for attendee in &mut attendees {
+        if attendee.person.is_picked.is_some() && !reader.is_staff_of(store, &booking) {
+            attendee.person.email = None;
+        }
     }
+
+    let is_display = matches!(reader, DetailsReader::Display { .. });
+    let sees_description = is(Holder) || (is(Attendee) && !is_display);
+    let sees_answers = is(Holder) || (is(Guest) && request_token.is_some());
     Some(BookingDetails {
-        title: title.filter(|_| is(Holder) || is(Attendee)),
-        guest: guest.filter(|_| is(Holder) || is(Guest)),
-        notice: (reason.filter(|_| sees_reason))
-            .or(bulk_notice.filter(|_| is(Holder) || is(Colleague) || is_requester)),
-        waiver_reason: waiver_reason.filter(|_| is(Holder)),
-        description: description.filter(|_| is(Holder) || is(Attendee) && !is_display),
-        approved_answers: approved_answers.filter(|_| is(Holder)),
+        title: if is(Holder) || is(Attendee) { title } else { None },
+        guest: if is(Holder) || is(Guest) { guest } else { None },
+        notice,
+        waiver_reason: if is(Holder) { waiver_reason } else { None },
+        description: if sees_description { description } else { None },
+        approved_answers: if is(Holder) { approved_answers } else { None },
         language: language.get(),
-        approved_label: approved_desk.map(|it| it.label),
-        answers: answers.into_inner().filter(|_| sees_answers).unwrap_or_default(),
+        approved_label: approved_desk.map(|approved| approved.label),
+        answers: if sees_answers { answers.into_inner().unwrap_or_default() } else { Vec::new() },
         attendees,
         booking,
         desk_label: desk.label,
@@ -157,12 +167,19 @@ pub fn booking_details(
 impl DetailsReader {
     fn audience(self, store: &dyn Store, booking: &Booking, attendees: &[Attendee]) -> Audience {
         match self {
-            Self::Account(actor) => of_account(store, actor, booking, attendees),
+            Self::Account(actor) => audience_of_account(store, actor, booking, attendees),
             Self::Proposer { actor, index } => match super::booking(store, booking.id) {
-                Some(now) if now.version == 1 && index_of(now.id.number()) == index => {
+                // This very command made the booking, and nothing has changed it since.
+                Some(current) if current.version == 1 && index_of(current.id.number()) == index => {
                     Audience::Holder
                 }
-                now => of_account(store, actor, now.as_ref().unwrap_or(booking), attendees),
+                // The reply may be old, so the rights follow the booking as it is now.
+                current => audience_of_account(
+                    store,
+                    actor,
+                    current.as_ref().unwrap_or(booking),
+                    attendees,
+                ),
             },
             Self::Guest => Audience::Guest,
             Self::Display { shows_titles } if shows_titles && !booking.is_pending() => {
@@ -176,24 +193,39 @@ impl DetailsReader {
             Self::Display { .. } | Self::Invitee { .. } | Self::Outsider => Audience::Outsider,
         }
     }
+
+    /// Whether the reader manages the booking's space.
+    fn is_staff_of(self, store: &dyn Store, booking: &Booking) -> bool {
+        match self {
+            Self::Account(actor) | Self::Proposer { actor, .. } => manages(store, actor, booking),
+            _ => false,
+        }
+    }
 }
 
-fn of_account(
+fn manages(store: &dyn Store, actor: Actor, booking: &Booking) -> bool {
+    authority(store, actor).is_ok_and(|authority| authority.manages(booking.space))
+}
+
+fn audience_of_account(
     store: &dyn Store,
     actor: Actor,
     booking: &Booking,
     attendees: &[Attendee],
 ) -> Audience {
     // A suspended member is still emailed about their own bookings.
-    if actor == Actor::Member(booking.user)
-        || authority(store, actor).is_ok_and(|it| it.manages(booking.space))
-    {
+    if actor == Actor::Member(booking.user) || manages(store, actor, booking) {
         return Audience::Holder;
     }
-    let invited = attendees.iter().filter(|it| it.is_invited());
-    let own = invited.filter_map(|it| it.user).find(|it| actor == Actor::Member(*it));
-    // The invitation was meant for the owner of the address.
-    match own.and_then(|it| super::user(store, it)) {
+
+    let invited = attendees
+        .iter()
+        .filter(|attendee| attendee.is_invited())
+        .filter_map(|attendee| attendee.user)
+        .find(|user| actor == Actor::Member(*user));
+
+    // The invitation was meant for the owner of the address, so an unproven account does not count.
+    match invited.and_then(|id| super::user(store, id)) {
         Some(user) if !is_stranger(store, &user) => Audience::Attendee,
         _ => Audience::Colleague,
     }

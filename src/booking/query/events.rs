@@ -12,9 +12,9 @@ use crate::{
 /// The events of a space after a log index, as far as one scan of the ledger reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpaceEvents {
-    /// The space's events in order, never only a part of one index's.
+    /// The space's events in order. The events of one log entry are never split between two results.
     pub events: Vec<Event>,
-    /// The log index up to which the ledger was looked at: the next look begins after it.
+    /// The log index up to which the ledger was examined. The next scan begins after it.
     pub upto: u64,
     /// Whether the ledger has more records after `upto`.
     pub more: bool,
@@ -33,22 +33,25 @@ pub fn changes_of(
     let mut from = (after_index.saturating_add(1), 0);
     let mut events = Vec::new();
     let mut upto = after_index;
-    let mut looked = 0;
+    let mut examined = 0;
+
     loop {
         let records = keys::ledger::from(store, from, limit);
-        let last = records.len() < limit;
+        let is_last = records.len() < limit;
         for LedgerRecord { event, .. } in records {
-            if looked >= limit && event.index != upto {
+            // Stop only between two entries, because the next scan begins after a whole index.
+            if examined >= limit && event.index != upto {
                 return SpaceEvents { events, upto, more: true };
             }
-            looked += 1;
+
+            examined += 1;
             upto = event.index;
             from = (event.index, event.ordinal.saturating_add(1));
             if event.space == Some(space) && !event.kind.is_personal() {
                 events.push(event);
             }
         }
-        if last {
+        if is_last {
             return SpaceEvents { events, upto, more: false };
         }
     }
@@ -71,15 +74,17 @@ pub fn head(store: &dyn Store) -> LedgerHead {
     keys::HEAD.get_or_default(store)
 }
 
-/// The events of one log entry, in order. They are read as far as they are taken.
+/// The events of one log entry, in order. They are read lazily.
 pub fn events_of_entry(store: &dyn Store, index: u64) -> impl Iterator<Item = Event> {
     /// Most entries have one record or two.
     const PAGE_RECORDS: usize = 8;
+
     let page = move |ordinal| keys::ledger::from(store, (index, ordinal), PAGE_RECORDS);
     let pages = std::iter::successors(Some(page(0)), move |records| {
         let last = &records.last()?.event;
         (last.index == index).then(|| page(last.ordinal + 1))
     });
+
     let events = pages.flatten().map(|record| record.event);
     events.take_while(move |event| event.index == index)
 }
@@ -102,6 +107,7 @@ pub fn is_used_after(store: &dyn Store, index: u64) -> bool {
     }
 }
 
+/// Whether a person has caused an event, and not a timer or background work.
 fn is_by_person(store: &dyn Store, event: &Event) -> bool {
     match (&event.kind, event.actor) {
         // The system books for displays and for the public, but also for the waitlist.
@@ -125,7 +131,7 @@ pub fn event_of_email(store: &dyn Store, email: EmailId) -> Option<Event> {
     event_at(store, email.origin())
 }
 
-/// The event that a message tells of.
+/// The event that caused a webhook message.
 #[must_use]
 pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> {
     event_at(store, message.origin())
@@ -135,9 +141,12 @@ pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> 
 #[must_use]
 pub fn event_of_wait(store: &dyn Store, wait: WaitId) -> Option<Event> {
     let mut events = events_of_entry(store, index_of(wait.number()));
-    events.find(|event| matches!(event.kind, EventKind::WaitJoined { wait: it, .. } if it == wait))
+    events.find(
+        |event| matches!(event.kind, EventKind::WaitJoined { wait: joined, .. } if joined == wait),
+    )
 }
 
+/// The event at exactly this log index and ordinal.
 fn event_at(store: &dyn Store, at: (u64, u16)) -> Option<Event> {
     let records = keys::ledger::from(store, at, 1);
     let event = records.into_iter().next()?.event;

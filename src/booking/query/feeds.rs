@@ -42,15 +42,16 @@ pub fn room_feeds(store: &dyn Store, user: UserId) -> Vec<RoomFeed> {
 pub fn may_follow_room(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
     let account = super::user(store, user);
     let space = super::space(store, desk.space);
-    account.zip(space).is_some_and(|(account, space)| {
-        let is_hidden =
-            space.is_private() && crate::accounts::unproven::is_stranger(store, &account);
-        account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
-    })
+    let Some((account, space)) = account.zip(space) else {
+        return false;
+    };
+
+    let is_hidden = space.is_private() && crate::accounts::unproven::is_stranger(store, &account);
+    account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
 }
 
-/// Returns a user's bookings that overlap a window: those that hold a desk, and any of the newest cancelled bookings that would
-/// have. Both lists are in order of start, with at most `limit` items each.
+/// Returns a user's bookings that overlap a window, in order of start: those that hold a desk, and those of the newest cancelled bookings that would
+/// have. `limit` applies separately to the user's own bookings, those of their guests, and the cancelled ones.
 #[must_use]
 pub fn bookings_within(
     store: &dyn Store,
@@ -58,8 +59,6 @@ pub fn bookings_within(
     window: Interval,
     limit: usize,
 ) -> Vec<Booking> {
-    let read =
-        |id: BookingId| super::booking(store, id).expect("timetables name bookings that exist");
     let stays = keys::user_timetable::from_day(store, user, window.starts().day(), limit);
     let guests = keys::guest_of_host::ending_after(store, user, window.starts(), limit);
     let guests = guests.iter().filter(|stay| stay.interval.overlaps(window));
@@ -70,11 +69,15 @@ pub fn bookings_within(
         .map(|stay| stay.booking)
         .chain(guests.map(|stay| stay.booking))
         .collect();
-    let cancelled = Some(BookingStatus::Cancelled);
-    let cancelled = super::bookings_of_user(store, user, cancelled, None, limit, window.starts());
+
+    let status = Some(BookingStatus::Cancelled);
+    let cancelled =
+        super::bookings_of_user(store, user, status, None, limit, window.starts()).items;
+
+    let read =
+        |id: BookingId| super::booking(store, id).expect("timetables name bookings that exist");
     let mut bookings: Vec<Booking> = held.into_iter().map(read).collect();
-    let gone = cancelled.items.into_iter();
-    bookings.extend(gone.filter(|booking| booking.interval.overlaps(window)));
+    bookings.extend(cancelled.into_iter().filter(|booking| booking.interval.overlaps(window)));
     bookings.sort_by_key(|booking| (booking.interval, booking.id));
     bookings
 }
@@ -98,6 +101,8 @@ pub fn changed_at(store: &dyn Store, booking: &Booking) -> Instant {
     if booking.version == 1 {
         return booking.created_at;
     }
+
+    // A booking stores only the log index of its last change. The ledger has that entry's time.
     let records = keys::ledger::from(store, (booking.index, 0), 1);
     let of_that_index = |record: &LedgerRecord| record.event.index == booking.index;
     let record = records.into_iter().find(of_that_index);

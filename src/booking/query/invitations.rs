@@ -29,7 +29,7 @@ impl InvitedDate {
         self.booking.is_active() && self.booking.interval.ends() > now
     }
 
-    /// From when the attendee's link checks in.
+    /// The time from which the attendee's link can check in.
     #[must_use]
     pub fn check_in_opens_at(&self) -> Instant {
         let usual = self.booking.interval.starts().minus_ms(EARLY_ENTRY_MS);
@@ -54,13 +54,14 @@ pub fn dates_with(
     number: u16,
     address: &Email,
 ) -> Vec<InvitedDate> {
-    let mut dates = numbered(store, meeting, number);
+    let mut dates = dates_with_number(store, meeting, number);
     // The number of an erased attendee may have gone to another.
-    dates.retain(|it| it.attendee.person.email.as_ref() == Some(address));
+    dates.retain(|date| date.attendee.person.email.as_ref() == Some(address));
     dates
 }
 
-fn numbered(store: &dyn Store, meeting: Meeting, number: u16) -> Vec<InvitedDate> {
+/// The dates of a meeting that have an attendee with this number.
+fn dates_with_number(store: &dyn Store, meeting: Meeting, number: u16) -> Vec<InvitedDate> {
     let listed = |booking: Booking| {
         let attendee = keys::ATTENDEE.get(store, (booking.id, number))?;
         Some(InvitedDate { booking, attendee })
@@ -68,22 +69,23 @@ fn numbered(store: &dyn Store, meeting: Meeting, number: u16) -> Vec<InvitedDate
     dates_of(store, meeting).into_iter().filter_map(listed).collect()
 }
 
-/// The dates that list the holder of a link, in any state. A forged link has none, and so has a suspended member's.
+/// The dates that list the holder of a link, in any state. There are none for a forged link, or for a suspended member's.
 #[must_use]
 pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate> {
     let Some(secret) = keys::CHECK_IN_SECRET.get(store) else {
         return Vec::new();
     };
-    let mut dates = numbered(store, token.meeting, token.number);
+
+    let mut dates = dates_with_number(store, token.meeting, token.number);
     dates.retain(|InvitedDate { attendee, .. }| {
-        let account = attendee.user.and_then(|it| super::user(store, it));
-        attendee.person.email.as_ref().is_some_and(|it| token.is_for(&secret, it))
-            && account.is_none_or(|it| it.is_active())
+        let account = attendee.user.and_then(|id| super::user(store, id));
+        attendee.person.email.as_ref().is_some_and(|email| token.is_for(&secret, email))
+            && account.is_none_or(|account| account.is_active())
     });
     dates
 }
 
-/// The attendee to whom an email is due, in any state. Nobody else may be shown it.
+/// The attendee to whom an email is due, in any state. The result must not be shown to anybody else.
 #[must_use]
 pub fn recipient(
     store: &dyn Store,
@@ -108,7 +110,9 @@ pub fn invitation_token(
 /// Whether a member has accepted their invitation to a booking.
 #[must_use]
 pub fn has_accepted(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
-    super::attendees(store, booking).iter().any(|it| it.user == Some(user) && it.accepted.is_some())
+    super::attendees(store, booking)
+        .iter()
+        .any(|attendee| attendee.user == Some(user) && attendee.accepted.is_some())
 }
 
 /// Whether an outside address wants no invitations.
@@ -117,13 +121,13 @@ pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
     keys::OPTED_OUT.contains(store, digest(address))
 }
 
-/// Whether outsiders may be sent a host's own text. Anybody can register, so that is for staff, and those whom staff gave a plan or
+/// Whether outsiders may be sent a host's own text. Anybody can register, so only staff may send it, and verified members whom staff gave a plan or
 /// a team.
 #[must_use]
 pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
-    super::user(store, host).is_some_and(|it| {
+    super::user(store, host).is_some_and(|user| {
         let is_customer =
-            it.email_verified_at.is_some() && (it.plan.is_some() || it.team().is_some());
-        it.is_active() && (it.role != Role::Member || is_customer)
+            user.email_verified_at.is_some() && (user.plan.is_some() || user.team().is_some());
+        user.is_active() && (user.role != Role::Member || is_customer)
     })
 }

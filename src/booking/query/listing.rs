@@ -17,7 +17,7 @@ use crate::{
 
 /// How many records are read at once while a page is put together.
 const CHUNK: usize = 100;
-/// After how many timetables of desks a page of bookings in order of start ends with the day it is at.
+/// Once a page of bookings in order of start has examined this many desk timetables, it ends after the current day.
 const MAX_TIMETABLES_EXAMINED: usize = 10_000;
 
 /// A filter for bookings. A `None` field matches everything.
@@ -38,6 +38,7 @@ pub struct BookingFilter {
 }
 
 impl BookingFilter {
+    /// Whether a booking matches.
     #[must_use]
     pub fn takes(&self, booking: &Booking, now: Instant) -> bool {
         self.space.is_none_or(|space| booking.space == space)
@@ -45,7 +46,9 @@ impl BookingFilter {
             && self.desk.is_none_or(|desk| booking.desk == desk)
             && self.user.is_none_or(|user| booking.user == user && !booking.is_anonymous())
             && self.status.is_none_or(|status| booking.status(now) == status)
-            && self.approval.is_none_or(|it| booking.approval.and_then(Approval::name) == it.name())
+            && self
+                .approval
+                .is_none_or(|wanted| booking.approval.and_then(Approval::name) == wanted.name())
             && self.from.is_none_or(|from| booking.interval.ends() > from)
             && self.to.is_none_or(|to| booking.interval.starts() < to)
     }
@@ -61,23 +64,17 @@ pub fn bookings_newest(
     now: Instant,
 ) -> Page<Booking, BookingId> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
+
     let mut items: Vec<Booking> = Vec::new();
     let mut cursor = before;
     for _ in 0..MAX_EXAMINED / CHUNK {
-        let read =
-            |ids: Vec<BookingId>| ids.into_iter().filter_map(|id| booking(store, id)).collect();
-        let chunk = match filter.user {
-            _ if filter.approval.is_some_and(Approval::is_pending) => {
-                read(keys::PENDING.newest_of(store, (), cursor, CHUNK))
-            }
-            None => keys::BOOKING.newest(store, cursor, CHUNK),
-            Some(user) => read(keys::BOOKING_OF_USER.newest_of(store, user, cursor, CHUNK)),
-        };
+        let chunk = newest_candidates(store, filter, cursor);
         let is_last = chunk.len() < CHUNK;
         for booking in chunk {
             if items.len() == limit {
                 return Page { items, next: cursor };
             }
+
             cursor = Some(booking.id);
             if filter.takes(&booking, now) {
                 items.push(booking);
@@ -87,10 +84,27 @@ pub fn bookings_newest(
             return Page { items, next: None };
         }
     }
+
     Page { items, next: cursor }
 }
 
-/// A place in the bookings of a space in order of start: that of a booking, or before all that start then.
+/// The next [`CHUNK`] of bookings before a cursor, newest first, from the narrowest index that the filter allows.
+fn newest_candidates(
+    store: &dyn Store,
+    filter: &BookingFilter,
+    before: Option<BookingId>,
+) -> Vec<Booking> {
+    let ids = if filter.approval.is_some_and(Approval::is_pending) {
+        keys::PENDING.newest_of(store, (), before, CHUNK)
+    } else if let Some(user) = filter.user {
+        keys::BOOKING_OF_USER.newest_of(store, user, before, CHUNK)
+    } else {
+        return keys::BOOKING.newest(store, before, CHUNK);
+    };
+    ids.into_iter().filter_map(|id| booking(store, id)).collect()
+}
+
+/// A position in a list of bookings in order of start. With the id 0, it lies before all bookings that start at that instant.
 pub type StartCursor = (Instant, BookingId);
 
 /// Lists the bookings of a space that hold a desk, in order of start; cancelled bookings are excluded. `after` is the last
@@ -105,12 +119,13 @@ pub fn bookings_by_start(
     now: Instant,
 ) -> Page<Booking, StartCursor> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
-    let filter =
-        &BookingFilter { space: Some(space), from: Some(filter.from.unwrap_or(now)), ..*filter };
-    let first = after.map_or(filter.from.unwrap_or(now), |(starts, _)| starts);
+    let from = filter.from.unwrap_or(now);
+    let filter = &BookingFilter { space: Some(space), from: Some(from), ..*filter };
+    let first = after.map_or(from, |(starts, _)| starts);
     let Ok(span) = Interval::new(first, filter.to.unwrap_or(Instant::MAX)) else {
         return Page { items: Vec::new(), next: None };
     };
+
     let mut items = Vec::new();
     let mut examined = 0;
     let mut timetables_examined = 0;
@@ -120,35 +135,43 @@ pub fn bookings_by_start(
             let next = Some((day.starts(), BookingId::from_number(0)));
             return Page { items, next };
         }
-        let is_here =
-            |starts: Instant| starts.day() == day || (day == first.day() && starts < first);
+
         let timetables = timetables(store, space, filter, day);
         timetables_examined += timetables.len();
-        let mut row: Vec<StartCursor> = timetables
+
+        // A booking is on the timetable of every day that it touches. It is listed on the day of its start, or on the first day if it is running by then.
+        let is_listed_today =
+            |starts: Instant| starts.day() == day || (day == first.day() && starts < first);
+        let mut positions: Vec<StartCursor> = timetables
             .into_iter()
             .flatten()
-            .filter(|taken| is_here(taken.interval.starts()))
+            .filter(|taken| is_listed_today(taken.interval.starts()))
             .map(|taken| (taken.interval.starts(), taken.booking))
-            .filter(|place| after.is_none_or(|after| *place > after))
+            .filter(|position| after.is_none_or(|after| *position > after))
             .collect();
-        row.sort_unstable();
-        row.dedup();
-        for place in row {
+        positions.sort_unstable();
+        positions.dedup();
+
+        for (starts, id) in positions {
             if items.len() == limit || examined == MAX_EXAMINED {
                 return Page { items, next: cursor };
             }
             examined += 1;
-            cursor = Some(place);
-            let booking = booking(store, place.1).expect("a timetable names bookings that exist");
-            let is_reserved_time = (booking.space, booking.interval.starts()) != (space, place.0);
+            cursor = Some((starts, id));
+
+            // A waiting change also keeps its approved time on the timetables. Such a row does not list the booking again.
+            let booking = booking(store, id).expect("a timetable names bookings that exist");
+            let is_reserved_time = (booking.space, booking.interval.starts()) != (space, starts);
             if !is_reserved_time && filter.takes(&booking, now) {
                 items.push(booking);
             }
         }
     }
+
     Page { items, next: None }
 }
 
+/// The timetables of a day: that of the filter's desk, or else all of the space.
 fn timetables(
     store: &dyn Store,
     space: SpaceId,
@@ -183,7 +206,7 @@ impl UserFilter {
     }
 }
 
-/// A place in a list of accounts: after that of an id, or after that of an address.
+/// A position in a list of accounts: after an id, or after an address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UserCursor {
     /// In a list by age.
@@ -192,8 +215,8 @@ pub enum UserCursor {
     Email(Email),
 }
 
-/// Accounts: by address where the filter has the beginning of one, else oldest first. `after` is the last one looked at for
-/// the page before; one from a list in the other order begins at the beginning.
+/// The accounts that match a filter: by address if the filter has a prefix, else oldest first. `after` is the last one examined for
+/// the page before; a cursor from a list in the other order starts at the beginning.
 #[must_use]
 pub fn users_filtered(
     store: &dyn Store,
@@ -202,31 +225,17 @@ pub fn users_filtered(
     limit: usize,
 ) -> Page<User, UserCursor> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
+
     let mut items: Vec<User> = Vec::new();
     let mut cursor = after.cloned();
     for _ in 0..MAX_EXAMINED / CHUNK {
-        let chunk: Vec<User> = match &filter.email {
-            None => {
-                let after = match &cursor {
-                    Some(UserCursor::Id(id)) => Some(*id),
-                    _ => None,
-                };
-                keys::USER.list(store, after, CHUNK)
-            }
-            Some(prefix) => {
-                let after = match &cursor {
-                    Some(UserCursor::Email(email)) => Some(email),
-                    _ => None,
-                };
-                let ids = keys::user_by_email::starting_with(store, prefix, after, CHUNK);
-                ids.into_iter().filter_map(|id| user(store, id)).collect()
-            }
-        };
+        let chunk = user_candidates(store, filter, cursor.as_ref());
         let is_last = chunk.len() < CHUNK;
         for user in chunk {
             if items.len() == limit {
                 return Page { items, next: cursor };
             }
+
             cursor = match (&filter.email, &user.email) {
                 (Some(_), Some(email)) => Some(UserCursor::Email(email.clone())),
                 _ => Some(UserCursor::Id(user.id)),
@@ -239,5 +248,31 @@ pub fn users_filtered(
             return Page { items, next: None };
         }
     }
+
     Page { items, next: cursor }
+}
+
+/// The next [`CHUNK`] of accounts after a cursor, in the order of [`users_filtered`].
+fn user_candidates(
+    store: &dyn Store,
+    filter: &UserFilter,
+    cursor: Option<&UserCursor>,
+) -> Vec<User> {
+    match &filter.email {
+        None => {
+            let after = match cursor {
+                Some(UserCursor::Id(id)) => Some(*id),
+                _ => None,
+            };
+            keys::USER.list(store, after, CHUNK)
+        }
+        Some(prefix) => {
+            let after = match cursor {
+                Some(UserCursor::Email(email)) => Some(email),
+                _ => None,
+            };
+            let ids = keys::user_by_email::starting_with(store, prefix, after, CHUNK);
+            ids.into_iter().filter_map(|id| user(store, id)).collect()
+        }
+    }
 }

@@ -1,12 +1,13 @@
 //! Queries: read-only functions over one consistent view of a [`Store`].
 //!
-//! Queries decide nothing. They see all that there is; whether the caller may see it is for the
-//! layer above. Every list is bounded, by a `limit` or by what apply lets exist.
+//! Queries decide nothing. They see the whole state; the layer above decides what the caller may see.
+//! Every list is bounded, by a `limit` or by the limits that `apply` enforces.
 
 mod accounts;
 mod audit;
 mod bookings;
 mod details;
+mod door;
 mod events;
 mod feeds;
 mod history;
@@ -36,6 +37,7 @@ pub use bookings::{
     series, stays,
 };
 pub use details::{BookingDetails, DetailsReader, booking_details};
+pub use door::{EntryRights, entry};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry,
     head, is_used_after, ledger, ledger_before,
@@ -56,9 +58,9 @@ pub use listing::{
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
 pub(crate) use meetings::invited;
 pub use meetings::{
-    EntryRights, MAX_ATTENDED, attended_by, attendee, attendees, booking_of_request,
-    check_extension, check_request, device, device_by_token, devices, entry, is_invited,
-    is_kept_for_teams, is_open_to_requests, may_extend, visitor, visitors_of, visitors_within,
+    MAX_ATTENDED, attended_by, attendee, attendees, booking_of_request, check_extension,
+    check_request, device, device_by_token, devices, is_invited, is_kept_for_teams,
+    is_open_to_requests, may_extend, visitor, visitors_of, visitors_within,
 };
 pub use memberships::{
     booked_in_month_ms, desks_of_owner, former_members, has_charges, invitations_of_team,
@@ -164,8 +166,8 @@ pub fn answer(
     fingerprint: Fingerprint,
     stamp: Stamp,
 ) -> Option<Reply> {
-    let answer = keys::stored_reply::get(store, dedup, stamp.now)?;
-    Some(answer.replay(fingerprint, stamp))
+    let stored = keys::stored_reply::get(store, dedup, stamp.now)?;
+    Some(stored.replay(fingerprint, stamp))
 }
 
 /// Returns the counts of each desk of a space for a local month, ordered by desk. Desks without counts are omitted.
@@ -179,6 +181,8 @@ pub fn totals(store: &dyn Store) -> Totals {
     head(store).totals
 }
 
+/// Makes a page from `list`, which is asked for one item beyond the limit to learn whether another
+/// page follows.
 fn page<T, C>(
     limit: usize,
     list: impl FnOnce(usize) -> Vec<T>,
@@ -186,12 +190,14 @@ fn page<T, C>(
 ) -> Page<T, C> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
     let mut items = list(limit + 1);
-    let more = items.len() > limit;
+    let has_more = items.len() > limit;
     items.truncate(limit);
-    Page { next: items.last().filter(|_| more).map(cursor), items }
+
+    let next = if has_more { items.last().map(cursor) } else { None };
+    Page { items, next }
 }
 
-/// At most `limit` bookings, oldest first, those newer than `after`.
+/// At most `limit` bookings that are newer than `after`, oldest first.
 #[must_use]
 pub fn bookings_oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<Booking> {
     keys::BOOKING.list(store, Some(after), limit)

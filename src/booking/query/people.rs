@@ -29,23 +29,29 @@ pub fn people(
 ) -> Page<Presence, DeskId> {
     let desks = from.unwrap_or(DeskId::from_number(0))..=DeskId::from_number(u64::MAX);
     let occupied = super::occupied_among(store, space, &desks, within);
+
     let mut items = Vec::new();
     let mut examined = 0;
-    for (desk, row) in occupied.iter().filter(|(desk, _)| is_wanted(**desk)) {
+    for (desk, rows) in occupied.iter().filter(|(desk, _)| is_wanted(**desk)) {
         if examined >= MAX_EXAMINED {
             return Page { items, next: Some(*desk) };
         }
-        examined += row.len();
-        items.extend(row.iter().filter_map(|taken| presence(store, *desk, taken)));
+        examined += rows.len();
+        items.extend(rows.iter().filter_map(|taken| presence(store, *desk, taken)));
     }
     Page { items, next: None }
 }
 
+/// The person behind a row of a desk's timetable, if the booking is certain and they have agreed
+/// to be shown.
 fn presence(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Presence> {
     let booking = keys::BOOKING
         .get(store, taken.booking)
-        .filter(|it| it.hold.is_none() && !it.is_pending())?;
+        .filter(|booking| booking.hold.is_none() && !booking.is_pending())?;
+
     let user = keys::USER.get(store, booking.occupant())?;
-    let is_shown = user.is_active() && user.privacy().show_on_plan;
-    Some(Presence { name: user.display_name.filter(|_| is_shown)?, desk, interval: taken.interval })
+    if !user.is_active() || !user.privacy().show_on_plan {
+        return None;
+    }
+    Some(Presence { name: user.display_name?, desk, interval: taken.interval })
 }

@@ -30,6 +30,8 @@ impl<'a> PublicStore<'a> {
         PublicStore { user: Some(user), ..self }
     }
 
+    /// Whether a stored pair belongs to a private space, and is not a booking of the signed-in
+    /// user.
     fn hides(&self, key: &[u8], value: &[u8]) -> bool {
         if self.user.is_some() && keys::user_of_booking(key, value) == self.user {
             return false;
@@ -37,12 +39,15 @@ impl<'a> PublicStore<'a> {
         let Some(space) = keys::space_of(key, value) else {
             return false;
         };
+
         if let Some((last, is_private)) = self.last.get()
             && last == space
         {
             return is_private;
         }
-        let is_private = keys::SPACE.get(self.under, space).is_some_and(|it| it.is_private());
+
+        let is_private =
+            keys::SPACE.get(self.under, space).is_some_and(|stored| stored.is_private());
         self.last.set(Some((space, is_private)));
         is_private
     }
@@ -58,12 +63,17 @@ impl Store for PublicStore<'_> {
         let mut from = from.to_vec();
         let mut to = to.to_vec();
         let mut shown = Vec::new();
+
         while shown.len() < limit {
             let wanted = limit - shown.len();
             let mut pairs = self.under.scan(&from, &to, order, wanted);
-            let last = pairs.last().filter(|_| pairs.len() == wanted).map(|(key, _)| key.clone());
+
+            // Only a full scan can have more pairs behind it.
+            let is_full = pairs.len() == wanted;
+            let last = if is_full { pairs.last().map(|(key, _)| key.clone()) } else { None };
             pairs.retain(|(key, value)| !self.hides(key, value));
             shown.append(&mut pairs);
+
             match (last, order) {
                 (None, _) => break,
                 (Some(last), Order::Ascending) => from = [last, vec![0]].concat(),

@@ -1,27 +1,22 @@
 //! Queries of spaces, halls, zones, desks and their availability.
 
-use super::{Page, page};
-use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
-
-use super::{Blocked, Taken};
-use std::sync::Arc;
-
+use super::{Blocked, Page, Taken, page};
 use crate::{
-    bookings::desk_code::DeskCode,
-    bookings::{booking::Booking, review},
+    bookings::{booking::Booking, desk_code::DeskCode, review},
     ids::{BlockId, DeskId, HallId, SpaceId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys,
     meetings::question::Question,
-    spaces::former::FormerLayout,
     spaces::{
         block::Block,
+        former::FormerLayout,
         layout::{Desk, Hall, Space, ZoneRules, digest_of_names},
     },
     store::Store,
     text::Slug,
 };
+use std::{collections::BTreeMap, ops::RangeInclusive, sync::Arc};
+
 #[must_use]
 pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
     keys::SPACE.get(store, id)
@@ -41,8 +36,10 @@ pub fn space_at_desk(store: &dyn Store, desk: &Desk) -> Option<Arc<Space>> {
 #[must_use]
 pub fn names_digest(store: &dyn Store, halls_of: Option<SpaceId>, desks_of: Option<HallId>) -> u64 {
     let halls = halls_of.map_or_else(Vec::new, |space| halls(store, space));
-    let desks_of = desks_of.and_then(|id| hall(store, id));
-    let desks = desks_of.map_or_else(Vec::new, |hall| desks_of_hall(store, &hall));
+    let desks = desks_of
+        .and_then(|id| hall(store, id))
+        .map_or_else(Vec::new, |hall| desks_of_hall(store, &hall));
+
     let names = halls.iter().map(|hall| hall.name.as_str());
     digest_of_names(names.chain(desks.iter().map(|desk| desk.label.as_str())))
 }
@@ -73,6 +70,7 @@ pub fn spaces_in_use(
     mut after: Option<SpaceId>,
     limit: usize,
 ) -> Page<Space, SpaceId> {
+    // Archived spaces do not count towards the limit, so filling a page may take several scans.
     let list = |limit: usize| {
         let mut found = Vec::new();
         while found.len() < limit {
@@ -165,10 +163,11 @@ pub fn occupied_among(
             occupied.entry(desk).or_default().extend(timetable.overlapping(span));
         }
     }
-    occupied.retain(|_, row| {
+
+    occupied.retain(|_, rows| {
         // An interval that spans midnight is on the timetables of both days.
-        row.dedup();
-        !row.is_empty()
+        rows.dedup();
+        !rows.is_empty()
     });
     occupied
 }
@@ -187,8 +186,7 @@ pub fn free_desks_changed_at(
     timetables.fold(layouts_changed_at(store), |latest, changed| Some(latest?.max(changed?)))
 }
 
-/// The log index at which something of any space last changed but its bookings, or a later one; `None` where nobody keeps
-/// track.
+/// Returns the log index of the last change to the layout of any space, or a later index. Returns `None` if the store does not track changes.
 #[must_use]
 pub fn layouts_changed_at(store: &dyn Store) -> Option<u64> {
     store.changed_at(keys::LAYOUT_MARK)
@@ -197,16 +195,17 @@ pub fn layouts_changed_at(store: &dyn Store) -> Option<u64> {
 /// When a desk is taken within a span of time, in order.
 #[must_use]
 pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Taken> {
-    let mut row: Vec<Taken> = Vec::new();
+    let mut rows: Vec<Taken> = Vec::new();
     for day in span.days() {
         let timetable = keys::desk_timetable::get(store, desk.space, day, desk.id);
         for taken in timetable.overlapping(span) {
-            if row.last() != Some(&taken) {
-                row.push(taken);
+            // An interval that spans midnight is on the timetables of both days.
+            if rows.last() != Some(&taken) {
+                rows.push(taken);
             }
         }
     }
-    row
+    rows
 }
 
 /// Returns the blocked intervals of a space's desks, in order of start. Blocks that have ended may be included.
@@ -221,8 +220,7 @@ pub fn block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<Block> {
     keys::BLOCK.get(store, (space, id))
 }
 
-/// The blocks of a space, oldest first, those included that ended not long ago; `after` is the last one of the page
-/// before.
+/// The blocks of a space, oldest first, including those that ended recently; `after` is the last one of the page before.
 #[must_use]
 pub fn blocks(
     store: &dyn Store,
@@ -233,7 +231,7 @@ pub fn blocks(
     page(limit, |limit| keys::BLOCK.list_of(store, space, after, limit), |block| block.id)
 }
 
-/// The blocks of a space that have not ended, those that end first first; `after` is the last one of the page before.
+/// The blocks of a space that have not ended, in order of end; `after` is the last one of the page before.
 #[must_use]
 pub fn blocks_by_end(
     store: &dyn Store,
@@ -243,17 +241,14 @@ pub fn blocks_by_end(
     now: Instant,
 ) -> Page<Block, BlockCursor> {
     let after = after.unwrap_or((now, BlockId::from_number(u64::MAX)));
-    let block = |id| {
+    let read = |id| {
         keys::BLOCK.get(store, (space, id)).expect("the order of ends names blocks that are there")
     };
-    page(
-        limit,
-        |limit| {
-            let ids = keys::block_by_end::ending_after(store, space, after, limit);
-            ids.into_iter().map(block).collect()
-        },
-        |block| (block.interval.ends(), block.id),
-    )
+    let list = |limit| {
+        let ids = keys::block_by_end::ending_after(store, space, after, limit);
+        ids.into_iter().map(read).collect()
+    };
+    page(limit, list, |block| (block.interval.ends(), block.id))
 }
 
 /// A desk's space, zone rules and neighbouring desks, all read from the same state. A hall has hundreds of desks, so frequent
@@ -263,12 +258,12 @@ pub struct Surroundings<'a> {
     pub space: &'a Space,
     /// As [`zone_rules_of_space`] gives them.
     pub zone_rules: &'a BTreeMap<ZoneId, ZoneRules>,
-    /// All of its hall.
+    /// All desks of its hall.
     pub desks: &'a [Desk],
 }
 
-/// Desks of the same hall that are active, open at the same times, not blocked, and free in the interval with their buffers around it:
-/// the nearest first. Timetables are read only as far as desks are taken from it.
+/// Desks of the same hall and kind that are active, open at the same times, not blocked, and free in the interval with their buffers around it:
+/// the nearest first. Their timetables are read lazily.
 pub fn alternatives<'a>(
     store: &'a dyn Store,
     desk: &Desk,
@@ -276,13 +271,22 @@ pub fn alternatives<'a>(
     interval: Interval,
 ) -> impl Iterator<Item = &'a Desk> + use<'a> {
     let Surroundings { space, zone_rules, desks } = surroundings;
-    let own = move |desk: &Desk| desk.zone.and_then(|zone| zone_rules.get(&zone));
+    let rules_of = move |desk: &Desk| desk.zone.and_then(|zone| zone_rules.get(&zone));
     let hours = |desk: &Desk| {
-        let own = own(desk).filter(|own| own.has_hours());
-        own.map(|own| (&own.opening_hours, &own.closures))
+        let rules = rules_of(desk).filter(|rules| rules.has_hours());
+        rules.map(|rules| (&rules.opening_hours, &rules.closures))
     };
+
+    let mut candidates = Vec::from_iter(desks);
+    candidates.retain(|other| other.active && other.id != desk.id && hours(other) == hours(desk));
+    candidates.retain(|other| other.kind == desk.kind);
+    candidates.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
+
+    // `is_free` reads the store, so it runs only for as many desks as the caller takes.
     let buffer_minutes = move |desk: &Desk| {
-        own(desk).and_then(|own| own.buffer_minutes).unwrap_or(space.details.rules.buffer_minutes)
+        rules_of(desk)
+            .and_then(|rules| rules.buffer_minutes)
+            .unwrap_or(space.details.rules.buffer_minutes)
     };
     let is_free = move |other: &&Desk| {
         let blocks = keys::block_timetable::get(store, other.space, other.id);
@@ -290,17 +294,13 @@ pub fn alternatives<'a>(
         blocks.iter().all(|blocked| !blocked.interval.overlaps(interval))
             && desk_occupied(store, other, around).is_empty()
     };
-    let mut near = Vec::from_iter(desks);
-    near.retain(|other| other.active && other.id != desk.id && hours(other) == hours(desk));
-    near.retain(|other| other.kind == desk.kind);
-    near.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
-    near.into_iter().filter(is_free)
+    candidates.into_iter().filter(is_free)
 }
 
 /// The questions of a desk's zone, or else of its space.
 #[must_use]
 pub fn questions_at(store: &dyn Store, desk: &Desk) -> Vec<Question> {
-    let own = zone_rules(store, desk).and_then(|it| it.own_questions().cloned());
+    let own = zone_rules(store, desk).and_then(|rules| rules.own_questions().cloned());
     let of_space =
         || Some(keys::space::get_shared(store, desk.space)?.details.questions().to_vec());
     own.or_else(of_space).unwrap_or_default()
@@ -318,7 +318,7 @@ fn distance_squared(a: &Desk, b: &Desk) -> u64 {
     dx * dx + dy * dy
 }
 
-/// A place in the order of blocks by their end.
+/// A position in the order of blocks by their end.
 pub type BlockCursor = (Instant, BlockId);
 
 /// The former states of a space's layout, in the order in which they ended.

@@ -92,40 +92,59 @@ pub fn sso_account(
         .filter(|provider| provider.version == assertion.provider_version)
         .ok_or(Denial::ProviderChanged)?;
     let settings = &provider.settings;
-    let email = vouched_address(store, &provider, assertion);
-    let active = |user: User| user.is_active().then_some(user).ok_or(Denial::Suspended);
+    // A denial of the address is kept for later, because a linked identity may not need one.
+    let vouched = vouched_address(store, &provider, assertion);
+
     let linked = keys::user_by_identity::get(store, &settings.issuer, &assertion.subject);
     if let Some(user) = linked.and_then(|id| keys::USER.get(store, id)) {
         // A list of domains also excludes users whose address is no longer in one of them.
         if !settings.domains.is_empty() {
-            email?;
+            vouched?;
         }
-        return active(user).map(SsoAccount::Linked);
+        if !user.is_active() {
+            return Err(Denial::Suspended);
+        }
+        return Ok(SsoAccount::Linked(user));
     }
-    let email = email?.clone();
+
+    let email = vouched?.clone();
     if let Some(user) = super::user_by_email(store, &email) {
-        // The provider may have given the address to another person.
-        if keys::identity_of_user::get(store, user.id, &settings.issuer).is_some() {
-            return Err(Denial::OtherIdentity);
-        }
-        let user = active(user)?;
-        let is_proven = user.email_verified_at.is_some() || assertion.signed_in_as == Some(user.id);
-        let factor = keys::SECOND_FACTOR.get(store, user.id);
-        let has_owners_factor = factor.is_some_and(|it| it.is_owners.is_some());
-        return Ok(SsoAccount::SameAddress {
-            user,
-            email,
-            is_unproven: !is_proven && !has_owners_factor,
-        });
+        return account_with_address(store, &settings.issuer, assertion, user, email);
     }
+
+    // The invitation with which the sign-in began comes first, and then the newest one to this address.
     let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
-    let held = assertion.invite.and_then(|hash| super::invite_by_token(store, hash));
-    let invite = (held.filter(|invite| invite.admits(&email, now)))
+    let invite = assertion
+        .invite
+        .and_then(|hash| super::invite_by_token(store, hash))
+        .filter(|invite| invite.admits(&email, now))
         .or_else(|| invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now)));
     if invite.is_none() && !settings.create_accounts {
         return Err(Denial::NoAccount);
     }
     Ok(SsoAccount::New { email, invite })
+}
+
+/// Decides whether an identity that is not linked yet signs in to the account that has its address.
+fn account_with_address(
+    store: &dyn Store,
+    issuer: &str,
+    assertion: &Assertion,
+    user: User,
+    email: Email,
+) -> Result<SsoAccount, Denial> {
+    // The provider may have given the address to another person.
+    if keys::identity_of_user::get(store, user.id, issuer).is_some() {
+        return Err(Denial::OtherIdentity);
+    }
+    if !user.is_active() {
+        return Err(Denial::Suspended);
+    }
+
+    let is_proven = user.email_verified_at.is_some() || assertion.signed_in_as == Some(user.id);
+    let has_owners_factor =
+        keys::SECOND_FACTOR.get(store, user.id).is_some_and(|factor| factor.is_owners.is_some());
+    Ok(SsoAccount::SameAddress { user, email, is_unproven: !is_proven && !has_owners_factor })
 }
 
 /// The assertion's address, if the provider has verified it and may speak for its domain.
@@ -135,11 +154,14 @@ pub(crate) fn vouched_address<'a>(
     assertion: &'a Assertion,
 ) -> Result<&'a Email, Denial> {
     let email = assertion.email.as_ref().ok_or(Denial::EmailUnverified)?;
-    let lists = |it: &Provider| it.settings.domains.iter().any(|domain| email.is_of(domain));
+    let lists_domain =
+        |candidate: &Provider| candidate.settings.domains.iter().any(|domain| email.is_of(domain));
+
+    // A provider without a list of domains speaks for those that no other provider lists.
     let may_vouch = if provider.settings.domains.is_empty() {
-        !providers(store).iter().any(lists)
+        !providers(store).iter().any(lists_domain)
     } else {
-        lists(provider)
+        lists_domain(provider)
     };
-    may_vouch.then_some(email).ok_or(Denial::DomainRefused)
+    if may_vouch { Ok(email) } else { Err(Denial::DomainRefused) }
 }

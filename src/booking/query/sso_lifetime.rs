@@ -10,14 +10,15 @@ use crate::{
     store::Store,
 };
 
-/// When a session ends however often it is refreshed; `None` if no provider limits it.
+/// The time at which a session ends, however often it is refreshed; `None` if no provider limits it.
 pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Instant> {
     let ends_at = |settings: &ProviderSettings| settings.sign_in_ends_at(session.created_at);
     if let Some(id) = session.provider.get() {
         // Deleting the provider extends no session.
         let provider = keys::PROVIDER.get(store, id);
-        return Some(provider.map_or(session.expires_at, |it| ends_at(&it.settings)));
+        return Some(provider.map_or(session.expires_at, |provider| ends_at(&provider.settings)));
     }
+
     // Sessions of older formats do not name their provider. If no password works, only a provider can vouch for the user.
     let linked = last_sign_ins(store, session.user);
     let limit = linked.iter().map(|(settings, _)| ends_at(settings)).max()?;
@@ -40,9 +41,11 @@ fn last_sign_ins(store: &dyn Store, user: UserId) -> Vec<(ProviderSettings, Inst
     if identities.is_empty() {
         return Vec::new();
     }
+
     let providers = keys::PROVIDER.all(store).into_iter();
     let linked = providers.filter_map(|provider| {
-        let identity = identities.iter().find(|it| it.issuer == provider.settings.issuer)?;
+        let identity =
+            identities.iter().find(|identity| identity.issuer == provider.settings.issuer)?;
         Some((provider.settings, identity.signed_in_at.unwrap_or(identity.linked_at)))
     });
     linked.collect()

@@ -9,7 +9,7 @@ use crate::{
     store::Store,
 };
 
-/// The value at one place.
+/// The key that is stored at one place.
 pub(crate) fn stored_key(store: &dyn Store, place: KeyPlace) -> Option<Wrappable<PrivateKey>> {
     Some(match place {
         KeyPlace::WebhookKey => keys::WEBHOOK_KEY.get(store)?.untyped(),
@@ -31,26 +31,32 @@ pub fn stored_keys(
     after: Option<KeyPlace>,
     limit: usize,
 ) -> Vec<(KeyPlace, Wrappable<PrivateKey>)> {
+    let with_key = |place| Some((place, stored_key(store, place)?));
+    let single =
+        [KeyPlace::WebhookKey, KeyPlace::AcmeAccount, KeyPlace::AcmeCertificate].map(with_key);
+    let providers = keys::PROVIDER.all(store).into_iter();
+    let clients = providers.filter_map(|provider| with_key(KeyPlace::ClientSecret(provider.id)));
+    let config = ConfigSecret::ALL.map(|secret| with_key(KeyPlace::ConfigSecret(Since, secret)));
+    let signing = keys::SIGNING_KEY.all(store).into_iter();
+
+    // Second factors grow with the number of users, so only they are read from the cursor on.
     let last_user = match after {
         Some(KeyPlace::SecondFactor(user)) => Some(user),
         _ => None,
     };
-    let single = [KeyPlace::WebhookKey, KeyPlace::AcmeAccount, KeyPlace::AcmeCertificate];
-    let single = single.map(|place| Some((place, stored_key(store, place)?)));
-    let clients = keys::PROVIDER.all(store).into_iter().filter_map(|provider| {
-        let place = KeyPlace::ClientSecret(provider.id);
-        Some((place, stored_key(store, place)?))
-    });
-    let config = ConfigSecret::ALL.map(|secret| KeyPlace::ConfigSecret(Since, secret));
-    let config = config.map(|place| Some((place, stored_key(store, place)?)));
-    let signing = keys::SIGNING_KEY.all(store).into_iter();
     let factors = keys::SECOND_FACTOR.entries(store, last_user, limit).into_iter();
-    let all = single
+
+    // The cursor relies on this being the order of `KeyPlace`.
+    single
         .into_iter()
         .flatten()
         .chain(signing.map(|key| (KeyPlace::SigningKey(key.id), key.secret.untyped())))
-        .chain(factors.map(|(user, it)| (KeyPlace::SecondFactor(user), it.secret.untyped())))
+        .chain(
+            factors.map(|(user, factor)| (KeyPlace::SecondFactor(user), factor.secret.untyped())),
+        )
         .chain(clients)
-        .chain(config.into_iter().flatten());
-    all.filter(|(place, _)| Some(*place) > after).take(limit).collect()
+        .chain(config.into_iter().flatten())
+        .filter(|(place, _)| Some(*place) > after)
+        .take(limit)
+        .collect()
 }

@@ -31,24 +31,26 @@ pub fn wait(store: &dyn Store, id: WaitId) -> Option<WaitlistPosition> {
     waiting(store, keys::WAIT.get(store, id)?)
 }
 
-/// An entry with its place; `None` where this state does not know its space.
+/// An entry with its position; `None` if this state does not have its space.
 #[must_use]
 pub fn waiting(store: &dyn Store, wait: Wait) -> Option<WaitlistPosition> {
     let space = keys::SPACE.get(store, wait.space)?;
+
     let zone_of = |desk: DeskId| keys::DESK.get(store, desk)?.zone;
     let competes = |listed: &ListedWait| {
         let overlaps = listed.interval.overlaps(wait.placements.interval());
         overlaps && listed.wanted.competes(&wait.wanted, zone_of)
     };
+
     let before = keys::wait_of_space::before(store, wait.space, wait.id).into_iter();
     let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
     Some(WaitlistPosition { position, time_zone: space.details.time_zone, wait })
 }
 
-/// The most spaces whose lists are looked at to place them again, at a time.
+/// The most waitlists that are re-resolved at a time.
 const MAX_OUTDATED_LISTS: usize = 64;
 
-/// Spaces whose waitlists are to be placed again: the first few.
+/// The first few spaces whose waitlists must be re-resolved.
 #[must_use]
 pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
     keys::pending_work::stale(store, MAX_OUTDATED_LISTS)
@@ -59,6 +61,7 @@ pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
     let space = keys::SPACE.get(store, space)?;
     let list = keys::wait_of_space::after(store, space.id, None, MAX_WAITS_PER_SPACE);
+
     let is_outdated = |listed: &ListedWait| listed.revision != space.schedule_revision;
     let waits = list
         .into_iter()

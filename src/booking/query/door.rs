@@ -1,0 +1,133 @@
+//! Door access: the bookings, invitations and assigned desks that admit a person at a door.
+
+use crate::{
+    View,
+    accounts::unproven::is_stranger,
+    bookings::{booking::Booking, undo},
+    ids::{BookingId, SpaceId, UserId},
+    instant::{Instant, Interval},
+    keys,
+    meetings::{
+        attendee::Attendee,
+        device::{Device, EARLY_ENTRY_MS},
+    },
+    spaces::layout::Desk,
+    store::Store,
+    text::Email,
+};
+use std::collections::BTreeSet;
+
+/// The most bookings that are read to find an address at a door.
+const MAX_READ_AT_DOOR: usize = 2_000;
+
+/// The reasons that a person has to come in at a door now.
+#[derive(Debug, Default)]
+pub struct EntryRights {
+    /// Their own bookings, as a member or as a guest.
+    pub bookings: Vec<Booking>,
+    /// The meetings that they are invited to.
+    pub attended: Vec<(Booking, Attendee)>,
+    /// Their assigned desks, which count while the space is open.
+    pub assigned: Vec<Desk>,
+}
+
+impl EntryRights {
+    /// The bookings whose Undo ends when the person comes in. An invitation counts only if nothing
+    /// else admits the person.
+    #[must_use]
+    pub fn undoable(&self, view: View<'_>) -> Vec<BookingId> {
+        let meetings = self.visited_meetings().iter().map(|(booking, _)| booking);
+        self.bookings
+            .iter()
+            .chain(meetings)
+            .filter(|booking| undo::is_open(view, booking))
+            .map(|booking| booking.id)
+            .collect()
+    }
+
+    /// The meetings at which coming in is an arrival. An invitation must not tell its organiser
+    /// when a member comes to their own desk.
+    pub fn arrivals(&self) -> impl Iterator<Item = &(Booking, Attendee)> {
+        self.visited_meetings().iter().filter(|(_, attendee)| attendee.arrived_at.is_none())
+    }
+
+    /// The attended meetings, if they are the person's only reason to come in.
+    fn visited_meetings(&self) -> &[(Booking, Attendee)] {
+        if self.bookings.is_empty() && self.assigned.is_empty() { &self.attended } else { &[] }
+    }
+}
+
+/// The rights of an address at a door. A booking counts if it is not pending, and runs or starts
+/// soon. A suspended account has no rights.
+#[must_use]
+pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> EntryRights {
+    let mut rights = EntryRights::default();
+    let account = super::user_by_email(store, email);
+    let Ok(soon) = Interval::new(now, now.plus_ms(EARLY_ENTRY_MS + 1)) else {
+        return rights;
+    };
+    if account.as_ref().is_some_and(|account| !account.is_active()) {
+        return rights;
+    }
+
+    // An address that is not proven may not be the account's.
+    let user = account.filter(|account| !is_stranger(store, account)).map(|account| account.id);
+
+    let space = door.settings.space;
+    let opens_door = |booking: &Booking| {
+        booking.space == space
+            && door.covers(booking.desk)
+            && !booking.is_pending()
+            && booking.interval.overlaps(soon)
+    };
+    let is_own_invitation = |attendee: &Attendee| {
+        let is_same_person = match attendee.user {
+            Some(invited) => Some(invited) == user,
+            None => attendee.person.email.as_ref() == Some(email),
+        };
+        attendee.is_invited() && is_same_person
+    };
+
+    let ids = candidates(store, space, user, soon);
+    for booking in ids.into_iter().filter_map(|id| super::booking(store, id)).filter(opens_door) {
+        let guest = keys::booking_info::get(store, &booking).guest;
+        let is_occupant = Some(booking.occupant()) == user;
+        let is_guest = guest.is_some_and(|guest| guest.person.email.as_ref() == Some(email));
+
+        if is_occupant || (is_guest && host_may_receive(store, &booking)) {
+            rights.bookings.push(booking);
+        } else if let Some(attendee) =
+            super::attendees(store, &booking).into_iter().find(is_own_invitation)
+            && host_may_receive(store, &booking)
+        {
+            rights.attended.push((booking, attendee));
+        }
+    }
+
+    if let Some(user) = user {
+        rights.assigned = super::desks_of_owner(store, user);
+        rights
+            .assigned
+            .retain(|desk| desk.space == space && door.covers(desk.id) && !desk.is_archived());
+    }
+    rights
+}
+
+/// The bookings within an interval that may admit a person: their own, and those of the space, in
+/// which they may be a guest or an attendee. Only the latter are limited in number.
+fn candidates(
+    store: &dyn Store,
+    space: SpaceId,
+    user: Option<UserId>,
+    within: Interval,
+) -> BTreeSet<BookingId> {
+    let own = user.map_or_else(Vec::new, |user| super::stays(store, user, within));
+    let of_space = super::occupied(store, space, within).into_values().flatten();
+    let of_space = of_space.map(|taken| taken.booking).take(MAX_READ_AT_DOOR);
+    own.iter().map(|stay| stay.booking).chain(of_space).collect()
+}
+
+/// Whether a booking's guest and attendees may come in. A suspended host cannot receive anybody.
+fn host_may_receive(store: &dyn Store, booking: &Booking) -> bool {
+    super::user(store, booking.user).is_none_or(|host| host.is_active())
+}
