@@ -29,6 +29,7 @@ pub(crate) enum RowChange<New, Old> {
     Nothing,
 }
 
+/// The result of a member's row that is not refused.
 pub(crate) struct MemberVerdict {
     pub(crate) change: RowChange<(), User>,
     /// Whether the member needs an invitation, and has not been sent one.
@@ -38,6 +39,7 @@ pub(crate) struct MemberVerdict {
 /// Checks the conditions that apply to a batch as a whole.
 pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<(), Refusal> {
     require_admin(store, actor)?;
+
     match batch {
         Batch::Members { rows, .. } if rows.len() <= MAX_MEMBER_ROWS => Ok(()),
         Batch::Bookings { space, schedule_revision, rows } if rows.len() <= MAX_BOOKING_ROWS => {
@@ -54,6 +56,8 @@ pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<()
     }
 }
 
+/// Judges a member's row: it creates an account, updates the one with its address, or changes
+/// nothing.
 pub(crate) fn member(
     view: View<'_>,
     actor: Actor,
@@ -61,34 +65,42 @@ pub(crate) fn member(
 ) -> Result<MemberVerdict, Refusal> {
     let store = view.store;
     let user = keys::USER_BY_EMAIL.get(store, &row.email).and_then(|id| keys::USER.get(store, id));
+
     let old_role = user.as_ref().map_or(Role::Member, |user| user.role);
-    let role = row.role.filter(|role| *role != old_role);
-    if let Some(role) = role {
+    let new_role = row.role.filter(|role| *role != old_role);
+    if let Some(role) = new_role {
         check_role(store, role)?;
     }
-    if let Some(plan) = row.plan {
-        keys::MEMBERSHIP_PLAN
-            .get(store, plan)
-            .ok_or(Refusal::NotFound(RecordKind::MembershipPlan))?;
+
+    if let Some(plan) = row.plan
+        && keys::MEMBERSHIP_PLAN.get(store, plan).is_none()
+    {
+        return Err(Refusal::NotFound(RecordKind::MembershipPlan));
     }
+
+    // `Some(None)` is a team that does not exist yet, and that the row would create.
     let team = row.team.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
     if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
         return Err(crate::apply::full(MAX_TEAMS));
     }
+
     let Some(user) = user else {
         return Ok(MemberVerdict { change: RowChange::Create(()), is_uninvited: true });
     };
+
     // An importer who lost their role could neither finish the import nor undo that.
-    if role.is_some() && actor == Actor::Member(user.id) {
+    if new_role.is_some() && actor == Actor::Member(user.id) {
         return Err(Refusal::Forbidden);
     }
     // Anybody can register an address without proving it, and would get the role that is meant for its owner.
     let is_unproven =
         || user.email_verified_at.is_none() && keys::CREDENTIAL.get(store, user.id).is_some();
-    if role.is_some_and(|role| role != Role::Member) && old_role != Role::Admin && is_unproven() {
+    if new_role.is_some_and(|role| role != Role::Member) && old_role != Role::Admin && is_unproven()
+    {
         return Err(Refusal::EmailUnverified);
     }
-    let differs = role.is_some()
+
+    let differs = new_role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
         || (row.plan.is_some() && row.plan != user.plan.get())
         || team.is_some_and(|team| team.is_none() || team != user.team())
@@ -96,6 +108,7 @@ pub(crate) fn member(
     if differs {
         check_proven(view, &user)?;
     }
+
     Ok(MemberVerdict {
         is_uninvited: needs_invitation(store, &user) && !keys::INVITED.contains(store, user.id),
         change: if differs { RowChange::Update(user) } else { RowChange::Nothing },
@@ -111,33 +124,25 @@ pub(crate) struct Importer {
 }
 
 impl Importer {
-    /// A booking that is already stored passes regardless of the current rules.
+    /// Judges a booking's row. A booking that is already stored passes regardless of the current rules.
     pub(crate) fn judge(
         self,
         view: View<'_>,
         row: &BookingRow,
     ) -> Result<RowChange<Admitted, Booking>, Refusal> {
         let store = view.store;
-        let stored = stored(store, self.space, &row.booking);
-        if let Some(booking) = stored.filter(|it| has_guest_of(store, it, row)) {
-            let info = || keys::booking_info::get(store, &booking);
-            // A title is erased with its guest, and does not come back.
-            let is_erased = || booking.is_guest() && info().guest.is_none();
-            if row.title.is_none()
-                || row.title == info().title
-                || gate::IMPORTS_GUESTS.is_enabled(view.format) && is_erased()
-            {
-                return Ok(RowChange::Nothing);
-            }
-            // Nothing would erase a title whose user is gone.
-            self.check_holder(view, &row.booking, booking.is_guest())?;
-            return Ok(RowChange::Update(booking));
+        if let Some(booking) = stored_booking(store, self.space, &row.booking)
+            && has_guest_of(store, &booking, row)
+        {
+            return self.judge_stored(view, booking, row);
         }
+
         let is_out_of_service = |desk: Desk| !desk.active && !desk.is_archived();
         let is_past = row.booking.interval.ends() <= view.now
             && gate::IMPORTS_HISTORY_OF_INACTIVE_DESKS.is_enabled(view.format)
             && keys::DESK.get(store, row.booking.desk).is_some_and(is_out_of_service);
         let origin = if is_past { Origin::PastImport } else { Origin::Import };
+
         match self.admit(view, origin, &row.booking, row.is_guest()) {
             Ok(admitted) => Ok(RowChange::Create(admitted)),
             // With their reasons, the refusals of a batch would not fit into a stored reply.
@@ -146,6 +151,28 @@ impl Importer {
             }
             Err(refusal) => Err(refusal),
         }
+    }
+
+    /// Judges a row whose booking is already stored. Only its title can change.
+    fn judge_stored(
+        self,
+        view: View<'_>,
+        booking: Booking,
+        row: &BookingRow,
+    ) -> Result<RowChange<Admitted, Booking>, Refusal> {
+        let info = || keys::booking_info::get(view.store, &booking);
+        // A title is erased with its guest, and does not come back.
+        let is_erased = || booking.is_guest() && info().guest.is_none();
+        if row.title.is_none()
+            || row.title == info().title
+            || (gate::IMPORTS_GUESTS.is_enabled(view.format) && is_erased())
+        {
+            return Ok(RowChange::Nothing);
+        }
+
+        // Nothing would erase a title whose user is gone.
+        self.check_holder(view, &row.booking, booking.is_guest())?;
+        Ok(RowChange::Update(booking))
     }
 
     /// Checks that a row may give its user a booking or a title.
@@ -166,6 +193,7 @@ impl Importer {
         is_guest: bool,
     ) -> Result<Admitted, Refusal> {
         self.check_holder(view, row, is_guest)?;
+
         let placement = Placement {
             space: self.space,
             schedule_revision: self.schedule_revision,
@@ -177,6 +205,7 @@ impl Importer {
             week: row.interval,
             local: row.local,
         };
+
         let admission = Admission::new(view, origin, row.user).for_guest(is_guest);
         let case = admission.case(row.desk, &placement)?;
         if !case.is_in(self.space) {
@@ -186,6 +215,7 @@ impl Importer {
             return Err(Refusal::TooLong);
         }
         let admitted = case.admit()?;
+
         if row.interval.ends() > view.now {
             admission.check_people(row.desk, &placement)?;
         } else if gate::KEEPS_ANONYMOUS_CHARGES.is_enabled(view.format)
@@ -196,13 +226,14 @@ impl Importer {
                 admitted.desk.kind(),
             )
         {
+            // The sums of an anonymous month do not say which dates are paid, so this one might be charged twice.
             return Err(Refusal::Invalid(Invalid::AnonymousMonth));
         }
         Ok(admitted)
     }
 }
 
-/// A row is meant for the owner of its address, and an importer cannot vouch for each account in a file.
+/// Refuses an account whose address is unproven. A row is meant for the owner of its address, and an importer cannot vouch for each account in a file.
 fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
     if gate::WITHHOLDS_FROM_UNPROVEN.is_enabled(view.format) && is_stranger(view.store, user) {
         return Err(Refusal::EmailUnverified);
@@ -211,7 +242,7 @@ fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
 }
 
 /// The booking by which this user has this desk for exactly this time.
-fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
+fn stored_booking(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
     let timetable = keys::desk_timetable::get(store, space, row.interval.starts().day(), row.desk);
     let taken = timetable.lines().find(|taken| taken.interval == row.interval)?;
     keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == row.user)
@@ -222,9 +253,11 @@ fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool 
     let Some(guest) = row.guest.as_ref() else {
         return true;
     };
+
     let stored = keys::booking_info::get(store, booking).guest;
-    let both = stored.zip(guest.as_ref());
-    booking.is_guest() && both.is_none_or(|(stored, guest)| stored.person.name == guest.name)
+    let names_match =
+        stored.zip(guest.as_ref()).is_none_or(|(stored, guest)| stored.person.name == guest.name);
+    booking.is_guest() && names_match
 }
 
 impl<New, Old> RowChange<New, Old> {

@@ -59,7 +59,7 @@ pub struct MemberRow {
     pub role: Option<Role>,
     pub plan: Option<MembershipPlanId>,
     pub phone: Added<8, Phone>,
-    /// A team that is not there is created.
+    /// A team that does not exist is created.
     pub team: Added<8, Name>,
 }
 

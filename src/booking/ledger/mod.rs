@@ -32,11 +32,12 @@ use std::sync::LazyLock;
 
 pub use walk::{Break, StateWalk, Walked};
 
+/// One change, as the ledger records it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// The log index that brought it about.
+    /// The index of the log entry that caused it.
     pub index: u64,
-    /// Its place among the events of that index.
+    /// Its position among the events of that entry, from 0.
     pub ordinal: u16,
     /// When, in replicated time.
     pub at: Instant,
@@ -87,12 +88,13 @@ impl fmt::Debug for ChainHash {
 }
 
 impl Event {
-    /// The hash of this event behind `before`, the hash of the one before: BLAKE3, with a context of its own, over those
+    /// The hash of this event, given the hash `before` of the previous one: BLAKE3, with a context of its own, over those
     /// 32 bytes and the event's stored bytes.
     #[must_use]
     pub fn chained(&self, before: ChainHash) -> ChainHash {
         static START: LazyLock<blake3::Hasher> =
             LazyLock::new(|| blake3::Hasher::new_derive_key("mesto 2026 chain of the ledger"));
+
         let mut hasher = START.clone();
         hasher.update(before.as_bytes());
         hasher.update(&codec::encode(self));
@@ -128,7 +130,7 @@ impl Default for LedgerHead {
 pub enum EndOfWait {
     /// The interval has started.
     Started,
-    /// The schedule changed, and by the new one the interval has no place.
+    /// The schedule has changed, and the interval does not fit the new one.
     NoPlace,
 }
 
@@ -157,11 +159,11 @@ pub enum EventKind {
     Moved {
         booking: BookingId,
         from_desk: DeskId,
-        /// For when it held that.
+        /// The interval that it had before.
         from: Interval,
         /// The desk it holds now.
         to_desk: DeskId,
-        /// For when it holds that.
+        /// The interval that it has now.
         to: Interval,
     },
     /// A desk became free again.
@@ -249,7 +251,7 @@ pub enum EventKind {
         wait: WaitId,
         booking: BookingId,
         user: UserId,
-        /// Until then it has to be confirmed.
+        /// The deadline for confirming the hold.
         until: Instant,
     },
     /// A user confirmed a hold.
@@ -421,21 +423,21 @@ named! { EventKind:
     EventKind::AttendeeDeclined { .. } => "attendee_declined",
     ;
     EventKind::Identity(what) => what.name(),
-    EventKind::Webhook(it) => it.what.name(),
+    EventKind::Webhook(event) => event.what.name(),
     EventKind::Exception { what, .. } => what.name(),
 }
 
 impl EventKind {
-    /// Whether anything is called so.
+    /// Whether this is the name of a kind of record.
     #[must_use]
     pub fn is_name(name: &str) -> bool {
         Self::names().any(|known| known == name)
     }
 
-    /// Everything that a record can be called.
+    /// The names of all kinds of record, including those of the events that some variants hold.
     pub fn names() -> impl Iterator<Item = &'static str> {
-        let held = AccountEvent::NAMES.iter().chain(WebhookAction::NAMES).chain(Exception::NAMES);
-        Self::NAMES.iter().chain(held).copied()
+        let nested = AccountEvent::NAMES.iter().chain(WebhookAction::NAMES).chain(Exception::NAMES);
+        Self::NAMES.iter().chain(nested).copied()
     }
 
     /// Whether the event concerns only one person and changes nothing for other viewers of the space.

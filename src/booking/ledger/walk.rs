@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 const LEDGER_KIND: u8 = 0x30;
 const HEAD_KIND: u8 = 0x50;
 
-/// How far a walk has come: behind this many records, the last of which has this place and hash.
+/// The position of a walk: how many records it has verified, and the place and hash of the last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Walked {
     /// How many records.
@@ -29,15 +29,15 @@ pub enum Break {
     /// The record there doesn't follow from the one before it.
     #[error("the record at index {0}, ordinal {1}, does not follow from the one before it")]
     Record(u64, u16),
-    /// The record there is not where its key says, or doesn't read.
+    /// The record there does not decode, or names another position than its key.
     #[error("the record stored at index {0}, ordinal {1}, is not one of that place")]
     Misplaced(u64, u16),
     /// The ledger doesn't end where the head says.
     #[error("the ledger has {found} records, and its head knows of {known}")]
     Records {
-        /// As many were found.
+        /// The number of records that the walk found.
         found: u64,
-        /// As many there should be.
+        /// The number of records according to the head.
         known: u64,
     },
     /// The ledger ends with another hash than the head has.
@@ -55,30 +55,34 @@ impl Walked {
     /// Before the first record.
     pub const START: Walked = Walked { records: 0, place: (0, 0), chain: ChainHash::START };
 
-    /// Goes on over the next record.
+    /// Verifies the next record, and advances past it.
     ///
     /// # Errors
-    /// It doesn't follow; the walk stays where it was.
+    /// If the record does not follow from the previous one. The walk then stays where it was.
     pub fn step(&mut self, record: &LedgerRecord) -> Result<(), Break> {
         let event = &record.event;
         let index = event.index;
         let ordinal = event.ordinal;
+
+        // An entry's records are numbered from 0 without gaps. Indexes may have gaps, because not every entry writes a record.
+        let (last_index, last_ordinal) = self.place;
         let is_next = match ordinal {
-            0 => index > self.place.0 || self.records == 0,
-            _ => self.records > 0 && index == self.place.0 && ordinal == self.place.1 + 1,
+            0 => index > last_index || self.records == 0,
+            _ => self.records > 0 && index == last_index && ordinal == last_ordinal + 1,
         };
         let chain = event.chained(self.chain);
         if !is_next || chain != record.chain {
             return Err(Break::Record(index, ordinal));
         }
+
         *self = Walked { records: self.records + 1, place: (index, ordinal), chain };
         Ok(())
     }
 
-    /// Holds the end of the walk against the head.
+    /// Compares the end of the walk with the ledger's head.
     ///
     /// # Errors
-    /// It is not where the head says.
+    /// If the number of records or the last hash differs from the head's.
     pub fn ends_at(&self, head: &LedgerHead) -> Result<(), Break> {
         if self.records != head.records {
             return Err(Break::Records { found: self.records, known: head.records });
@@ -102,6 +106,7 @@ impl StateWalk {
         if self.broken.is_some() || !matches!(kind, Some(LEDGER_KIND | HEAD_KIND)) {
             return;
         }
+
         if kind == Some(HEAD_KIND) {
             match codec::decode(value) {
                 Ok(head) => self.head = head,
@@ -109,9 +114,12 @@ impl StateWalk {
             }
             return;
         }
-        let (place, record) = keys::ledger::read_unverified(key, value);
-        let step = record
-            .map_or(Err(Break::Misplaced(place.0, place.1)), |record| self.walked.step(&record));
+
+        let ((index, ordinal), record) = keys::ledger::read_unverified(key, value);
+        let step = match record {
+            Some(record) => self.walked.step(&record),
+            None => Err(Break::Misplaced(index, ordinal)),
+        };
         self.broken = step.err();
     }
 

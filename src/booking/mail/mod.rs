@@ -34,21 +34,22 @@ pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
 /// Older events cause no email, so that mail that is switched on late does not send old news.
 pub const MAX_AGE_MS: u64 = 48 * HOUR_MS;
 
-/// The least minutes before a booking's start to be reminded of it.
+/// The shortest time between a reminder and its booking's start, in minutes.
 pub const MIN_REMINDER_MINUTES: u16 = 5;
-/// The most: a week.
+/// The longest such time: a week.
 pub const MAX_REMINDER_MINUTES: u16 = 10_080;
 
 /// In place of a reply code: the mail server has not replied, or the email was not offered to it.
 pub const NO_REPLY: u16 = 0;
 
-/// The most failed emails that wait for a retry; more are given up at once. As many that were given up are kept; more push out the
+/// The most failed emails that wait for a retry; further ones are given up at once. The same number of given-up emails is kept; further ones push out the
 /// oldest.
 #[must_use]
 pub const fn max_failed_emails(format: u32) -> u16 {
     if gate::HAS_LARGE_OUTBOX.is_enabled(format) { 4_096 } else { 256 }
 }
 
+/// What an email is about. A user can turn each topic off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Topic {
     /// A desk was booked.
@@ -104,19 +105,19 @@ impl Topic {
 /// A user's notification preferences. Nothing is stored for the defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Preferences {
-    /// In which language; `None` leaves it to the cluster.
+    /// The language of the user's emails; `None` means the cluster's.
     pub language: Option<Language>,
     /// The topics that the user has turned off.
     pub silent: BTreeSet<Topic>,
-    /// How many minutes before a booking starts to be reminded of it; `None`: not at all.
+    /// How many minutes before a booking's start the user is reminded; `None` for no reminders.
     pub reminder_minutes: Option<u16>,
 }
 
 impl Preferences {
-    /// Whether they are within bounds.
+    /// Whether the time of the reminder is within its bounds.
     pub(crate) fn are_valid(&self) -> bool {
         let bounds = MIN_REMINDER_MINUTES..=MAX_REMINDER_MINUTES;
-        self.reminder_minutes.is_none_or(|it| bounds.contains(&it))
+        self.reminder_minutes.is_none_or(|minutes| bounds.contains(&minutes))
     }
 }
 
@@ -196,12 +197,12 @@ pub enum MailFailure {
         /// The mail server's reply code, or [`NO_REPLY`].
         code: u16,
     },
-    /// The mail server does not take it.
+    /// The mail server has refused it.
     Refused {
         /// Its reply code; [`NO_REPLY`] if Mesto itself refused, because too many emails wait that are over a rate limit.
         code: u16,
     },
-    /// It cannot be put into the form of a mail: the address is of no use.
+    /// No email can be built for it, because the address is unusable.
     Malformed,
 }
 
@@ -217,7 +218,7 @@ impl MailFailure {
         }
     }
 
-    /// Whether trying again is of no use.
+    /// Whether the failure is permanent, so that the email is not retried.
     #[must_use]
     pub fn is_final(self) -> bool {
         matches!(self, MailFailure::Refused { .. } | MailFailure::Malformed)
@@ -248,7 +249,7 @@ pub enum MailCommand {
         /// At most [`MAX_REPORTED`]; emails that are no longer failed are skipped.
         emails: Vec<SendAttempt>,
     },
-    /// Has a failed email tried at once, as if for the first time. Operator and admins.
+    /// Makes a failed email due at once, as if for the first time. Operator and admins.
     RetryEmail { email: EmailId },
     /// Gives a failed email up for good. Operator and admins.
     DropEmail { email: EmailId },

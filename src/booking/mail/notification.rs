@@ -14,19 +14,21 @@ use crate::{
     text::Email,
 };
 
+/// The booking or waitlist entry that an email is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     Booking(BookingId),
-    /// An entry of a waitlist that is there no more.
+    /// A waitlist entry that has ended.
     Wait(WaitId),
 }
 
+/// The recipient of an email, by their relation to its subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Addressee {
     /// The user of the booking or the waitlist entry.
     User,
     Guest,
-    /// By number.
+    /// The attendee with this number.
     Attendee(u16),
     /// The booking's user, about the reply of the attendee with this number.
     HostOf(u16),
@@ -42,12 +44,13 @@ pub struct Thread {
 }
 
 impl Thread {
+    /// The thread of the email that an event causes, if it causes one.
     #[must_use]
     pub fn of(kind: &EventKind) -> Option<Self> {
         let (topic, mut subject) = subject(kind)?;
         let addressee = match *kind {
             EventKind::SeriesEmailDue { series, number, .. } => {
-                // Its first booking stands for the series.
+                // The series' first booking, whose id follows the series' own, stands for the series.
                 subject = Subject::Booking(BookingId::from_number(series.number() + 1));
                 number.map_or(Addressee::User, Addressee::Attendee)
             }
@@ -68,7 +71,7 @@ pub struct Notification {
     pub subject: Subject,
     pub addressee: Addressee,
     pub address: Email,
-    /// The recipient's account; of a recipient without one, the booking's user.
+    /// The recipient's account, or the booking's user if the recipient has no account.
     pub user: UserId,
     pub has_account: bool,
 }
@@ -91,99 +94,169 @@ pub fn notification_of_any_age(
 ) -> Option<Notification> {
     let addressee = Thread::of(&event.kind)?.addressee;
     let (topic, subject) = subject(&event.kind)?;
-    let to = |user, address, has_account| Notification {
+
+    let recipient = match subject {
+        Subject::Wait(_) => recipient_about_wait(store, event, topic)?,
+        Subject::Booking(id) => {
+            let booking = keys::BOOKING.get(store, id)?;
+            recipient_about_booking(store, event, topic, addressee, &booking, now)?
+        }
+    };
+
+    Some(Notification {
         email: EmailId::assigned(event.index, event.ordinal),
         topic,
         subject,
         addressee,
-        address,
-        user,
-        has_account,
+        address: recipient.address,
+        user: recipient.user,
+        has_account: recipient.has_account,
+    })
+}
+
+/// The fields of a [`Notification`] that say who gets it.
+struct Recipient {
+    address: Email,
+    user: UserId,
+    has_account: bool,
+}
+
+impl Recipient {
+    fn member(user: UserId, address: Email) -> Self {
+        Self { address, user, has_account: true }
+    }
+
+    /// A guest or an attendee without an account.
+    fn outsider(booking: &Booking, address: Email) -> Self {
+        Self { address, user: booking.user, has_account: false }
+    }
+}
+
+/// The recipient of the email about a waitlist entry that has ended, if it is to be sent.
+fn recipient_about_wait(store: &dyn Store, event: &Event, topic: Topic) -> Option<Recipient> {
+    let EventKind::WaitEnded { user, .. } = event.kind else {
+        return None;
     };
-    let Subject::Booking(booking) = subject else {
-        let EventKind::WaitEnded { user, .. } = event.kind else {
-            return None;
-        };
-        let account = keys::USER.get(store, user).filter(User::is_active)?;
-        return Some(to(user, address_for(store, account, topic)?, true));
-    };
-    let booking = keys::BOOKING.get(store, booking)?;
+    let account = keys::USER.get(store, user).filter(User::is_active)?;
+    Some(Recipient::member(user, address_for(store, account, topic)?))
+}
+
+/// The recipient of an email about a booking, if it is to be sent.
+fn recipient_about_booking(
+    store: &dyn Store,
+    event: &Event,
+    topic: Topic,
+    addressee: Addressee,
+    booking: &Booking,
+    now: Instant,
+) -> Option<Recipient> {
+    // A change needs no email once the booking is cancelled or released, which has its own.
     let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
-    // The email about its end tells the rest.
     if topic == Topic::Changed && !booking.is_active() && !is_of_series {
         return None;
     }
-    let user = match addressee {
-        Addressee::HostOf(_) => return None,
-        Addressee::User if is_of_series => {
-            let dates = query::dates_of(store, Meeting::of(&booking));
-            is_still_true(topic, booking.is_active(), dates.iter().any(Booking::is_active))
-                .then_some(booking.user)?
+
+    match addressee {
+        Addressee::User if is_for_user(store, event, topic, booking, now) => {
+            let account = account_to_tell(store, booking.user, topic)?;
+            Some(Recipient::member(booking.user, address_for(store, account, topic)?))
         }
-        Addressee::User => {
-            let has_series_email = booking.recurring_event().is_some()
-                && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled);
-            (!has_series_email && is_news_for_user(store, event, topic, &booking, now))
-                .then_some(booking.user)?
-        }
-        // Its restoring has its own email, which may go first.
-        Addressee::Guest if topic == Topic::Cancelled && booking.is_active() => return None,
-        Addressee::Guest => {
-            let guest = keys::booking_info::get(store, &booking).guest?;
-            let is_wanted = |it: &Email| booking.has_no_host() || !query::has_opted_out(store, it);
-            return Some(to(booking.user, guest.person.email.filter(is_wanted)?, false));
-        }
-        Addressee::Attendee(number) => match attendee_to_tell(store, &booking, number, topic)? {
-            Attendee { user: Some(user), .. } => user,
-            outsider => {
-                let address =
-                    outsider.person.email.filter(|it| !query::has_opted_out(store, it))?;
-                return Some(to(booking.user, address, false));
-            }
-        },
-    };
-    // A suspended member keeps their bookings, and must be notified of changes to them.
-    let account =
-        keys::USER.get(store, user).filter(|it| it.is_active() || topic != Topic::Reminder)?;
-    // The preferences are about a member's own bookings.
-    let address = if addressee == Addressee::User {
-        address_for(store, account, topic)
-    } else {
-        account.email
-    };
-    Some(to(user, address?, true))
+        Addressee::User | Addressee::HostOf(_) => None,
+        Addressee::Guest => guest_recipient(store, booking, topic),
+        Addressee::Attendee(number) => attendee_recipient(store, booking, number, topic),
+    }
 }
 
-/// Whether an email about a meeting is still true, given whether its first date is on, and whether any is. A later change
-/// that makes it untrue has its own.
+/// Whether the booking's user gets an email about this event.
+fn is_for_user(
+    store: &dyn Store,
+    event: &Event,
+    topic: Topic,
+    booking: &Booking,
+    now: Instant,
+) -> bool {
+    if matches!(event.kind, EventKind::SeriesEmailDue { .. }) {
+        let dates = query::dates_of(store, Meeting::of(booking));
+        return is_still_true(topic, booking.is_active(), dates.iter().any(Booking::is_active));
+    }
+
+    // For these topics, one `SeriesEmailDue` covers all dates of a recurring event.
+    let has_series_email = booking.recurring_event().is_some()
+        && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled);
+    !has_series_email && is_news_for_user(store, event, topic, booking, now)
+}
+
+fn guest_recipient(store: &dyn Store, booking: &Booking, topic: Topic) -> Option<Recipient> {
+    // The booking has been restored. That has its own email, which may be sent first.
+    if topic == Topic::Cancelled && booking.is_active() {
+        return None;
+    }
+
+    let address = keys::booking_info::get(store, booking).guest?.person.email?;
+    if !booking.has_no_host() && query::has_opted_out(store, &address) {
+        return None;
+    }
+    Some(Recipient::outsider(booking, address))
+}
+
+fn attendee_recipient(
+    store: &dyn Store,
+    booking: &Booking,
+    number: u16,
+    topic: Topic,
+) -> Option<Recipient> {
+    let attendee = attendee_to_tell(store, booking, number, topic)?;
+    if let Some(user) = attendee.user {
+        // The member's preferences do not apply: they are about the member's own bookings.
+        let account = account_to_tell(store, user, topic)?;
+        return Some(Recipient::member(user, account.email?));
+    }
+
+    let address = attendee.person.email.filter(|email| !query::has_opted_out(store, email))?;
+    Some(Recipient::outsider(booking, address))
+}
+
+/// The account that gets an email about a booking. A suspended member keeps their bookings and must be notified of changes to them, but
+/// gets no reminders.
+fn account_to_tell(store: &dyn Store, user: UserId, topic: Topic) -> Option<User> {
+    keys::USER.get(store, user).filter(|account| account.is_active() || topic != Topic::Reminder)
+}
+
+/// Whether an email about a meeting is still true. `is_on` says whether the date that the email names takes place, and `is_any_on` whether
+/// any date does. A later change that makes the email untrue has its own.
 fn is_still_true(topic: Topic, is_on: bool, is_any_on: bool) -> bool {
     if topic == Topic::Cancelled { !is_on } else { is_any_on }
 }
 
-/// The address of an account that wants emails of this topic.
+/// The address of an account, unless its user has turned off emails of this topic.
 fn address_for(store: &dyn Store, account: User, topic: Topic) -> Option<Email> {
     let preferences = keys::PREFERENCES.get(store, account.id).unwrap_or_default();
-    account.email.filter(|_| !preferences.silent.contains(&topic))
+    if preferences.silent.contains(&topic) { None } else { account.email }
 }
 
-/// An attendee, unless a later change has made this email untrue. That change has its own.
+/// The attendee with this number, unless a later change has made this email untrue. That change has its own email.
 fn attendee_to_tell(
     store: &dyn Store,
     booking: &Booking,
     number: u16,
     topic: Topic,
 ) -> Option<Attendee> {
-    let attendee =
-        keys::ATTENDEE.get(store, (booking.id, number)).filter(|it| it.person.email.is_some())?;
+    let attendee = keys::ATTENDEE.get(store, (booking.id, number))?;
+    let address = attendee.person.email.as_ref()?;
+
     // An account that is listed under its old and its new address stays invited while either is.
-    let is_same = |it: &Attendee| it.user.is_some() && it.user == attendee.user && it.is_invited();
-    if !attendee.is_invited() && keys::ATTENDEE.all_of(store, booking.id).iter().any(is_same) {
+    let invites_same_account = |other: &Attendee| {
+        other.user.is_some() && other.user == attendee.user && other.is_invited()
+    };
+    if !attendee.is_invited()
+        && keys::ATTENDEE.all_of(store, booking.id).iter().any(invites_same_account)
+    {
         return None;
     }
+
     let is_on = attendee.is_invited() && booking.is_active();
-    let dates =
-        query::dates_with(store, Meeting::of(booking), number, attendee.person.email.as_ref()?);
-    let is_any_on = dates.iter().any(|it| it.attendee.is_invited() && it.booking.is_active());
+    let dates = query::dates_with(store, Meeting::of(booking), number, address);
+    let is_any_on = dates.iter().any(|date| date.attendee.is_invited() && date.booking.is_active());
     is_still_true(topic, is_on, is_any_on).then_some(attendee)
 }
 
@@ -202,22 +275,24 @@ fn is_news_for_user(
     store: &dyn Store,
     event: &Event,
     topic: Topic,
-    held: &Booking,
+    booking: &Booking,
     now: Instant,
 ) -> bool {
     match event.kind {
         // A booking that moves to another space is cancelled in one and booked in the other; its user is notified once.
-        EventKind::Cancelled { .. } if held.cancelled_at.is_none() => false,
-        // The part that a desk change leaves at the old desk.
+        EventKind::Cancelled { .. } if booking.cancelled_at.is_none() => false,
+        // A desk change leaves the past part at the old desk, as a booking that has already ended.
         EventKind::Booked { interval, .. } if interval.ends() <= event.at => false,
         EventKind::ReminderDue { interval, .. } => {
-            held.cancelled_at.is_none() && held.interval == interval && interval.starts() > now
+            booking.cancelled_at.is_none()
+                && booking.interval == interval
+                && interval.starts() > now
         }
         // No email asks to confirm a hold that has ended or was extended: another email gives the new deadline.
         EventKind::HeldFor { until, .. } => {
-            until > now && held.hold.is_some_and(|hold| hold.until == until)
+            until > now && booking.hold.is_some_and(|hold| hold.until == until)
         }
-        _ => !is_covered_by_adjacent(store, event, topic, held.id),
+        _ => !is_covered_by_adjacent(store, event, topic, booking.id),
     }
 }
 
@@ -229,25 +304,31 @@ fn is_covered_by_adjacent(
     topic: Topic,
     booking: BookingId,
 ) -> bool {
-    let beside = match topic {
+    // A promotion or a hold is recorded just after its booking, and a hold's expiry just before its cancellation.
+    let adjacent_ordinal = match topic {
         Topic::Booked => event.ordinal.checked_add(1),
         Topic::Cancelled => event.ordinal.checked_sub(1),
         _ => None,
     };
-    let Some(ordinal) = beside else {
+    let Some(ordinal) = adjacent_ordinal else {
         return false;
     };
+
+    // If that position has no record, the scan returns a later one.
     let records = keys::ledger::from(store, (event.index, ordinal), 1);
-    let beside = records.first().map(|record| &record.event);
-    let beside = beside.filter(|it| (it.index, it.ordinal) == (event.index, ordinal));
-    let adjacent = beside.and_then(|beside| Thread::of(&beside.kind));
+    let adjacent = records
+        .first()
+        .map(|record| &record.event)
+        .filter(|other| (other.index, other.ordinal) == (event.index, ordinal))
+        .and_then(|other| Thread::of(&other.kind));
+
     adjacent.is_some_and(|other| {
-        let tells = matches!(
+        let covers = matches!(
             (topic, other.topic),
             (Topic::Booked, Topic::Promoted | Topic::Held | Topic::Changed)
                 | (Topic::Cancelled, Topic::HoldExpired)
         );
-        other.subject == Subject::Booking(booking) && other.addressee == Addressee::User && tells
+        other.subject == Subject::Booking(booking) && other.addressee == Addressee::User && covers
     })
 }
 
