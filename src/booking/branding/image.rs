@@ -24,7 +24,7 @@ pub const PART_BYTES: usize = 16 * CHUNK_BYTES;
 /// How long an upload may stay unfinished.
 pub const PENDING_MS: u64 = 15 * 60 * 1_000;
 
-/// A hash of an image's bytes and its owner. So a URL with it never changes its content, and a repeated upload resumes the first.
+/// A hash of an image's bytes and its owner. So the content at a URL with this id never changes, and a repeated upload resumes the first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ImageId(pub [u8; 8]);
 
@@ -73,7 +73,7 @@ pub struct ImageInfo {
     pub id: ImageId,
     pub owner: ImageOwner,
     pub format: ImageFormat,
-    /// In pixels, as `height`.
+    /// In pixels, like `height`.
     pub width: u32,
     pub height: u32,
     /// 1 to [`MAX_IMAGE_BYTES`].
@@ -108,6 +108,8 @@ impl ImagePart {
         })
     }
 
+    /// Whether the image is small enough, and this part has an offset and a length that
+    /// [`Self::all`] would give it.
     pub(crate) fn is_valid(&self) -> bool {
         let size = self.info.size_bytes;
         size <= MAX_IMAGE_BYTES

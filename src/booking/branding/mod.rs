@@ -27,7 +27,7 @@ impl Branding {
     }
 }
 
-/// A change of the branding. A field that is `None` stays, and `Some(None)` removes it. `Logo` is how the new logo is given.
+/// A change of the branding. `None` leaves a field unchanged, and `Some(None)` removes it. `Logo` is the type in which the new logo is given.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrandingChange<Logo> {
     pub name: Option<Option<Name>>,
@@ -55,9 +55,11 @@ impl FromStr for Color {
     type Err = NotAColor;
 
     fn from_str(text: &str) -> Result<Self, NotAColor> {
-        let digits = text.strip_prefix('#').unwrap_or(text).chars();
-        let digits = digits.map(|digit| u8::try_from(digit.to_digit(16)?).ok());
-        let digits: Option<Vec<u8>> = digits.take(7).collect();
+        let hex = text.strip_prefix('#').unwrap_or(text);
+        // A seventh digit is enough to know that the text is too long.
+        let digits: Option<Vec<u8>> =
+            hex.chars().map(|digit| u8::try_from(digit.to_digit(16)?).ok()).take(7).collect();
+
         match digits.ok_or(NotAColor)?[..] {
             [r, g, b] => Ok(Self([r * 17, g * 17, b * 17])),
             [r, rr, g, gg, b, bb] => Ok(Self([r * 16 + rr, g * 16 + gg, b * 16 + bb])),

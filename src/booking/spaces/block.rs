@@ -46,7 +46,7 @@ pub struct BlockDraft {
 /// A booking that conflicts with a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct InTheWay {
-    /// From when to when it has the desk.
+    /// The booking's interval.
     pub interval: Interval,
     pub desk: DeskId,
     pub booking: BookingId,
@@ -57,7 +57,8 @@ impl BlockDraft {
         if !(1..=MAX_DESKS_PER_BLOCK).contains(&self.desks.len()) {
             return Err(Invalid::BlockDesks);
         }
-        // An interval touches at most one day more than it has begun.
+
+        // An interval that starts in the middle of a day can touch one day more than its length, rounded up.
         let days = self.interval.length_ms().div_ceil(DAY_MS) + 1;
         if days * self.desks.len() as u64 > MAX_BLOCKED_DESK_DAYS {
             return Err(Invalid::BlockLength);

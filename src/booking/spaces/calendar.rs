@@ -16,6 +16,8 @@ use std::str::FromStr;
 pub const DAY_MINUTES: u16 = 1440;
 /// The most opening intervals in one weekday.
 pub const MAX_OPENINGS_PER_DAY: usize = 4;
+/// The number of 1 January 1970, in days since 1 March of the year 0.
+const EPOCH_DAY_NUMBER: u32 = 719_468;
 
 /// A date of the Gregorian calendar in some local time, years 1970 to 9999.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -32,20 +34,21 @@ pub struct LocalDate {
 pub struct DateError;
 
 impl LocalDate {
-    /// The date.
+    /// Makes a date from its parts.
     ///
     /// # Errors
     /// The calendar has no such date, or the year is outside 1970 to 9999.
     pub fn new(year: u16, month: u8, day: u8) -> Result<LocalDate, DateError> {
-        let leap =
+        let is_leap =
             year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
         let days = match month {
             1 | 3 | 5 | 7 | 8 | 10 | 12 => 31,
             4 | 6 | 9 | 11 => 30,
-            2 if leap => 29,
+            2 if is_leap => 29,
             2 => 28,
             _ => 0,
         };
+
         if (1970..=9999).contains(&year) && (1..=days).contains(&day) {
             Ok(LocalDate { year, month, day })
         } else {
@@ -75,14 +78,14 @@ impl LocalDate {
     #[must_use]
     pub fn days_since_epoch(self) -> u32 {
         // Years begin in March here, so that the day which a leap year adds is a year's last.
-        let year = u32::from(self.year);
         let month = u32::from(self.month);
-        let year = if month < 3 { year - 1 } else { year };
-        let of_march = (month + 9) % 12;
+        let year = u32::from(self.year) - u32::from(month < 3);
+        let months_since_march = (month + 9) % 12;
+
+        // From March on, the lengths of the months repeat every five months, which have 153 days.
+        let day_of_year = (153 * months_since_march + 2) / 5 + u32::from(self.day) - 1;
         let leap_days = year / 4 - year / 100 + year / 400;
-        let day_of_year = (153 * of_march + 2) / 5 + u32::from(self.day) - 1;
-        // 1 January 1970 is the day with this number, counted from 1 March of the year 0.
-        365 * year + leap_days + day_of_year - 719_468
+        365 * year + leap_days + day_of_year - EPOCH_DAY_NUMBER
     }
 
     /// Returns the date `days` days later, if it is before the year 10000.
@@ -91,17 +94,22 @@ impl LocalDate {
         if days == 0 {
             return Some(self);
         }
-        // As above, the other way round: from the day with this number, counted from 1 March of the year 0.
-        let number = self.days_since_epoch().checked_add(days)? + 719_468;
-        let century = number / 146_097;
-        let of_century = number % 146_097;
-        let leap_days = of_century / 1_460 - of_century / 36_524 + of_century / 146_096;
-        let year = (of_century - leap_days) / 365;
-        let day_of_year = of_century - (365 * year + year / 4 - year / 100);
-        let of_march = (5 * day_of_year + 2) / 153;
-        let day = day_of_year - (153 * of_march + 2) / 5 + 1;
-        let month = if of_march < 10 { of_march + 3 } else { of_march - 9 };
-        let year = century * 400 + year + u32::from(month < 3);
+
+        // The inverse of `days_since_epoch`. The calendar repeats in eras of 400 years, or 146,097 days.
+        let number = self.days_since_epoch().checked_add(days)? + EPOCH_DAY_NUMBER;
+        let era = number / 146_097;
+        let day_of_era = number % 146_097;
+        let leap_days = day_of_era / 1_460 - day_of_era / 36_524 + day_of_era / 146_096;
+        let year_of_era = (day_of_era - leap_days) / 365;
+
+        // These years begin in March, so January and February belong to the next calendar year.
+        let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
+        let months_since_march = (5 * day_of_year + 2) / 153;
+        let day = day_of_year - (153 * months_since_march + 2) / 5 + 1;
+        let month =
+            if months_since_march < 10 { months_since_march + 3 } else { months_since_march - 9 };
+        let year = era * 400 + year_of_era + u32::from(month < 3);
+
         let narrow = |part: u32| u8::try_from(part).ok();
         LocalDate::new(u16::try_from(year).ok()?, narrow(month)?, narrow(day)?).ok()
     }
@@ -127,8 +135,8 @@ impl LocalDate {
     }
 }
 
-/// A moment as the clock on a space's wall shows it, to the minute. Two moments may show the same, where the clock is set
-/// back; it is for counting by date, weekday and hour, never for telling one moment from another.
+/// A moment in a space's local time, to the minute. Two moments may have the same local time when the clocks go back, so it
+/// is for counting by date, weekday and hour, never for telling one moment from another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "StoredStart", into = "StoredStart")]
 pub struct LocalStart {
@@ -162,8 +170,11 @@ impl LocalStart {
     /// The instant of the `number`th midnight after this start, or the start itself for 0.
     #[must_use]
     pub fn midnight(self, starts: Instant, number: u32) -> Instant {
-        let change = self.clock_change.filter(|it| u32::from(it.day) < number);
-        let shift_ms = change.map_or(0, |it| i64::from(it.minutes)) * MINUTE_MS.cast_signed();
+        // A change of the clocks moves every midnight after its day.
+        let change = self.clock_change.filter(|change| u32::from(change.day) < number);
+        let shift_ms =
+            change.map_or(0, |change| i64::from(change.minutes)) * MINUTE_MS.cast_signed();
+
         let ms = (u64::from(number) * DAY_MS).saturating_sub(u64::from(self.minute) * MINUTE_MS);
         starts.plus_ms(ms.saturating_add_signed(shift_ms))
     }
@@ -184,10 +195,12 @@ impl TryFrom<StoredStart> for LocalStart {
     type Error = DateError;
 
     fn try_from((date, minute, clock_change): StoredStart) -> Result<LocalStart, DateError> {
-        let is_within_a_day = |it: ClockChange| it.minutes.unsigned_abs() <= DAY_MINUTES;
-        (minute < DAY_MINUTES && clock_change.is_none_or(is_within_a_day))
-            .then_some(LocalStart { date, minute, clock_change })
-            .ok_or(DateError)
+        let is_within_a_day = |change: ClockChange| change.minutes.unsigned_abs() <= DAY_MINUTES;
+        if minute < DAY_MINUTES && clock_change.is_none_or(is_within_a_day) {
+            Ok(LocalStart { date, minute, clock_change })
+        } else {
+            Err(DateError)
+        }
     }
 }
 
@@ -215,14 +228,15 @@ impl FromStr for LocalDate {
     type Err = DateError;
 
     fn from_str(text: &str) -> Result<LocalDate, DateError> {
-        let shaped = text.len() == 10
+        let is_well_formed = text.len() == 10
             && text.bytes().enumerate().all(|(at, byte)| match at {
                 4 | 7 => byte == b'-',
                 _ => byte.is_ascii_digit(),
             });
-        if !shaped {
+        if !is_well_formed {
             return Err(DateError);
         }
+
         let year = text[..4].parse().map_err(|_| DateError)?;
         let month = text[5..7].parse().map_err(|_| DateError)?;
         let day = text[8..].parse().map_err(|_| DateError)?;

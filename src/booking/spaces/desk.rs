@@ -88,7 +88,7 @@ pub struct DeskSpec {
 }
 
 impl Desk {
-    /// The record that a draft makes of the desk `old`, or of a new one.
+    /// Builds the record from a draft. `old` is the desk that the draft changes, or `None` for a new one.
     #[must_use]
     pub fn from_draft(
         id: DeskId,
@@ -99,6 +99,7 @@ impl Desk {
         // No `..`, so that a new field must be stored too.
         let DeskSpec { kind, capacity, size, room } = draft.spec;
         let kind = kind.or(old.map(Desk::kind)).unwrap_or_default();
+
         Desk {
             id,
             space,
@@ -134,12 +135,13 @@ impl Desk {
         }
     }
 
-    /// Whether putting the draft would change nothing but the version.
+    /// Whether saving the draft would change nothing but the version.
     #[must_use]
     pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
-        let mut put = Desk::from_draft(self.id, (self.space, self.hall), draft.clone(), Some(self));
-        put.version = self.version;
-        put == *self
+        let mut saved =
+            Desk::from_draft(self.id, (self.space, self.hall), draft.clone(), Some(self));
+        saved.version = self.version;
+        saved == *self
     }
 
     #[must_use]
@@ -147,16 +149,16 @@ impl Desk {
         self.kind.unwrap_or_default()
     }
 
-    /// Its description, photo and own rules, if it is a room that has any. They rest while it is of another kind.
+    /// Its description, photo and own rules, if it is a room that has any. A desk of another kind keeps them stored, but they have no effect.
     #[must_use]
     pub fn room(&self) -> Option<&Room> {
-        self.room.as_deref().filter(|_| self.kind() == DeskKind::Room)
+        if self.kind() == DeskKind::Room { self.room.as_deref() } else { None }
     }
 
     /// Whether it needs approval by a rule of its own, which forbids booking the running slot.
     #[must_use]
     pub fn has_own_approval(&self) -> bool {
-        self.room().is_some_and(|it| it.approval == Some(true))
+        self.room().is_some_and(|room| room.approval == Some(true))
     }
 
     #[must_use]
@@ -210,6 +212,7 @@ impl DeskSpec {
         if capacity.is_some_and(|people| !(1..=MAX_CAPACITY).contains(&people)) {
             return Err(Invalid::DeskCapacity);
         }
+
         let fits = |side| (MIN_DESK_SIDE..=MAX_PLAN_SIDE).contains(&side);
         match self.size.flatten() {
             Some(size) if !(fits(size.width) && fits(size.height)) => Err(Invalid::DeskSize),
@@ -224,12 +227,14 @@ impl DeskSpec {
         drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
         drop_if_equal(capacity, &old.and_then(|old| old.capacity.get()));
         drop_if_equal(size, &old.and_then(|old| old.size.get()));
-        room.take_if(|it| room_after(old, Some(it)) == room_after(old, None));
+        room.take_if(|change| room_after(old, Some(change)) == room_after(old, None));
     }
 }
 
+/// A desk's room details after a change; `None` if they are all defaults. The change's photo is
+/// ignored.
 fn room_after(old: Option<&Desk>, change: Option<&RoomChange>) -> Option<Box<Room>> {
-    let old = old.and_then(|it| it.room.cloned());
+    let old = old.and_then(|desk| desk.room.cloned());
     let Some(change) = change else { return old };
     let new = old.unwrap_or_default().changed(RoomChange { photo: None, ..change.clone() });
     (new != Room::default()).then(|| Box::new(new))

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 /// Every local day ends on a quarter of an hour, so one record for each quarter is enough.
 const GRAIN_MS: u64 = 15 * MINUTE_MS;
 
+/// A part of a space's layout as it was before an edit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FormerLayout {
     /// When it was changed, rounded down to a quarter of an hour.
@@ -32,7 +33,7 @@ pub enum Former {
 }
 
 impl Former {
-    /// The number of the id of what has changed. Ids of different kinds never have the same.
+    /// The number of the changed record's id. Ids of different kinds never share a number.
     pub(crate) fn id(&self, space: SpaceId) -> u64 {
         match self {
             Self::Space(_) => space.number(),
@@ -43,6 +44,7 @@ impl Former {
     }
 }
 
+/// Rounds an instant down to a quarter of an hour.
 pub(crate) fn rounded(at: Instant) -> Instant {
     at.minus_ms(at.as_ms() % GRAIN_MS)
 }

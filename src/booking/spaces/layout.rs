@@ -51,13 +51,12 @@ pub const MAX_DESKS_PER_HALL: usize = 500;
 /// The most features of a desk.
 pub const MAX_FEATURES: usize = 12;
 
-/// One coworking, as the state holds it.
+/// One coworking location, as the state holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Space {
     pub id: SpaceId,
     pub details: SpaceDetails,
-    /// Raised by every change of `details`, of a zone's rules, and of which rules a desk is under, from 1: by all that a
-    /// placement rests on.
+    /// Starts at 1, and is raised by every change that a placement depends on: of `details`, of a zone's rules, and of which rules a desk is under.
     pub schedule_revision: u32,
     pub created_at: Instant,
     pub archived: Added<7, Archived>,
@@ -69,7 +68,7 @@ pub struct SpaceDetails {
     /// Unique among spaces.
     pub slug: Slug,
     pub name: Name,
-    /// In which its opening hours and closures are meant.
+    /// The time zone of its opening hours and closures.
     pub time_zone: TimeZoneName,
     /// By weekday, in local time.
     pub opening_hours: OpeningHours,
@@ -84,7 +83,7 @@ pub struct SpaceDetails {
     pub visibility: Added<7, Visibility>,
     /// The questions that a booking answers; `None` if there are none. They are a rule, but [`Rules`] is `Copy`.
     pub questions: Added<8, Vec<Question>>,
-    /// Invitations name it.
+    /// The postal address, which invitations name.
     pub address: Added<9, StreetAddress>,
 }
 
@@ -116,22 +115,24 @@ impl Space {
         self.details.visibility.get() == Some(Visibility::Members)
     }
 
-    /// The space as desks of a zone with these rules have it: other limits, hours and slots.
+    /// The space as it applies to the desks of a zone with these rules: with the zone's limits, slots, hours and questions.
     #[must_use]
     pub fn for_zone(mut self, zone: Option<&ZoneRules>) -> Space {
-        if let Some(zone) = zone {
-            let details = &mut self.details;
-            details.rules = zone.limits(details.rules);
-            details.slot_minutes = zone.own_slot_minutes().unwrap_or(details.slot_minutes);
-            if let Some(hours) = &zone.opening_hours {
-                details.opening_hours.clone_from(hours);
-            }
-            if let Some(closures) = &zone.closures {
-                details.closures.clone_from(closures);
-            }
-            if let Some(questions) = zone.own_questions() {
-                details.questions = Added(Some(questions.clone()));
-            }
+        let Some(zone) = zone else {
+            return self;
+        };
+
+        let details = &mut self.details;
+        details.rules = zone.limits(details.rules);
+        details.slot_minutes = zone.own_slot_minutes().unwrap_or(details.slot_minutes);
+        if let Some(hours) = &zone.opening_hours {
+            details.opening_hours.clone_from(hours);
+        }
+        if let Some(closures) = &zone.closures {
+            details.closures.clone_from(closures);
+        }
+        if let Some(questions) = zone.own_questions() {
+            details.questions = Added(Some(questions.clone()));
         }
         self
     }
@@ -150,14 +151,17 @@ impl SpaceDetails {
         )?;
         check_closures(&self.closures)?;
         check_questions(self.questions(), self)?;
+
+        // With an address, the record may no longer fit one value of the store.
         if self.address.is_some() && !crate::meetings::question::fits(self) {
             return Err(Invalid::Closures);
         }
+
         self.rules.validate()
     }
 }
 
-/// A digest of names, in any order.
+/// A digest of names that does not depend on their order.
 pub fn digest_of_names<'a>(names: impl IntoIterator<Item = &'a str>) -> u64 {
     let hash = |name: &str| {
         let hash = blake3::hash(name.as_bytes());
@@ -237,7 +241,7 @@ pub struct Zone {
 pub struct HallDraft {
     pub name: Name,
     pub plan: FloorPlan,
-    /// All its zones; a zone that is left out is removed, which only an empty one can be.
+    /// All its zones. A zone that is left out is removed, which is possible only if it is empty.
     pub zones: Vec<ZoneDraft>,
 }
 
@@ -259,9 +263,13 @@ impl HallDraft {
         let sides = 1..=MAX_PLAN_SIDE;
         check(sides.contains(&plan.width) && sides.contains(&plan.height), Invalid::PlanSize)?;
         check(plan.walls.len() <= MAX_WALLS, Invalid::Walls)?;
-        check(plan.walls.iter().all(|w| plan.holds(w.from) && plan.holds(w.to)), Invalid::Walls)?;
+        check(
+            plan.walls.iter().all(|wall| plan.holds(wall.from) && plan.holds(wall.to)),
+            Invalid::Walls,
+        )?;
         check(plan.labels.len() <= MAX_PLAN_LABELS, Invalid::PlanLabels)?;
         check(plan.labels.iter().all(|label| plan.holds(label.at)), Invalid::PlanLabels)?;
+
         check(self.zones.len() <= MAX_ZONES, Invalid::Zones)?;
         let names: BTreeSet<_> = self.zones.iter().map(|zone| &zone.name).collect();
         check(names.len() == self.zones.len(), Invalid::Zones)?;
@@ -296,19 +304,23 @@ impl FloorDraft {
     pub fn validate(&self) -> Result<(), Invalid> {
         self.hall.validate()?;
         check(self.desks.len() <= MAX_DESKS_PER_HALL, Invalid::FloorDesks)?;
-        let mut ids = BTreeSet::new();
-        let mut named = self.desks.iter().filter_map(|desk| desk.id);
-        check(named.all(|id| ids.insert(id)), Invalid::FloorDesks)?;
-        let zones = self.hall.zones.len();
+
+        // No desk may be named twice.
+        let mut seen = BTreeSet::new();
+        let mut ids = self.desks.iter().filter_map(|desk| desk.id);
+        check(ids.all(|id| seen.insert(id)), Invalid::FloorDesks)?;
+
+        let zone_count = self.hall.zones.len();
         for desk in &self.desks {
-            let in_a_zone = desk.zone.is_none_or(|number| usize::from(number) < zones);
-            check(in_a_zone, Invalid::Zones)?;
+            let has_valid_zone = desk.zone.is_none_or(|number| usize::from(number) < zone_count);
+            check(has_valid_zone, Invalid::Zones)?;
             desk.validate(&self.hall.plan)?;
         }
         Ok(())
     }
 }
 
+/// Fails with `otherwise` unless the condition holds.
 pub(super) fn check(holds: bool, otherwise: Invalid) -> Result<(), Invalid> {
     if holds { Ok(()) } else { Err(otherwise) }
 }

@@ -1,4 +1,4 @@
-//! What a room has beside a desk's attributes: a description, a photo, and rules of its own for requests.
+//! Room details: a description, a photo, and the room's own rules for requests.
 //!
 //! The rules are the room's and not those of a new zone, because plans, teams and quotas name zones: opening one room to the public
 //! must not take it out of theirs. The description is short, so that it can lie in the record that each booking of the room reads.
@@ -13,11 +13,11 @@ pub struct Room {
     pub photo: Option<ImageId>,
     /// In place of [`Rules::approval`](super::rules::Rules::approval) of its zone or space.
     pub approval: Option<bool>,
-    /// Likewise.
+    /// In place of [`Rules::public_requests`](super::rules::Rules::public_requests) of its zone or space.
     pub public_requests: Option<bool>,
 }
 
-/// A change of a [`Room`]. A field that is `None` stays, and `Some(None)` removes it.
+/// A change of a [`Room`]. `None` leaves a field unchanged, and `Some(None)` removes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomChange {
     pub description: Option<Option<RoomDescription>>,

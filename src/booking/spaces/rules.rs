@@ -2,7 +2,7 @@
 
 use super::{
     calendar::{Closure, OpeningHours},
-    layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
+    layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, check},
 };
 use crate::{
     format::Added,
@@ -53,7 +53,7 @@ pub struct Rules {
     pub buffer_minutes: u16,
     /// How long before its start a booking can still be cancelled by its user, or be moved away from where it is.
     pub cancel_notice_minutes: u32,
-    /// When one checks in; `None`: one need not.
+    /// The check-in window; `None` if no check-in is needed.
     pub check_in: Option<CheckIn>,
     /// Whether members may book the slot that is running; `None` is no. Staff always may.
     pub book_running_slot: Added<7, bool>,
@@ -68,25 +68,28 @@ pub struct Rules {
 /// The check-in window. A user who does not check in in time loses the desk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckIn {
-    /// How long before its start one can.
+    /// How long before a booking's start its user can check in.
     pub opens_minutes_before: u16,
     /// How long after its start the desk is free again if nobody came; at its end at the latest.
     pub release_minutes_after: u16,
 }
 
 impl CheckIn {
-    /// From when until when one checks in to a booking.
+    /// The interval in which a booking's user can check in.
     ///
     /// # Panics
     /// `release_minutes_after` is 0, which [`Rules::validate`] refuses.
     #[must_use]
     pub fn window(self, booking: Interval) -> Interval {
-        let before = self.opens_minutes_before;
-        let after = self.release_minutes_after;
-        let opens = booking.starts().minus_ms(u64::from(before) * MINUTE_MS);
-        let closes = booking.starts().plus_ms(u64::from(after) * MINUTE_MS);
-        let window = Interval::new(opens, closes.min(booking.ends()));
-        window.expect("a desk is released after the start of a booking, which ends after it")
+        let opens = booking.starts().minus_ms(u64::from(self.opens_minutes_before) * MINUTE_MS);
+        let closes = booking.starts().plus_ms(u64::from(self.release_minutes_after) * MINUTE_MS);
+        Interval::new(opens, closes.min(booking.ends()))
+            .expect("a desk is released after the start of a booking, which ends after it")
+    }
+
+    fn is_valid(self) -> bool {
+        self.opens_minutes_before <= MAX_CHECK_IN_MINUTES
+            && (1..=MAX_CHECK_IN_MINUTES).contains(&self.release_minutes_after)
     }
 }
 
@@ -123,25 +126,20 @@ impl Rules {
     pub fn validate(&self) -> Result<(), Invalid> {
         let longest = self.longest_slots;
         let shortest = self.shortest_slots;
-        let apart = longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
-        [
-            (self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice),
-            (self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead),
-            (longest != Some(0), Invalid::LongestSlots),
-            (self.guests_per_member.get() <= Some(MAX_GUESTS_PER_MEMBER), Invalid::GuestsPerMember),
-            (shortest != Some(0) && apart, Invalid::ShortestSlots),
-            (self.buffer_minutes <= MAX_BUFFER_MINUTES, Invalid::BufferMinutes),
-            (self.cancel_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::CancelNotice),
-            (
-                self.check_in.is_none_or(|check_in| {
-                    check_in.opens_minutes_before <= MAX_CHECK_IN_MINUTES
-                        && (1..=MAX_CHECK_IN_MINUTES).contains(&check_in.release_minutes_after)
-                }),
-                Invalid::CheckIn,
-            ),
-        ]
-        .into_iter()
-        .try_for_each(|(holds, otherwise)| if holds { Ok(()) } else { Err(otherwise) })
+        let is_in_order =
+            longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
+
+        check(self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice)?;
+        check(self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead)?;
+        check(longest != Some(0), Invalid::LongestSlots)?;
+        check(
+            self.guests_per_member.get() <= Some(MAX_GUESTS_PER_MEMBER),
+            Invalid::GuestsPerMember,
+        )?;
+        check(shortest != Some(0) && is_in_order, Invalid::ShortestSlots)?;
+        check(self.buffer_minutes <= MAX_BUFFER_MINUTES, Invalid::BufferMinutes)?;
+        check(self.cancel_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::CancelNotice)?;
+        check(self.check_in.is_none_or(CheckIn::is_valid), Invalid::CheckIn)
     }
 }
 
@@ -161,7 +159,7 @@ pub struct ZoneRules {
     /// See [`Rules::open_bookings_per_user`]. A zone that sets it has a separate quota: its bookings count towards that quota
     /// instead of the space's.
     pub open_bookings_per_user: Option<Option<u16>>,
-    /// See [`Rules::hours_per_week`]. An account of its own, as above.
+    /// See [`Rules::hours_per_week`]. A zone that sets it has a separate quota, as above.
     pub hours_per_week: Option<Option<u16>>,
     /// See [`Rules::guests_per_member`]. The member's guests in the whole space count towards it.
     pub guests_per_member: Added<7, u16>,
@@ -190,9 +188,11 @@ impl ZoneRules {
     /// The limits in the zone, given those of the space.
     #[must_use]
     pub fn limits(&self, space: Rules) -> Rules {
-        let switch = |own: Added<8, Option<bool>>, usual| {
-            own.flatten().map_or(usual, |is_on| Added(is_on.then_some(())))
+        // A zone turns a rule on or off with a `bool`, while `Rules` has a field that is set or not.
+        let switch = |own: Added<8, Option<bool>>, of_space| {
+            own.flatten().map_or(of_space, |is_on| Added(is_on.then_some(())))
         };
+
         Rules {
             minimum_notice_minutes: self
                 .minimum_notice_minutes
@@ -234,16 +234,19 @@ impl ZoneRules {
         self.questions.as_ref()?.as_ref()
     }
 
-    /// The rules to store when a request replaces `old` with these. Those that came after the first release stay if the request does not
-    /// name them, because its clients do not know them.
+    /// The rules to store when a request replaces `old` with these. A field that came with format 7 or later keeps its old value if the request does not
+    /// name it, because older clients do not know it. `guests_per_member` is always replaced.
     #[must_use]
     pub fn over(self, old: Option<&ZoneRules>) -> ZoneRules {
+        /// Takes the new value if there is one, and else the old. `Some(None)` means the space's
+        /// rule, and is stored as `None`.
         fn kept<const FORMAT: u32, T>(
             new: Added<FORMAT, Option<T>>,
             old: Added<FORMAT, Option<T>>,
         ) -> Added<FORMAT, Option<T>> {
             Added(new.into_inner().or(old.into_inner()).filter(Option::is_some))
         }
+
         let old = old.cloned().unwrap_or_default();
         ZoneRules {
             slot_minutes: kept(self.slot_minutes, old.slot_minutes),
@@ -255,7 +258,7 @@ impl ZoneRules {
         }
     }
 
-    /// Whether the zone opens at other times than its space may.
+    /// Whether the zone has opening hours or closures of its own.
     #[must_use]
     pub fn has_hours(&self) -> bool {
         self.opening_hours.is_some() || self.closures.is_some()
@@ -263,10 +266,12 @@ impl ZoneRules {
 
     pub fn validate(&self) -> Result<(), Invalid> {
         self.limits(Rules::default()).validate()?;
+
         let is_valid = |minutes| (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&minutes);
         if !self.own_slot_minutes().is_none_or(is_valid) {
             return Err(Invalid::SlotMinutes);
         }
+
         check_closures(self.closures.as_deref().unwrap_or_default())?;
         check_questions(self.own_questions().map_or(&[], Vec::as_slice), self)
     }
@@ -278,6 +283,7 @@ pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
     if closures.len() > MAX_CLOSURES || !in_order {
         return Err(Invalid::Closures);
     }
+
     let reasons = closures.iter().filter_map(|closure| closure.reason.as_ref());
     if reasons.map(|reason| reason.as_str().len()).sum::<usize>() > MAX_REASONS_BYTES {
         return Err(Invalid::ClosureReasons);
