@@ -56,8 +56,13 @@ impl Mutant {
     }
 }
 
-/// All mutants of a package of the workspace in `root`.
-pub(crate) fn of_package(root: &Path, package: &str) -> anyhow::Result<Vec<Mutant>> {
+/// The mutants of a package of the workspace in `root`, in the files whose names contain one of
+/// `file_parts`, or in all files if there is none.
+pub(crate) fn of_package(
+    root: &Path,
+    package: &str,
+    file_parts: &[String],
+) -> anyhow::Result<Vec<Mutant>> {
     let listed = Command::new("cargo")
         .args(["mutants", "--list", "--json", "--package", package])
         // These are tests themselves.
@@ -68,7 +73,12 @@ pub(crate) fn of_package(root: &Path, package: &str) -> anyhow::Result<Vec<Mutan
     ensure!(listed.status.success(), "cargo mutants: {error}");
     let mut mutants: Vec<Mutant> =
         serde_json::from_slice(&listed.stdout).context("a list of another shape")?;
-    ensure!(!mutants.is_empty(), "{package} has no mutants");
+
+    if !file_parts.is_empty() {
+        mutants.retain(|mutant| file_parts.iter().any(|part| mutant.file.contains(part)));
+    }
+    ensure!(!mutants.is_empty(), "{package} has no mutants in these files");
+
     for (mutant, number) in mutants.iter_mut().zip(1..) {
         mutant.number = number;
     }

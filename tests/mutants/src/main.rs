@@ -80,7 +80,7 @@ fn run(options: &Options) -> anyhow::Result<bool> {
     let own = Path::new(env!("CARGO_MANIFEST_DIR"));
     let root = own.ancestors().nth(2).context("the workspace")?;
     let beside = root.join("target/mutants").join(&options.package);
-    let all = list::of_package(root, &options.package)?;
+    let all = list::of_package(root, &options.package, &options.files)?;
     let copy = Copy::make(root, &beside.join("tree"), &options.package, &all)?;
 
     let left_file = beside.join("left.txt");
@@ -89,10 +89,7 @@ fn run(options: &Options) -> anyhow::Result<bool> {
         false => None,
     };
     let is_chosen = |mutant: &&Mutant| {
-        let of_file = |part: &String| mutant.file.contains(part);
-        let was_left = |last: &String| last.lines().any(|it| it == mutant.name);
-        (options.files.is_empty() || options.files.iter().any(of_file))
-            && last.as_ref().is_none_or(was_left)
+        last.as_ref().is_none_or(|last| last.lines().any(|name| name == mutant.name))
     };
     let chosen: Vec<&Mutant> = all.iter().filter(is_chosen).collect();
     let numbers = chosen.iter().map(|it| it.number);
