@@ -79,7 +79,7 @@ impl FromRequestParts<Arc<App>> for SigningOut {
             return Err(problem);
         }
 
-        match app.service.holder(token).await {
+        match app.service.user_of_token(token).await {
             Ok(user) => Ok(Self::SessionClosed(user)),
             Err(_) => Err(problem),
         }

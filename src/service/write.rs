@@ -361,7 +361,7 @@ impl Service {
     ) -> Result<Option<Reply>, Failure> {
         // Use the replicated time, as `apply` does. By this node's clock the reply may already have expired.
         let look_up =
-            |view: &ReadView<'_>| query::answer(view.store, dedup, fingerprint, view.stamp());
+            |view: &ReadView<'_>| query::stored_reply(view.store, dedup, fingerprint, view.stamp());
         Ok(self.read(None, Consistency::Linearizable, look_up).await?.value)
     }
 

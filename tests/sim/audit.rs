@@ -279,7 +279,7 @@ impl Stored {
             DESK_TIMETABLE => {
                 let day = day(9);
                 let desk = DeskId::from_number(number(13));
-                for taken in Timetable::<Taken>::decode(value.to_vec())?.lines() {
+                for taken in Timetable::<Taken>::decode(value.to_vec())?.rows() {
                     let from = taken.interval.starts().as_ms();
                     let to = taken.interval.ends().as_ms();
                     self.desk_timetables.insert((desk, day, from, to, taken.booking));
@@ -288,7 +288,7 @@ impl Stored {
             USER_TIMETABLE | USER_TIMETABLE_OF_ROOMS | USER_TIMETABLE_OF_PARKING => {
                 let user = UserId::from_number(number(1));
                 let day = day(9);
-                for stay in Timetable::<Stay>::decode(value.to_vec())?.lines() {
+                for stay in Timetable::<Stay>::decode(value.to_vec())?.rows() {
                     let from = stay.interval.starts().as_ms();
                     let to = stay.interval.ends().as_ms();
                     self.user_timetables.insert((user, key[0], day, from, to, stay.booking));

@@ -125,7 +125,7 @@ pub(crate) async fn erase(
 ) -> Result<NoContent, Problem> {
     let index = match who {
         SigningOut::SignedIn(caller) => app.service.erase(&caller, &write).await?,
-        SigningOut::SessionClosed(user) => app.service.erased(user, &write).await?,
+        SigningOut::SessionClosed(user) => app.service.replay_erasure(user, &write).await?,
     };
     Ok(NoContent { index })
 }

@@ -135,7 +135,7 @@ pub(crate) async fn sign_out(
 ) -> Result<NoContent, Problem> {
     let index = match who {
         SigningOut::SignedIn(caller) => app.service.sign_out(&caller, &write).await?,
-        SigningOut::SessionClosed(user) => app.service.signed_out(user, &write).await?,
+        SigningOut::SessionClosed(user) => app.service.replay_sign_out(user, &write).await?,
     };
     Ok(NoContent { index })
 }
@@ -156,7 +156,7 @@ pub(crate) async fn sign_out_everywhere(
 ) -> Result<NoContent, Problem> {
     let index = match who {
         SigningOut::SignedIn(caller) => app.service.sign_out_everywhere(&caller, &write).await?,
-        SigningOut::SessionClosed(user) => app.service.signed_out(user, &write).await?,
+        SigningOut::SessionClosed(user) => app.service.replay_sign_out(user, &write).await?,
     };
     Ok(NoContent { index })
 }

@@ -140,7 +140,7 @@ impl Applier<'_> {
         match desks {
             Some(desks) if desks.len() <= crate::bookings::bulk_cancel::MAX_BULK_CANCEL_DESKS => {
                 let get = |desk: &DeskId| {
-                    keys::desk_timetable::get(self.store, space, day, *desk).lines().collect()
+                    keys::desk_timetable::get(self.store, space, day, *desk).rows().collect()
                 };
                 (desks.len(), desks.iter().map(get).collect())
             }

@@ -306,7 +306,7 @@ impl Applier<'_> {
 
             let Some(desk) = step.desk else { continue };
             let timetable = keys::desk_timetable::get(self.store, scope.space, day, desk);
-            for taken in timetable.lines().filter(|taken| is_wanted(taken.interval)) {
+            for taken in timetable.rows().filter(|taken| is_wanted(taken.interval)) {
                 let booking = InTheWay { interval: taken.interval, desk, booking: taken.booking };
                 // A booking across midnight is on two timetables.
                 if found.len() == limit && !found.contains(&booking) {

@@ -110,7 +110,7 @@ impl<'a> DeskFilter<'a> {
     ///
     /// # Errors
     /// Fails if the caller may not ask this, or if the user or booking does not exist.
-    pub fn for_question(
+    pub fn for_dry_run(
         view: View<'a>,
         dry_run: &DryRun,
         interval: Interval,

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! 0       version, 3
-//! then    lines of one length: start 6, end 6 (milliseconds, big-endian), and what the kind of line adds
+//! then    rows of one length: start 6, end 6 (milliseconds, big-endian), and what the kind of row adds
 //! ```
 //!
 //! Lines are found by binary search and inserted without decoding the others, so a full day costs hardly more than an empty one.
@@ -18,7 +18,7 @@ const VERSION: u8 = 3;
 /// The bytes of a stored instant, which are enough for [`Instant::MAX`].
 const INSTANT_BYTES: usize = 6;
 
-/// A line of a timetable: an interval and some numbers.
+/// A row of a timetable: an interval and some numbers.
 pub trait TimetableRow: Copy + Eq {
     /// How many numbers it has beside its interval.
     const NUMBERS: usize;
@@ -27,82 +27,82 @@ pub trait TimetableRow: Copy + Eq {
 
     fn numbers(&self) -> impl IntoIterator<Item = u64>;
 
-    /// Builds a line from its interval. `number` returns each of its numbers by index.
+    /// Builds a row from its interval. `number` returns each of its numbers by index.
     fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Self;
 }
 
 /// A timetable, as the bytes that are stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Timetable<L> {
+pub struct Timetable<R> {
     bytes: Vec<u8>,
-    lines: PhantomData<L>,
+    rows: PhantomData<R>,
 }
 
-impl<L> Default for Timetable<L> {
+impl<R> Default for Timetable<R> {
     fn default() -> Self {
-        Timetable { bytes: vec![VERSION], lines: PhantomData }
+        Timetable { bytes: vec![VERSION], rows: PhantomData }
     }
 }
 
-impl<L: TimetableRow> Timetable<L> {
-    pub(crate) const LINE_BYTES: usize = 2 * INSTANT_BYTES + 8 * L::NUMBERS;
+impl<R: TimetableRow> Timetable<R> {
+    pub(crate) const ROW_BYTES: usize = 2 * INSTANT_BYTES + 8 * R::NUMBERS;
 
-    /// Wraps stored bytes. A line is decoded only when it is read.
+    /// Wraps stored bytes. A row is decoded only when it is read.
     ///
     /// # Errors
-    /// They aren't whole lines of a known version.
+    /// They aren't whole rows of a known version.
     pub fn decode(bytes: Vec<u8>) -> Result<Self, DecodeError> {
         match *bytes.as_slice() {
             [] => Err(DecodeError::Empty),
-            [VERSION, ref lines @ ..] => match lines.len() % Self::LINE_BYTES {
-                0 => Ok(Timetable { bytes, lines: PhantomData }),
+            [VERSION, ref rows @ ..] => match rows.len() % Self::ROW_BYTES {
+                0 => Ok(Timetable { bytes, rows: PhantomData }),
                 rest => Err(DecodeError::LeftOver(rest)),
             },
             [version, ..] => Err(DecodeError::UnknownVersion(version)),
         }
     }
 
-    /// All lines, in order.
+    /// All rows, in order.
     ///
     /// # Panics
     /// One ends before it starts: the state is damaged.
-    pub fn lines(&self) -> impl Iterator<Item = L> {
-        (0..self.len()).map(|index| self.line(index))
+    pub fn rows(&self) -> impl Iterator<Item = R> {
+        (0..self.len()).map(|index| self.row(index))
     }
 
-    /// The lines that overlap an interval, in order.
-    pub(crate) fn overlapping(&self, interval: Interval) -> impl Iterator<Item = L> {
+    /// The rows that overlap an interval, in order.
+    pub(crate) fn overlapping(&self, interval: Interval) -> impl Iterator<Item = R> {
         (self.count_ended_by(interval.starts())..self.len())
-            .map(|index| self.line(index))
-            .take_while(move |line| line.interval().overlaps(interval))
+            .map(|index| self.row(index))
+            .take_while(move |row| row.interval().overlaps(interval))
     }
 
-    /// Inserts a line. Returns `false`, and changes nothing, if another line overlaps it.
+    /// Inserts a row. Returns `false`, and changes nothing, if another row overlaps it.
     #[must_use]
-    pub(crate) fn insert(&mut self, line: L) -> bool {
-        let interval = line.interval();
+    pub(crate) fn insert(&mut self, row: R) -> bool {
+        let interval = row.interval();
         if self.overlapping(interval).next().is_some() {
             return false;
         }
 
-        // Append the line's bytes, and then rotate them into place.
+        // Append the row's bytes, and then rotate them into place.
         let at = Self::offset(self.count_ended_by(interval.starts()));
-        self.bytes.reserve_exact(Self::LINE_BYTES);
+        self.bytes.reserve_exact(Self::ROW_BYTES);
         for instant in [interval.starts(), interval.ends()] {
             self.bytes.extend(&instant.as_ms().to_be_bytes()[8 - INSTANT_BYTES..]);
         }
-        for number in line.numbers() {
+        for number in row.numbers() {
             self.bytes.extend(number.to_be_bytes());
         }
-        self.bytes[at..].rotate_right(Self::LINE_BYTES);
+        self.bytes[at..].rotate_right(Self::ROW_BYTES);
         true
     }
 
-    /// Removes a line. Returns `false` if it is not there.
+    /// Removes a row. Returns `false` if it is not there.
     #[must_use]
-    pub(crate) fn remove(&mut self, line: L) -> bool {
-        let index = self.count_ended_by(line.interval().starts());
-        let is_there = index < self.len() && self.line(index) == line;
+    pub(crate) fn remove(&mut self, row: R) -> bool {
+        let index = self.count_ended_by(row.interval().starts());
+        let is_there = index < self.len() && self.row(index) == row;
         if is_there {
             self.bytes.drain(Self::offset(index)..Self::offset(index + 1));
         }
@@ -115,29 +115,29 @@ impl<L: TimetableRow> Timetable<L> {
     }
 
     fn len(&self) -> usize {
-        (self.bytes.len() - 1) / Self::LINE_BYTES
+        (self.bytes.len() - 1) / Self::ROW_BYTES
     }
 
-    /// The position of a line's first byte. Byte 0 is the version.
+    /// The position of a row's first byte. Byte 0 is the version.
     fn offset(index: usize) -> usize {
-        1 + index * Self::LINE_BYTES
+        1 + index * Self::ROW_BYTES
     }
 
-    fn line(&self, index: usize) -> L {
+    fn row(&self, index: usize) -> R {
         let (times, numbers) = self.bytes[Self::offset(index)..].split_at(2 * INSTANT_BYTES);
         let instant = |at: usize| Instant::from_ms(read_number(&times[at..at + INSTANT_BYTES]));
         let interval = Interval::new(instant(0), instant(INSTANT_BYTES))
             .expect("what stands on a timetable ends after it starts");
-        L::from_parts(interval, |nth| read_number(&numbers[8 * nth..][..8]))
+        R::from_parts(interval, |nth| read_number(&numbers[8 * nth..][..8]))
     }
 
-    /// How many lines have ended by a moment. That is also the index of the first that has not.
+    /// How many rows have ended by a moment. That is also the index of the first that has not.
     fn count_ended_by(&self, moment: Instant) -> usize {
         let mut low = 0;
         let mut high = self.len();
         while low < high {
             let middle = low.midpoint(high);
-            if self.line(middle).interval().ends() <= moment {
+            if self.row(middle).interval().ends() <= moment {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -172,28 +172,28 @@ mod tests {
             for (before, length, id, enters) in steps {
                 let ends = Instant::MAX.minus_ms(before);
                 let interval = Interval::new(ends.minus_ms(length), ends).expect("it has a length");
-                let line = Taken { interval, booking: BookingId::from_number(u64::MAX - id) };
+                let row = Taken { interval, booking: BookingId::from_number(u64::MAX - id) };
                 let mut in_the_way = list.clone();
                 in_the_way.retain(|other| other.interval.overlaps(interval));
                 prop_assert_eq!(&Vec::from_iter(timetable.overlapping(interval)), &in_the_way);
                 if enters {
-                    prop_assert_eq!(timetable.insert(line), in_the_way.is_empty());
-                    list.extend(in_the_way.is_empty().then_some(line));
-                    list.sort_by_key(|line| line.interval);
+                    prop_assert_eq!(timetable.insert(row), in_the_way.is_empty());
+                    list.extend(in_the_way.is_empty().then_some(row));
+                    list.sort_by_key(|row| row.interval);
                 } else {
-                    prop_assert_eq!(timetable.remove(line), list.contains(&line));
-                    list.retain(|other| *other != line);
+                    prop_assert_eq!(timetable.remove(row), list.contains(&row));
+                    list.retain(|other| *other != row);
                 }
                 let stored = timetable.into_bytes();
                 prop_assert_eq!(stored.is_none(), list.is_empty());
                 timetable = stored.map_or(Ok(Timetable::default()), Timetable::decode)?;
-                prop_assert_eq!(&Vec::from_iter(timetable.lines()), &list);
+                prop_assert_eq!(&Vec::from_iter(timetable.rows()), &list);
             }
         }
     }
 
     #[test]
-    fn timetable_needs_whole_lines_and_a_known_version() {
+    fn timetable_needs_whole_rows_and_a_known_version() {
         let decode = Timetable::<Taken>::decode;
         assert_eq!(decode(vec![]), Err(DecodeError::Empty));
         assert_eq!(decode(vec![1]), Err(DecodeError::UnknownVersion(1)));

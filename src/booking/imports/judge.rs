@@ -244,7 +244,7 @@ fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
 /// The booking by which this user has this desk for exactly this time.
 fn stored_booking(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
     let timetable = keys::desk_timetable::get(store, space, row.interval.starts().day(), row.desk);
-    let taken = timetable.lines().find(|taken| taken.interval == row.interval)?;
+    let taken = timetable.rows().find(|taken| taken.interval == row.interval)?;
     keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == row.user)
 }
 

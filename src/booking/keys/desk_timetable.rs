@@ -77,7 +77,7 @@ pub(crate) fn get(
 /// The timetables of all desks of a space that are taken at some time of the day, in order of desk.
 pub(crate) fn of_day(store: &dyn Store, space: SpaceId, day: UtcDay) -> Vec<(DeskId, Vec<Taken>)> {
     let timetables = of_desks(store, space, day, &ALL_DESKS);
-    timetables.map(|(desk, timetable)| (desk, timetable.lines().collect())).collect()
+    timetables.map(|(desk, timetable)| (desk, timetable.rows().collect())).collect()
 }
 
 /// Every id that a desk can have.

@@ -212,7 +212,7 @@ fn change_timetable<L: TimetableRow>(
     let mut timetable = None;
     store.visit(key, &mut |stored| {
         // Room for one more row, so that an insertion does not allocate again.
-        let mut bytes = Vec::with_capacity(stored.len() + Timetable::<L>::LINE_BYTES);
+        let mut bytes = Vec::with_capacity(stored.len() + Timetable::<L>::ROW_BYTES);
         bytes.extend_from_slice(stored);
         timetable = Some(read_timetable(key, bytes));
     });

@@ -101,7 +101,7 @@ pub(crate) fn of_kind_from_day(
 
     let mut stays: Vec<Stay> = Vec::new();
     for (key, value) in pairs {
-        for stay in super::read_timetable(&key, value).lines() {
+        for stay in super::read_timetable(&key, value).rows() {
             // A stay across midnight is the last of one timetable and the first of the next.
             if stays.last() != Some(&stay) {
                 stays.push(stay);
@@ -146,7 +146,7 @@ pub(crate) fn by_start(
             |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own_key[..];
         let timetable = super::read_timetable(&own_key, value);
         let mut stays = Vec::from_iter(
-            timetable.lines().filter(|stay: &Stay| !stay.is_reserved && starts_here(stay)),
+            timetable.rows().filter(|stay: &Stay| !stay.is_reserved && starts_here(stay)),
         );
         if order == Order::Descending {
             stays.reverse();

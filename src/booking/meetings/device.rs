@@ -89,7 +89,7 @@ pub enum DeviceAction {
         booking: BookingId,
         ends_at: Instant,
     },
-    /// At a door: checks in what [`entry`](crate::query::entry) finds for this address.
+    /// At a door: checks in what [`door_rights`](crate::query::door_rights) finds for this address.
     Enter {
         email: Email,
     },

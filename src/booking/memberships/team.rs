@@ -119,7 +119,7 @@ impl User {
 
 /// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs in any zone.
 #[must_use]
-pub fn is_kept_from(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
+pub fn is_reserved_for_other_teams(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
     let Some(zone) = desk.zone else {
         return false;
     };

@@ -22,7 +22,7 @@ const MAX_READ_AT_DOOR: usize = 2_000;
 
 /// The reasons that a person has to come in at a door now.
 #[derive(Debug, Default)]
-pub struct EntryRights {
+pub struct DoorRights {
     /// Their own bookings, as a member or as a guest.
     pub bookings: Vec<Booking>,
     /// The meetings that they are invited to.
@@ -31,7 +31,7 @@ pub struct EntryRights {
     pub assigned: Vec<Desk>,
 }
 
-impl EntryRights {
+impl DoorRights {
     /// The bookings whose Undo ends when the person comes in. An invitation counts only if nothing
     /// else admits the person.
     #[must_use]
@@ -60,8 +60,8 @@ impl EntryRights {
 /// The rights of an address at a door. A booking counts if it is not pending, and runs or starts
 /// soon. A suspended account has no rights.
 #[must_use]
-pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> EntryRights {
-    let mut rights = EntryRights::default();
+pub fn door_rights(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> DoorRights {
+    let mut rights = DoorRights::default();
     let account = super::user_by_email(store, email);
     let Ok(soon) = Interval::new(now, now.plus_ms(EARLY_ENTRY_MS + 1)) else {
         return rights;

@@ -179,7 +179,7 @@ fn timetables(
     day: crate::instant::UtcDay,
 ) -> Vec<Vec<Taken>> {
     match filter.desk {
-        Some(desk) => vec![keys::desk_timetable::get(store, space, day, desk).lines().collect()],
+        Some(desk) => vec![keys::desk_timetable::get(store, space, day, desk).rows().collect()],
         None => {
             let timetables = keys::desk_timetable::of_day(store, space, day).into_iter();
             timetables.map(|(_, timetable)| timetable).collect()

@@ -37,7 +37,7 @@ pub use bookings::{
     series, stays,
 };
 pub use details::{BookingDetails, DetailsReader, booking_details};
-pub use door::{EntryRights, entry};
+pub use door::{DoorRights, door_rights};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry,
     head, is_used_after, ledger, ledger_before,
@@ -160,7 +160,7 @@ pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
 /// The reply that a command under this key would get without being decided: the stored one, or a refusal if the key was used for
 /// another request. `None` if the command would be decided.
 #[must_use]
-pub fn answer(
+pub fn stored_reply(
     store: &dyn Store,
     dedup: DedupKey,
     fingerprint: Fingerprint,

@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     PageResult,
-    bookings::sheet::{self, Entry},
+    bookings::sheet::{self, OpenedFrom},
     shared::{context::PageContext, dates, form::Form, layout::Page, links},
 };
 
@@ -25,7 +25,7 @@ pub(super) async fn form(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    sheet::open(&staff_ctx.ctx, Entry::Staff, space, query).await
+    sheet::open(&staff_ctx.ctx, OpenedFrom::Staff, space, query).await
 }
 
 pub(super) async fn create(
@@ -33,7 +33,7 @@ pub(super) async fn create(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
-    sheet::send(&staff_ctx.ctx, Entry::Staff, Some(space), form).await
+    sheet::send(&staff_ctx.ctx, OpenedFrom::Staff, Some(space), form).await
 }
 
 pub(crate) fn page(ctx: &PageContext, title: String, main: &Markup) -> Page {

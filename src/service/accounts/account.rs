@@ -167,7 +167,8 @@ impl Service {
         let reader = |view: &ReadView<'_>| {
             let stamp = view.stamp();
             // Any stored reply under the key counts, so the fingerprint does not matter.
-            let is_retry = query::answer(view.store, dedup, Fingerprint::of(&[]), stamp).is_some();
+            let is_retry =
+                query::stored_reply(view.store, dedup, Fingerprint::of(&[]), stamp).is_some();
             let refusal = check_registration(view.store, stamp.now, email, invite).err();
             if is_retry { None } else { refusal }
         };
@@ -359,7 +360,7 @@ impl Service {
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
     #[crate::boxed]
-    pub async fn erased(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
+    pub async fn replay_erasure(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
         let proposed = self.replay_after_sign_out(user, write).await?;
         self.finish_erasure(&write.context, user, proposed).await
     }

@@ -161,7 +161,7 @@ impl Service {
     /// # Errors
     /// Fails if the token is invalid or has expired.
     #[crate::boxed]
-    pub async fn holder(&self, token: &str) -> Result<UserId, Failure> {
+    pub async fn user_of_token(&self, token: &str) -> Result<UserId, Failure> {
         let (_, claims) = self.verify_access_token(token).await?;
         claims.sub.parse().map_err(|_| Failure::Unauthenticated)
     }

@@ -80,7 +80,7 @@ impl Service {
     /// # Errors
     /// [`Failure::Unauthenticated`] if this is not a retry of such a call.
     #[crate::boxed]
-    pub async fn signed_out(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
+    pub async fn replay_sign_out(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
         Ok(self.replay_after_sign_out(user, write).await?.index)
     }
 

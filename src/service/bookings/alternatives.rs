@@ -79,7 +79,7 @@ impl Service {
             Surroundings { space: &whole.space, zone_rules: &whole.zone_rules, desks };
 
         let mut desk_filter = match dry_run {
-            Some(dry_run) => DeskFilter::for_question(view.judged(), &dry_run, interval).ok()?,
+            Some(dry_run) => DeskFilter::for_dry_run(view.judged(), &dry_run, interval).ok()?,
             None => DeskFilter::for_anybody(view.judged()),
         };
 

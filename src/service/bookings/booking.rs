@@ -146,7 +146,7 @@ fn prepare_booking(
     // out the required ones.
     let mut asking = Asking::of(channel, caller, wanted.user, space.id);
     if details.info.guest.is_some() {
-        asking = asking.only_on_pages(view.format);
+        asking = asking.optional_for_api(view.format);
     }
     let answers = asking.stored(space.details.questions(), &details.answers)?;
 

@@ -222,7 +222,7 @@ impl ChangeRequest<'_> {
     /// How this request's answers are read. A program may leave out the required ones for a guest.
     fn asking(&self, view: &ReadView<'_>, booking: &Booking, space: SpaceId) -> Asking {
         let asking = Asking::of(self.channel, self.caller, Some(booking.user), space);
-        if booking.is_guest() { asking.only_on_pages(view.format) } else { asking }
+        if booking.is_guest() { asking.optional_for_api(view.format) } else { asking }
     }
 }
 

@@ -111,7 +111,7 @@ impl Service {
             let dry_run = DryRun::new(caller.actor(), None, desk);
             let space = space_at(view, desk).ok()?;
             let mut filter =
-                DeskFilter::for_question(view.judged(), &dry_run, shortest.interval).ok()?;
+                DeskFilter::for_dry_run(view.judged(), &dry_run, shortest.interval).ok()?;
             let stored_desk = query::desk(view.store, desk)?;
 
             let slots = Schedule::of(&space).ok()?.slots(shortest.local.date);
@@ -159,7 +159,7 @@ fn prepare_walk_in(
     let command =
         |answers| Command::BookAtDesk { since: Since, desk, code: scan.code, placement, answers };
 
-    let asking = Asking::of(channel, caller, None, placement.space).only_on_pages(view.format);
+    let asking = Asking::of(channel, caller, None, placement.space).optional_for_api(view.format);
     let space = space_at(view, desk)?;
     let answers = match asking.stored(space.details.questions(), &scan.answers) {
         // A caller who only checks in answered the questions when they booked.

@@ -281,7 +281,7 @@ fn prepare_group(
 
     // One set of answers serves the questions of all desks.
     let desks = Vec::from_iter(seats.iter().filter_map(|seat| query::desk(view.store, seat.desk)));
-    let asking = Asking::of(channel, caller, None, space.id).only_on_pages(view.format);
+    let asking = Asking::of(channel, caller, None, space.id).optional_for_api(view.format);
     let answers = asking.shared(view, &desks, &wanted.answers)?;
 
     Ok(PreparedCommand { command: Command::CreateGroup { seats, answers }, wanted: parts })

@@ -307,7 +307,7 @@ fn answers_of(
         return resolve(questions, given, asking);
     }
     let (given, asking) =
-        (edit.answers.clone().unwrap_or_default(), asking.only_on_pages(view.format));
+        (edit.answers.clone().unwrap_or_default(), asking.optional_for_api(view.format));
     let mut answers = resolve(&new_questions(view, old, desk)?, &given, asking)?;
     let is_kept = |answer: &&Answer| {
         answers.is_empty() || questions.iter().any(|it| it.is_answered_by(answer))

@@ -108,7 +108,7 @@ impl Service {
             let space = space.ok_or(Failure::NotFound("space"))?;
 
             let asking = Asking::of(channel, caller, wanted.user, space.id);
-            join_command(view, &space, wanted, asking.only_on_pages(view.format))
+            join_command(view, &space, wanted, asking.optional_for_api(view.format))
         };
         self.read(crate::Viewer::System, Consistency::Linearizable, prepare).await?.value
     }

@@ -66,7 +66,7 @@ impl Asking {
     }
 
     /// Requires answers only from a form, for a kind of request that API clients may send without them.
-    pub(crate) fn only_on_pages(self, format: u32) -> Self {
+    pub(crate) fn optional_for_api(self, format: u32) -> Self {
         let is_asked =
             self.channel != Channel::Api && gate::TAKES_ANSWERS_EVERYWHERE.is_enabled(format);
         Self { is_strict: self.is_strict && is_asked, ..self }

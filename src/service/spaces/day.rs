@@ -9,7 +9,7 @@ use mesto_booking::{
     Instant, Interval, gate,
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId},
     instant::MINUTE_MS,
-    memberships::team::is_kept_from,
+    memberships::team::is_reserved_for_other_teams,
     query::{self, Blocked},
     spaces::{
         calendar::LocalDate,
@@ -399,7 +399,8 @@ fn contents(
     });
     let is_in_plan = |desk: &Desk| {
         plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk))
-            && !member.is_some_and(|member| is_kept_from(view.store, member.user, desk))
+            && !member
+                .is_some_and(|member| is_reserved_for_other_teams(view.store, member.user, desk))
     };
     let halls_outside_plan =
         desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.hall).collect();

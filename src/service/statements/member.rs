@@ -8,7 +8,7 @@ use mesto_booking::{
     statistics::Month,
 };
 
-use super::read::{Statement, entry};
+use super::read::{Statement, payer_statement};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, Service, accounts::user_list::user_named,
     bookings::shown::ShownBooking, memberships::balances::today_for,
@@ -38,7 +38,7 @@ impl Service {
             let team = query::managed_team(view.store, caller.actor()).map(Payer::Team);
             let payers = team.into_iter().chain([Payer::Member(caller.user)]);
             Statement {
-                entries: payers.filter_map(|payer| entry(view, payer, month)).collect(),
+                entries: payers.filter_map(|payer| payer_statement(view, payer, month)).collect(),
                 ..Statement::empty(view, month)
             }
         })
@@ -67,7 +67,7 @@ impl Service {
                 days: charged_days(view.store, user.id, month),
                 bookings: bookings.map(|booking| view.show(&booking, admin.actor())).collect(),
                 statement: Statement {
-                    entries: Vec::from_iter(entry(view, Payer::Member(user.id), month)),
+                    entries: Vec::from_iter(payer_statement(view, Payer::Member(user.id), month)),
                     ..Statement::empty(view, month)
                 },
                 user,

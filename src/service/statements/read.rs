@@ -150,7 +150,7 @@ impl Service {
                 for _ in 0..PAYERS_PER_VIEW {
                     after = next_payer(view.store, month, after);
                     let Some(payer) = after else { break };
-                    statement.entries.extend(entry(view, payer, month));
+                    statement.entries.extend(payer_statement(view, payer, month));
                 }
             })?;
             if after.is_none() {
@@ -231,7 +231,11 @@ impl Service {
 }
 
 /// Returns one payer's part of a month's statement, if it has one.
-pub(crate) fn entry(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<PayerStatement> {
+pub(crate) fn payer_statement(
+    view: &ReadView<'_>,
+    payer: Payer,
+    month: Month,
+) -> Option<PayerStatement> {
     let figures = match payer {
         Payer::Member(id) if !sales::is_complete(view.store) => {
             let user = query::user(view.store, id)?;

@@ -344,7 +344,7 @@ impl Applier<'_> {
 
     /// Checks in the bookings and invitations that admit an address at a door.
     fn enter(&mut self, door: &Device, email: &Email) -> Outcome {
-        let rights = query::entry(self.store, self.now(), door, email);
+        let rights = query::door_rights(self.store, self.now(), door, email);
         for id in rights.undoable(self.view()) {
             keys::OPENED_DOOR.insert(self.store, id);
         }

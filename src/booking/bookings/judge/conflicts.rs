@@ -84,7 +84,7 @@ impl Case<'_> {
         let day = taken.interval.starts().day();
         let timetable =
             keys::user_timetable::get(self.store, self.candidate.user, self.desk.kind(), day);
-        timetable.lines().any(|stay| stay.booking == taken.booking)
+        timetable.rows().any(|stay| stay.booking == taken.booking)
     }
 
     /// A user has a timetable for each kind, so a desk and a room at the same time do not conflict.

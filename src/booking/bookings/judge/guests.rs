@@ -7,7 +7,7 @@ use crate::{
     ids::{BookingId, DeskId, UserId},
     keys,
     meetings::attendee::Person,
-    memberships::team::is_kept_from,
+    memberships::team::is_reserved_for_other_teams,
     reply::{Invalid, Quota, RecordKind, Refusal},
     spaces::{desk_kind::DeskKind, layout::Desk},
     statistics::Month,
@@ -52,7 +52,7 @@ impl Hosting {
         if plan.is_some_and(|plan| !plan.allows(Some(self.host), desk)) {
             return Err(Refusal::NotInPlan);
         }
-        if is_kept_from(store, self.host, desk) {
+        if is_reserved_for_other_teams(store, self.host, desk) {
             return Err(Refusal::TeamsOnly);
         }
 

@@ -15,7 +15,7 @@ use crate::{
         month::{CountedBooking, booked_ms, part_in},
         plan::MembershipPlan,
         settlement,
-        team::is_kept_from,
+        team::is_reserved_for_other_teams,
         terms::plan_in_force,
     },
     reply::{Quota, Refusal},
@@ -127,7 +127,7 @@ impl Case<'_> {
 
         let is_for_other_teams = gate::HAS_ALLOWANCES.is_enabled(self.format)
             && self.has_user()
-            && is_kept_from(self.store, user, &self.desk);
+            && is_reserved_for_other_teams(self.store, user, &self.desk);
         require(!is_for_other_teams || self.only_shrinks(), || Refusal::TeamsOnly)
     }
 

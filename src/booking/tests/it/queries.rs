@@ -220,7 +220,7 @@ fn stored_reply_is_read_without_a_decision() {
             index: 99,
             now: world.now.plus_ms(minutes * MINUTE_MS),
         };
-        query::answer(&world.store, dedup, Fingerprint::of(&[body]), stamp)
+        query::stored_reply(&world.store, dedup, Fingerprint::of(&[body]), stamp)
     };
     let again = ask(b"body", 5).unwrap();
     assert_eq!((again.index, again.replayed), (given.index, true));

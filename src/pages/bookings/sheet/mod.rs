@@ -42,7 +42,7 @@ const TEXTS: [&str; 4] = ["title", "attendees", "colleague", "description"];
 
 /// The way by which the sheet was opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Entry {
+pub(crate) enum OpenedFrom {
     Book,
     Repeat,
     Guest,
@@ -51,7 +51,7 @@ pub(crate) enum Entry {
     Change(BookingId),
 }
 
-impl Entry {
+impl OpenedFrom {
     /// The address that its form is sent to.
     fn action(self, space: &Space) -> String {
         let slug = &space.details.slug;
@@ -69,7 +69,7 @@ impl Entry {
 /// One request for the sheet, or from it.
 struct Sheet<'a> {
     ctx: &'a PageContext,
-    entry: Entry,
+    entry: OpenedFrom,
     /// By id or slug.
     space: String,
     form: Form,
@@ -83,13 +83,13 @@ impl<'a> Sheet<'a> {
     /// Without `space`, it is that of the form's desk.
     async fn new(
         ctx: &'a PageContext,
-        entry: Entry,
+        entry: OpenedFrom,
         space: Option<String>,
         form: Form,
     ) -> Result<Self, PageError> {
         let (caller, service) = (ctx.member()?.caller, ctx.service());
         let old = match entry {
-            Entry::Change(id) => Some(
+            OpenedFrom::Change(id) => Some(
                 read(|consistency| service.booking_with_place(&caller, consistency, id))
                     .await?
                     .indexed
@@ -119,19 +119,22 @@ impl<'a> Sheet<'a> {
 
 pub(crate) async fn open(
     ctx: &PageContext,
-    entry: Entry,
+    entry: OpenedFrom,
     space: String,
     query: Option<String>,
 ) -> PageResult {
     let mut form = Form::of_query(ctx, &query.unwrap_or_default());
     form.set("user", picker::in_query(&form.text("user")));
-    let moving = form.text("moving").parse().ok().filter(|_| entry == Entry::Book);
-    Sheet::new(ctx, moving.map_or(entry, Entry::Change), Some(space), form).await?.show(None).await
+    let moving = form.text("moving").parse().ok().filter(|_| entry == OpenedFrom::Book);
+    Sheet::new(ctx, moving.map_or(entry, OpenedFrom::Change), Some(space), form)
+        .await?
+        .show(None)
+        .await
 }
 
 pub(crate) async fn send(
     ctx: &PageContext,
-    entry: Entry,
+    entry: OpenedFrom,
     space: Option<String>,
     form: Form,
 ) -> PageResult {
@@ -143,7 +146,7 @@ pub(crate) async fn book(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    open(&ctx, Entry::Book, space, query).await
+    open(&ctx, OpenedFrom::Book, space, query).await
 }
 
 pub(crate) async fn repeat(
@@ -151,7 +154,7 @@ pub(crate) async fn repeat(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    open(&ctx, Entry::Repeat, space, query).await
+    open(&ctx, OpenedFrom::Repeat, space, query).await
 }
 
 pub(crate) async fn for_guest(
@@ -159,7 +162,7 @@ pub(crate) async fn for_guest(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    open(&ctx, Entry::Guest, space, query).await
+    open(&ctx, OpenedFrom::Guest, space, query).await
 }
 
 pub(crate) async fn for_team(
@@ -167,7 +170,7 @@ pub(crate) async fn for_team(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    open(&ctx, Entry::Team, space, query).await
+    open(&ctx, OpenedFrom::Team, space, query).await
 }
 
 pub(crate) async fn edit(
@@ -177,7 +180,7 @@ pub(crate) async fn edit(
 ) -> PageResult {
     let sheet = Sheet::new(
         &ctx,
-        Entry::Change(booking_id(&id)?),
+        OpenedFrom::Change(booking_id(&id)?),
         None,
         Form::of_query(&ctx, &query.unwrap_or_default()),
     );
@@ -185,11 +188,11 @@ pub(crate) async fn edit(
 }
 
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
-    send(&ctx, Entry::Book, None, form).await
+    send(&ctx, OpenedFrom::Book, None, form).await
 }
 
 pub(crate) async fn create_series(ctx: PageContext, form: Form) -> PageResult {
-    send(&ctx, Entry::Repeat, None, form).await
+    send(&ctx, OpenedFrom::Repeat, None, form).await
 }
 
 pub(crate) async fn create_for_guest(
@@ -197,7 +200,7 @@ pub(crate) async fn create_for_guest(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
-    send(&ctx, Entry::Guest, Some(space), form).await
+    send(&ctx, OpenedFrom::Guest, Some(space), form).await
 }
 
 pub(crate) async fn create_for_team(
@@ -205,12 +208,12 @@ pub(crate) async fn create_for_team(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
-    send(&ctx, Entry::Team, Some(space), form).await
+    send(&ctx, OpenedFrom::Team, Some(space), form).await
 }
 
 /// Changes what the form has fields for.
 pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    send(&ctx, Entry::Change(booking_id(&id)?), None, form).await
+    send(&ctx, OpenedFrom::Change(booking_id(&id)?), None, form).await
 }
 
 /// The link to the sheet for a guest, for those who may host one. It starts with this desk and time.
@@ -228,7 +231,7 @@ pub(crate) fn guest_link(
         pairs.push(("ends_at", links::instant(time.to)));
     }
     html! { @if ctx.caller().is_some_and(may) {
-        a href=(links::with_query(&Entry::Guest.action(space), pairs)) { (ctx.locale.t("guest-book")) }
+        a href=(links::with_query(&OpenedFrom::Guest.action(space), pairs)) { (ctx.locale.t("guest-book")) }
     } }
 }
 

@@ -16,7 +16,7 @@ use mesto_service::{
     spaces::day::Day,
 };
 
-use super::{Entry, Sheet};
+use super::{OpenedFrom, Sheet};
 use crate::{
     shared::{context::PageContext, dates, errors, input::Input, links},
     spaces::TimeRange,
@@ -38,7 +38,7 @@ const DAYS_OFFERED: i32 = 27;
 impl Sheet<'_> {
     /// The name of the form's repeat option; `None` for a single booking.
     pub(super) fn every(&self) -> Option<String> {
-        let usual = (self.entry == Entry::Repeat).then(|| "week".to_owned());
+        let usual = (self.entry == OpenedFrom::Repeat).then(|| "week".to_owned());
         self.form.optional("every").or(usual).filter(|it| {
             it != ONCE && self.old.is_none() && self.whom() != super::whom::Whom::Guest
         })

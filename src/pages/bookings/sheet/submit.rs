@@ -22,7 +22,7 @@ use mesto_service::{
 };
 
 use super::{
-    BACK, Entry, Sheet,
+    BACK, OpenedFrom, Sheet,
     view::Refused,
     whom::{Rights, Whom, info_of},
 };
@@ -52,7 +52,9 @@ impl Sheet<'_> {
         let caller = self.ctx.member()?.caller;
         // The service says why a desk that names no space cannot be booked.
         let space = match self.read_space().await {
-            Err(Failure::NotFound(_)) if matches!(self.entry, Entry::Book | Entry::Change(_)) => {
+            Err(Failure::NotFound(_))
+                if matches!(self.entry, OpenedFrom::Book | OpenedFrom::Change(_)) =>
+            {
                 None
             }
             space => Some(space?),
@@ -397,7 +399,7 @@ impl Sheet<'_> {
 
     fn moving(&self) -> Option<mesto_booking::ids::BookingId> {
         match self.entry {
-            Entry::Change(id) => Some(id),
+            OpenedFrom::Change(id) => Some(id),
             _ => None,
         }
     }

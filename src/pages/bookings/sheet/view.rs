@@ -20,7 +20,7 @@ use mesto_service::{
 };
 
 use super::{
-    BACK, CHANGE_PLACE, Entry, Sheet, has_typed_text,
+    BACK, CHANGE_PLACE, OpenedFrom, Sheet, has_typed_text,
     place::Place,
     repeat::{WEEKDAYS, in_the_way},
     submit::{ALLOW_OVERAGE, SEEN},
@@ -101,12 +101,12 @@ impl Sheet<'_> {
         let (day, title) = (shown.place.day(), self.question(&shown));
         let main = if day.halls.is_empty() {
             html! { h1 { (title) } (empty::no_desks(ctx, space.details.slug.as_str())) }
-        } else if self.entry == Entry::Guest && !shown.rights.may_host() {
+        } else if self.entry == OpenedFrom::Guest && !shown.rights.may_host() {
             html! { section.narrow { h1 { (title) } p.lead { (ctx.locale.t("problem-guests-not-allowed-why")) } } }
         } else {
             self.main(&shown)
         };
-        let page = if self.entry == Entry::Staff {
+        let page = if self.entry == OpenedFrom::Staff {
             crate::admin::book_for::page(ctx, title, &main)
         } else {
             let membership = crate::memberships::summary(ctx, Some(Month::of(day.date))).await?;
@@ -218,9 +218,9 @@ impl Sheet<'_> {
             (_, Some(old)) => {
                 locale.t_for("confirm-move-title", crate::bookings::is_anothers(self.ctx, old))
             }
-            (Entry::Guest, _) => locale.t("guest-book"),
-            (Entry::Team | Entry::Staff, _) => locale.t("book-for"),
-            (Entry::Repeat, _) => locale.t("series-title"),
+            (OpenedFrom::Guest, _) => locale.t("guest-book"),
+            (OpenedFrom::Team | OpenedFrom::Staff, _) => locale.t("book-for"),
+            (OpenedFrom::Repeat, _) => locale.t("series-title"),
             _ => locale.t_of("confirm-title", kind.unwrap_or_default(), &[]),
         }
     }
@@ -228,7 +228,8 @@ impl Sheet<'_> {
     fn main(&self, shown: &Shown<'_>) -> Markup {
         let (ctx, locale, place) = (self.ctx, &self.ctx.locale, &shown.place);
         let (day, problem) = (place.day(), shown.refused.map(|it| &it.problem));
-        let is_for_others = matches!(self.entry, Entry::Guest | Entry::Team | Entry::Staff);
+        let is_for_others =
+            matches!(self.entry, OpenedFrom::Guest | OpenedFrom::Team | OpenedFrom::Staff);
         let is_room = shown.asked.is_room;
         // A desk that was picked on the plan needs one more tap, so all else is folded away.
         let is_short = place.is_named
@@ -439,11 +440,11 @@ impl Sheet<'_> {
                     (waitlist_button(ctx, &space.details.slug, problem, &(desk.id.to_string(), links::instant(time.from), links::instant(time.to))))
                     (super::guest_link(ctx, space, Some(desk), Some(*time)))
                 }
-                @if desk.kind() != DeskKind::Room && matches!(self.entry, Entry::Book | Entry::Repeat | Entry::Change(_)) {
+                @if desk.kind() != DeskKind::Room && matches!(self.entry, OpenedFrom::Book | OpenedFrom::Repeat | OpenedFrom::Change(_)) {
                     a href=(another_desk(space, *time, Some(desk.hall), old.map(|it| it.id))) { (locale.t_of("another-desk", desk.kind(), &[])) }
                 }
             }
-            @if self.entry == Entry::Staff && ctx.service().is_enabled(gate::HAS_STATEMENTS) { a href={ "/admin/spaces/" (space.details.slug) "/visit" } { (locale.t("visit")) } }
+            @if self.entry == OpenedFrom::Staff && ctx.service().is_enabled(gate::HAS_STATEMENTS) { a href={ "/admin/spaces/" (space.details.slug) "/visit" } { (locale.t("visit")) } }
             @if let Some(back) = links::own(&self.form.text(BACK)) { a href=(back) { (locale.t("back")) } }
             @else if let Some(old) = old { a href={ "/bookings/" (old.id) } { (locale.t("back")) } }
         } }

@@ -10,7 +10,7 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, Staff};
 
-use super::{Entry, Sheet};
+use super::{OpenedFrom, Sheet};
 use crate::{
     PageError,
     shared::{
@@ -55,10 +55,10 @@ impl Sheet<'_> {
             .into_iter()
             .find(|it| it.name() == self.form.text("for"));
         match self.entry {
-            Entry::Change(_) => Whom::Me,
-            Entry::Book | Entry::Repeat => named.unwrap_or(Whom::Me),
-            Entry::Guest => named.unwrap_or(Whom::Guest),
-            Entry::Team | Entry::Staff => named.unwrap_or(Whom::Member),
+            OpenedFrom::Change(_) => Whom::Me,
+            OpenedFrom::Book | OpenedFrom::Repeat => named.unwrap_or(Whom::Me),
+            OpenedFrom::Guest => named.unwrap_or(Whom::Guest),
+            OpenedFrom::Team | OpenedFrom::Staff => named.unwrap_or(Whom::Member),
         }
     }
 
@@ -66,7 +66,7 @@ impl Sheet<'_> {
         let (caller, service) = (self.ctx.member()?.caller, self.ctx.service());
         let is_staff = caller.manages(space.id);
         let mut team = Vec::new();
-        if service.manages_team(&caller) && (!is_staff || self.entry == Entry::Team) {
+        if service.manages_team(&caller) && (!is_staff || self.entry == OpenedFrom::Team) {
             let mine = read(|consistency| service.my_team(&caller, consistency, None))
                 .await?
                 .indexed
@@ -79,8 +79,8 @@ impl Sheet<'_> {
             );
         }
         match self.entry {
-            Entry::Staff if !is_staff => Err(Failure::Forbidden.into()),
-            Entry::Team if team.is_empty() => Err(Failure::NotFound("page").into()),
+            OpenedFrom::Staff if !is_staff => Err(Failure::Forbidden.into()),
+            OpenedFrom::Team if team.is_empty() => Err(Failure::NotFound("page").into()),
             _ => Ok(Rights { may_host: service.may_host_in(&caller, space.id), is_staff, team }),
         }
     }

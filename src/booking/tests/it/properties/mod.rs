@@ -220,7 +220,7 @@ impl Pair {
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
     fn compare_with_filter(&self, question: &DryRun, placement: &Placement, is_had: bool) {
         let store = &self.world.store;
-        let desk_filter = DeskFilter::for_question(self.world.view(), question, placement.interval);
+        let desk_filter = DeskFilter::for_dry_run(self.world.view(), question, placement.interval);
         let passes = desk_filter.is_ok_and(|mut desk_filter| {
             let desks = self.halls.keys().filter_map(|id| query::desk(store, *id));
             let mut passed = desks.filter(|desk| desk_filter.passes(desk, placement));
