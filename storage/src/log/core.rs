@@ -352,8 +352,10 @@ impl Core {
             self.failed = Some(error.poison());
         }
 
-        self.queued_bytes = 0;
+        // A group that the writer has taken still counts, until the writer releases it.
         let queue = std::mem::take(&mut self.queue);
+        self.queued_bytes -= queue.iter().map(|queued| queued.bytes).sum::<usize>();
+
         let waiters = std::mem::take(&mut self.waiters);
         let queued = queue.into_iter().map(|queued| queued.done);
         queued.chain(waiters.into_iter().map(|(_, done)| done)).collect()

@@ -80,6 +80,23 @@ fn a_gap_is_refused() {
 }
 
 #[test]
+fn a_group_that_is_being_written_is_answered_after_a_refusal() {
+    let disk = MemoryDisk::new();
+    let (log, mut writer) = open(&disk);
+    let (done, in_flight) = answer();
+    log.append(vec![record(1, vec![0; 10])], done);
+    assert!(writer.write(), "the group is written, and waits for its flush");
+    assert!(in_flight.try_recv().is_err());
+
+    log.append(vec![record(3, vec![])], ignore());
+    assert!(log.stats().failed);
+    writer.flush();
+
+    assert!(in_flight.try_recv().is_ok());
+    assert_eq!(log.stats().queued_bytes, 0);
+}
+
+#[test]
 fn a_record_above_the_limit_is_refused() {
     let disk = MemoryDisk::new();
     let (log, mut writer) = open(&disk);
