@@ -108,12 +108,23 @@ pub struct EntryBody {
 
 /// Parses the field `desks`. Ids that are malformed are noted in `fields`, and left out.
 fn parse_desks(fields: &mut Fields, ids: &[String]) -> BTreeSet<DeskId> {
-    // One id beyond the limit is kept, so that the domain can refuse a list that is too long.
-    ids.iter()
-        .take(MAX_DESKS_PER_DEVICE + 1)
-        .enumerate()
-        .filter_map(|(number, id)| fields.parse(&format!("/desks/{number}"), id))
-        .collect()
+    let mut desks = BTreeSet::new();
+    for (number, id) in ids.iter().enumerate() {
+        let Some(desk) = fields.parse(&format!("/desks/{number}"), id) else {
+            // The request is refused, so errors need not be collected without end.
+            if number > MAX_DESKS_PER_DEVICE {
+                break;
+            }
+            continue;
+        };
+        desks.insert(desk);
+
+        // One desk beyond the limit is kept, so that the domain refuses the list as too long.
+        if desks.len() > MAX_DESKS_PER_DEVICE {
+            break;
+        }
+    }
+    desks
 }
 
 impl DeviceRequest {

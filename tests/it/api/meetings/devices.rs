@@ -48,6 +48,19 @@ async fn a_door_admits_the_people_of_certain_bookings_and_checks_them_in() {
 }
 
 #[tokio::test]
+async fn repeated_desks_do_not_push_a_later_one_out_of_a_devices_list() {
+    let club = Club::new(&[]).await;
+    let mut desks = vec![&club.desk; 70];
+    desks.push(&club.room);
+
+    let door = json!({"name": "Front", "kind": "door", "space": "berlin", "desks": desks});
+    let created = succeeded(club.admin_post("devices", &door).await);
+
+    let stored = created["desks"].as_array();
+    assert_eq!(stored.map(Vec::len), Some(2), "{created}");
+}
+
+#[tokio::test]
 async fn a_token_ends_with_its_device_and_with_its_makers_role() {
     let club = Club::new(&[]).await;
     club.app.admin("root@example.com").await;
