@@ -278,6 +278,7 @@ impl Config {
             emails_per_account: sign_in.max_emails_per_account,
             emails_per_address: sign_in.max_emails_per_address,
             emails_unverified: sign_in.max_emails_unverified,
+            erasure_steps: Limits::default().erasure_steps,
             event_streams: http.max_event_streams,
             event_keep_alive_ms: http.event_keep_alive_ms,
         }

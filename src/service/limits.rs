@@ -52,6 +52,8 @@ pub struct Limits {
     pub emails_unverified: u32,
     /// The write budget of one account, in units an hour; 0 means no limit.
     pub writes_per_account: u32,
+    /// How often one request continues an erasure that is too large for one log entry.
+    pub erasure_steps: usize,
     /// Open event streams.
     pub event_streams: usize,
     /// The silence after which an event stream gets a comment, so that proxies keep it open.
@@ -91,6 +93,7 @@ impl Default for Limits {
             emails_per_address: 100,
             emails_unverified: 30,
             writes_per_account: 20_000,
+            erasure_steps: 64,
             event_streams: 1_024,
             event_keep_alive_ms: 15_000,
         }

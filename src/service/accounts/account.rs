@@ -42,9 +42,6 @@ use crate::{
     write::{IdempotencyKey, outcome},
 };
 
-/// How often an erasure that was too large for one entry is continued.
-const ERASURE_STEPS: usize = 64;
-
 /// An account to be made.
 #[derive(Debug, Clone)]
 pub struct NewAccount {
@@ -367,16 +364,21 @@ impl Service {
 
     /// Repeats an erasure while the state machine reports that more is left, and returns the last
     /// log index.
+    ///
+    /// # Errors
+    /// Fails with [`Failure::After`] if more is left after the last step. Erasing again continues.
     pub(super) async fn finish_erasure(
         &self,
         context: &Context,
         user: UserId,
         mut proposed: Proposed,
     ) -> Result<u64, Failure> {
-        for _ in 0..ERASURE_STEPS {
+        let mut steps_left = self.limits.erasure_steps;
+        loop {
             match proposed.outcome {
-                Outcome::Erased { more: true, .. } => {}
-                Outcome::Erased { more: false, .. } => break,
+                Outcome::Erased { more: false, .. } => return Ok(proposed.index),
+                Outcome::Erased { .. } if steps_left == 0 => return Err(Failure::Busy.after()),
+                Outcome::Erased { .. } => steps_left -= 1,
                 _ => return Err(unexpected()),
             }
 
@@ -387,8 +389,6 @@ impl Service {
                 .await
                 .map_err(Failure::after)?;
         }
-
-        Ok(proposed.index)
     }
 
     /// Hashes a new password. With an idempotency key, a retry in the same `scope` gets the same

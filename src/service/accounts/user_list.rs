@@ -4,9 +4,11 @@ use mesto_booking::{
     Command, Fingerprint,
     accounts::{
         account::{AccountDetailsChange, User},
+        identity::AccountEvent,
         unproven::is_stranger,
     },
     ids::UserId,
+    ledger::EventKind,
     query,
     text::Email,
 };
@@ -160,10 +162,17 @@ impl Service {
         let command = user.clone().map(|user| Command::DeleteUser { user });
         let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
 
-        match user {
-            Ok(user) => self.finish_erasure(&write.context, user, proposed).await,
-            // A retry by address: the address is gone, and the id can finish what is left.
-            Err(_) => Ok(proposed.index),
+        // A retry by address finds no account, because the first attempt has erased the address.
+        let erased = match user {
+            Ok(user) => Some(user),
+            Err(_) => {
+                let read = self.read_local(|view| user_erased_at(view, proposed.index));
+                read.map_err(Failure::after)?.value
+            }
+        };
+        match erased {
+            Some(user) => self.finish_erasure(&write.context, user, proposed).await,
+            None => Ok(proposed.index),
         }
     }
 
@@ -253,4 +262,12 @@ pub(crate) fn check_recipient(view: &ReadView<'_>, name: &str, user: &User) -> R
         return Err(Failure::AddressUnproven);
     }
     Ok(())
+}
+
+/// Returns the user whom the log entry at `index` erased, if any.
+fn user_erased_at(view: &ReadView<'_>, index: u64) -> Option<UserId> {
+    query::events_of_entry(view.store, index).find_map(|event| match event.kind {
+        EventKind::Identity(AccountEvent::Erased { user }) => Some(user),
+        _ => None,
+    })
 }

@@ -32,6 +32,7 @@ use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 
+use super::accounts::erasure::member_with_501_bookings;
 use super::fixture::{
     Fixture, MAIL_QUEUE_CAPACITY, OPERATOR, PASSWORD, START_MS, at, booking, delete, get, nevsky,
     patch, post, put,
@@ -359,37 +360,33 @@ async fn opening_a_session_needs_the_signing_key_and_refresh_works_on_a_lagging_
 #[tokio::test]
 async fn an_account_that_was_erased_in_part_is_not_said_to_be_untouched() {
     let (app, behind) = app();
-    let mut space = nevsky();
-    space["slot_minutes"] = json!(15);
-    space["closures"] = json!([]);
-    for day in ["sat", "sun"] {
-        space["opening_hours"][day] = json!([["08:00", "22:00"]]);
-    }
-    let with_space = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space);
-    assert_eq!(app.send(with_space).await.status, StatusCode::CREATED);
-    let token = app.member("anna@example.com").await;
-    let desks = app.desks().await;
-    let rows: Vec<Value> = (0..501)
-        .map(|slot| {
-            let day = 3 + slot / 56;
-            let minute = 8 * 60 + slot % 56 * 15;
-            let starts_at =
-                format!("2026-03-{day:02}T{:02}:{:02}:00+03:00", minute / 60, minute % 60);
-            json!({"user": "anna@example.com", "desk": desks[0], "starts_at": starts_at})
-        })
-        .collect();
-    for rows in rows.chunks(500) {
-        let import = json!({"space": "nevsky", "bookings": rows});
-        let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
-        let imported = app.send(import).await;
-        assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
-    }
+    let token = member_with_501_bookings(&app).await;
     behind.lose_leader_after(1);
     let part = app.send(delete("/api/v1/me").token(&token)).await;
     part.is_problem(503, "outcome_unknown");
     assert_eq!(part.body["outcome"], "unknown");
     let me = app.send(get("/api/v1/me").token(&token)).await;
     me.is_problem(401, "unauthenticated");
+}
+
+#[tokio::test]
+async fn a_retry_by_address_finishes_an_erasure_that_broke_off() {
+    let (app, behind) = app();
+    member_with_501_bookings(&app).await;
+    let erase = || {
+        let request = delete("/api/v1/admin/users/anna@example.com").token(OPERATOR);
+        request.header("idempotency-key", "erase-anna")
+    };
+
+    behind.lose_leader_after(1);
+    app.send(erase()).await.is_problem(503, "outcome_unknown");
+
+    behind.lose_leader_after(usize::MAX);
+    let retried = app.send(erase()).await;
+    assert!(retried.status.is_success(), "{retried:?}");
+
+    let cancelled = behind.leader_sees(|store| query::head(store).totals.bookings_cancelled);
+    assert_eq!(cancelled, 501);
 }
 
 #[tokio::test]

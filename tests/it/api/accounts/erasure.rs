@@ -1,9 +1,11 @@
 //! Erased and anonymous data stays out of the state and out of lists, also while nobody writes.
 
+use axum::http::StatusCode;
 use mesto_booking::{Order, instant::DAY_MS};
-use serde_json::json;
+use mesto_service::limits::Limits;
+use serde_json::{Value, json};
 
-use crate::api::fixture::{Fixture, OPERATOR, delete, get, patch};
+use crate::api::fixture::{Fixture, OPERATOR, delete, get, nevsky, patch, post, put};
 
 /// A backup holds exactly the pairs of the state.
 pub(crate) fn holds(app: &Fixture, text: &str) -> bool {
@@ -55,4 +57,48 @@ async fn an_unknown_address_has_no_anonymous_bookings() {
         let unknown = get(&format!("{list}&user=nobody@example.com")).token(&staff);
         assert_eq!(app.succeeds(unknown).await["items"], json!([]), "{order}");
     }
+}
+
+/// Returns the token of a member who has one upcoming booking more than one log entry cancels.
+pub(crate) async fn member_with_501_bookings(app: &Fixture) -> String {
+    let mut space = nevsky();
+    space["slot_minutes"] = json!(15);
+    space["closures"] = json!([]);
+    for day in ["sat", "sun"] {
+        space["opening_hours"][day] = json!([["08:00", "22:00"]]);
+    }
+    let with_space = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space);
+    assert_eq!(app.send(with_space).await.status, StatusCode::CREATED);
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let rows: Vec<Value> = (0..501)
+        .map(|slot| {
+            let day = 3 + slot / 56;
+            let minute = 8 * 60 + slot % 56 * 15;
+            let starts_at =
+                format!("2026-03-{day:02}T{:02}:{:02}:00+03:00", minute / 60, minute % 60);
+            json!({"user": "anna@example.com", "desk": desks[0], "starts_at": starts_at})
+        })
+        .collect();
+    for rows in rows.chunks(500) {
+        let import = json!({"space": "nevsky", "bookings": rows});
+        let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
+        let imported = app.send(import).await;
+        assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
+    }
+    token
+}
+
+#[tokio::test]
+async fn an_erasure_that_runs_out_of_steps_is_not_reported_as_done() {
+    let app = Fixture::with(Limits { erasure_steps: 0, ..Limits::default() });
+    let token = member_with_501_bookings(&app).await;
+    let me = app.send(get("/api/v1/me").token(&token)).await;
+    let path = format!("/api/v1/admin/users/{}", me.body["id"].as_str().expect("an id"));
+
+    let partial = app.send(delete(&path).token(OPERATOR)).await;
+    partial.is_problem(503, "outcome_unknown");
+
+    let finished = app.send(delete(&path).token(OPERATOR)).await;
+    assert!(finished.status.is_success(), "{finished:?}");
 }
