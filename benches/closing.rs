@@ -1,7 +1,8 @@
 //! Closing benchmark: the time to close a month, and the latency of other bookings meanwhile.
 //!
-//! Three nodes run as processes. Each member has a plan, a team and twelve days in each of three past months, which are closed in turn
-//! through a follower. It fails if closing takes 2 s, or if the 99th percentile of the bookings is 200 ms.
+//! Three nodes run as processes. Each member has a plan, a team and twelve days in each of three
+//! past months, which are closed in turn through a follower. It fails if closing takes 2 s, or if
+//! the 99th percentile of the bookings is 200 ms.
 //!
 //! ```text
 //! cargo bench --bench closing -- --members 3000

@@ -1,11 +1,14 @@
-//! Failover benchmark: how long bookings stop when the leader is killed, falls silent, or is asked to stop.
+//! Failover benchmark: how long bookings stop when the leader is killed, falls silent, or is asked
+//! to stop.
 //!
-//! Three real nodes; a careful client on each of them books one cell after another, each with its own idempotency key,
-//! and tries again on another node after a failed connection or a retryable answer. The time without service of one
-//! event is the longest time, over the clients, between two acknowledgements around it. At the end every
-//! acknowledged booking must be there, once. Each event has people and desks of its own, so nothing ever conflicts.
-//! It fails where a [`Signal`]'s bounds are missed, so let nothing else run meanwhile. If `etcd` is on the path, its leader is killed as often.
-//! A silent leader has no clients of its own, because their wait would measure their timeout. Last, full load must cause no election.
+//! Three real nodes; a careful client on each of them books one cell after another, each with its
+//! own idempotency key, and tries again on another node after a failed connection or a retryable
+//! answer. The time without service of one event is the longest time, over the clients, between two
+//! acknowledgements around it. At the end every acknowledged booking must be there, once. Each
+//! event has people and desks of its own, so nothing ever conflicts. It fails where a [`Signal`]'s
+//! bounds are missed, so let nothing else run meanwhile. If `etcd` is on the path, its leader is
+//! killed as often. A silent leader has no clients of its own, because their wait would measure
+//! their timeout. Last, full load must cause no election.
 //!
 //! ```text
 //! cargo bench --bench failover -- [--events N]
@@ -23,7 +26,8 @@ use std::time::{Duration, Instant};
 use mesto_testing::api::{Cell, Person};
 use mesto_testing::processes::Cluster;
 
-/// How many clients book at once; each begins at another node, and stays with a node until that fails it.
+/// How many clients book at once; each begins at another node, and stays with a node until that
+/// fails it.
 const CLIENTS: usize = 3;
 /// How many days of cells each client has: more than it can book in one event.
 const DAYS: i64 = 300;
@@ -60,8 +64,8 @@ const SIGNALS: [Signal; 3] = [
     },
 ];
 
-/// One client's run: the acknowledged bookings with their times, and how many requests failed at the first try and at
-/// the second.
+/// One client's run: the acknowledged bookings with their times, and how many requests failed at
+/// the first try and at the second.
 #[derive(Default)]
 struct Run {
     acknowledged: Vec<(Instant, String)>,

@@ -1,8 +1,10 @@
-//! Fairness benchmark: the latency of one member's bookings while another account sends 100 large series at once.
+//! Fairness benchmark: the latency of one member's bookings while another account sends 100 large
+//! series at once.
 //!
-//! Each series has 28 dates and 19 attendees, and its last date is taken, so all of it is decided before it is refused. The bursts go
-//! to the leader, to a follower, and to all three nodes. The benchmark fails if the member's p99 reaches 200 ms in any of these.
-//! `MESTO_BIN` names another binary than the one that is built with it.
+//! Each series has 28 dates and 19 attendees, and its last date is taken, so all of it is decided
+//! before it is refused. The bursts go to the leader, to a follower, and to all three nodes. The
+//! benchmark fails if the member's p99 reaches 200 ms in any of these. `MESTO_BIN` names another
+//! binary than the one that is built with it.
 //!
 //! ```text
 //! cargo bench --bench fairness
@@ -66,21 +68,24 @@ async fn burst(cluster: &Cluster, nodes: &[u64], sender: &Person, series: &Value
     let requests =
         targets.map(|node| cluster.post(*node, "/bookings/series", &sender.token, series));
 
-    // A slow build does not get through the queue in time. Any other refusal would make the burst cheap.
+    // A slow build does not get through the queue in time. Any other refusal would make the burst
+    // cheap.
     for response in join_all(requests).await {
         let is_late = response.body["account_limit"] == "queue";
         assert!(response.code() == "conflicts" || is_late, "{response:?}");
     }
 }
 
-/// Returns the member's latencies during one burst. Both accounts are new, so the sender has its whole budget.
+/// Returns the member's latencies during one burst. Both accounts are new, so the sender has its
+/// whole budget.
 async fn round(cluster: &Cluster, nodes: &[u64], series: &Value, name: &str) -> Vec<Duration> {
     let sender = cluster.person(&format!("{name}-sender")).await;
     let member = &cluster.person(&format!("{name}-member")).await;
     cluster.space(name, 1).await;
     let days = join_all((0..DAYS).map(|day| cluster.cells(name, day, &member.token))).await;
 
-    // On a slow build, the member's own bookings must not overload the nodes: they get a fifth of the time.
+    // On a slow build, the member's own bookings must not overload the nodes: they get a fifth of
+    // the time.
     let mut cells = days.iter().flatten();
     let idle = Instant::now();
     for cell in cells.by_ref().take(5) {
@@ -88,7 +93,8 @@ async fn round(cluster: &Cluster, nodes: &[u64], series: &Value, name: &str) -> 
     }
     let interval = idle.elapsed().max(BOOKING_INTERVAL_MIN);
 
-    // The member books on a schedule, without waiting for responses, so that a stall counts for every booking that it delays.
+    // The member books on a schedule, without waiting for responses, so that a stall counts for
+    // every booking that it delays.
     let start = Instant::now();
     let schedule = stream::iter(cells.zip(0..)).then(|(cell, number)| async move {
         let due = start + interval * number;

@@ -1,7 +1,9 @@
-//! Benchmark of a growing data set: rate, latency, memory, disk, restart, snapshot, and adding an empty node.
+//! Benchmark of a growing data set: rate, latency, memory, disk, restart, snapshot, and adding an
+//! empty node.
 //!
-//! Three real nodes are filled step by step, and at each size the same is done. While a snapshot is built and while an empty
-//! node is brought up, people go on booking on a schedule; a latency counts from when a booking was due.
+//! Three real nodes are filled step by step, and at each size the same is done. While a snapshot is
+//! built and while an empty node is brought up, people go on booking on a schedule; a latency
+//! counts from when a booking was due.
 //!
 //! ```text
 //! cargo bench --bench growth -- --sizes 10000,100000,1000000
@@ -29,7 +31,8 @@ const USERS: &str = "1000";
 const PEOPLE: usize = 200;
 /// Between two bookings of the schedule.
 const EVERY: Duration = Duration::from_millis(5);
-/// How long bookings are watched while nothing else happens: long enough for nodes to store their state a few times.
+/// How long bookings are watched while nothing else happens: long enough for nodes to store their
+/// state a few times.
 const CALM: Duration = Duration::from_secs(30);
 /// How long nodes may take to open their stores: longer than tests wait for anything.
 const OPENING: Duration = Duration::from_secs(300);
@@ -127,7 +130,8 @@ impl Clients {
     }
 }
 
-/// Runs a command of `mesto` beside all else; it must succeed. The leader is named first, so it is the one that builds a snapshot.
+/// Runs a command of `mesto` beside all else; it must succeed. The leader is named first, so it is
+/// the one that builds a snapshot.
 async fn run(cluster: &Cluster, words: &[&str]) -> String {
     let mut command = cluster.mesto(words);
     let mut members = MEMBERS;
@@ -178,7 +182,8 @@ fn resident_kib(pid: u32) -> u64 {
     number.and_then(|number| number.parse().ok()).expect("a size")
 }
 
-/// The processor time in milliseconds that a process has used, and the bytes that it has sent to the disk.
+/// The processor time in milliseconds that a process has used, and the bytes that it has sent to
+/// the disk.
 fn usage(pid: u32) -> (f64, f64) {
     let read = |file| fs::read_to_string(format!("/proc/{pid}/{file}")).expect("it runs");
     let number = |text: &str| text.trim().parse::<f64>().expect("a number");
@@ -191,8 +196,8 @@ fn usage(pid: u32) -> (f64, f64) {
     (10.0 * ticks, number(written.expect("it is counted")))
 }
 
-/// Measures the cost of one log entry on all nodes together, in CPU milliseconds and bytes, in the middle of a
-/// 30-second load.
+/// Measures the cost of one log entry on all nodes together, in CPU milliseconds and bytes, in the
+/// middle of a 30-second load.
 async fn cost(cluster: &Cluster) -> (f64, f64) {
     let after = async |seconds| {
         tokio::time::sleep(Duration::from_secs(seconds)).await;
@@ -276,7 +281,8 @@ async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u
     fs::remove_dir_all(cluster.data(new)).expect("its folder");
 
     let memory_kib = MEMBERS.map(|id| resident_kib(cluster.pid(id)));
-    // The first start reads what was written since the one before; the second shows what is left without that.
+    // The first start reads what was written since the one before; the second shows what is left
+    // without that.
     let restarts = [restart(cluster).await, restart(cluster).await];
     let seconds = |time: Duration| format!("{:.1}", time.as_secs_f64());
     let figures = [

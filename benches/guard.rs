@@ -1,7 +1,9 @@
-//! Instruction counts of common operations: a guard against performance regressions that works on a busy machine.
+//! Instruction counts of common operations: a guard against performance regressions that works on a
+//! busy machine.
 //!
-//! `scripts/guard` runs each piece under valgrind, which counts the instructions inside [`measured`] only, and compares them
-//! with `benches/guard.txt`. Run by hand, a piece takes its time and says nothing.
+//! `scripts/guard` runs each piece under valgrind, which counts the instructions inside
+//! [`measured`] only, and compares them with `benches/guard.txt`. Run by hand, a piece takes its
+//! time and says nothing.
 //!
 //! `guard PIECE TIMES`; without arguments it lists the pieces.
 
@@ -166,7 +168,8 @@ fn commit(state: &State, transaction: mesto_storage::Transaction, index: u64) {
     state.commit(transaction, applied).expect("a commit succeeds");
 }
 
-/// A node in one process, with a space of forty desks and one member: the whole way of a request but for sockets and consensus.
+/// A node in one process, with a space of forty desks and one member: the whole way of a request
+/// but for sockets and consensus.
 struct Node {
     runtime: tokio::runtime::Runtime,
     router: Router,
@@ -249,7 +252,8 @@ impl Node {
         Box::new(move || drop(black_box(self.answer("GET", uri, "none", &Value::Null))))
     }
 
-    /// Each time another day, so that no answer is there already, for the months that have 28 days at least.
+    /// Each time another day, so that no answer is there already, for the months that have 28 days
+    /// at least.
     fn looking_ahead(self) -> Work {
         let mut n = 0;
         Box::new(move || {

@@ -1,7 +1,9 @@
-//! Import benchmark: the time and memory of large files, what other bookings notice meanwhile, and how fast bad files are refused.
+//! Import benchmark: the time and memory of large files, what other bookings notice meanwhile, and
+//! how fast bad files are refused.
 //!
-//! Each size gets three fresh nodes. Bookings go on at a fixed rate through the node that imports, and a latency counts from when
-//! its booking was due. Memory is the largest rise of that node's resident size. It fails where a bound is missed.
+//! Each size gets three fresh nodes. Bookings go on at a fixed rate through the node that imports,
+//! and a latency counts from when its booking was due. Memory is the largest rise of that node's
+//! resident size. It fails where a bound is missed.
 //!
 //! ```text
 //! cargo bench --bench import -- --rows 20000,200000
@@ -89,7 +91,8 @@ fn bookings(rows: usize) -> Vec<u8> {
     })
 }
 
-/// Books on a schedule until `work` is done. Returns its result, and the 99th percentile of the bookings' latencies.
+/// Books on a schedule until `work` is done. Returns its result, and the 99th percentile of the
+/// bookings' latencies.
 async fn meanwhile<T>(
     (cluster, node, person): (&Cluster, u64, &Person),
     cells: &mut impl Iterator<Item = Cell>,

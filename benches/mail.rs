@@ -1,7 +1,9 @@
-//! Mail benchmark: how long a member's confirmation takes to reach the mail server while another account floods the mailer.
+//! Mail benchmark: how long a member's confirmation takes to reach the mail server while another
+//! account floods the mailer.
 //!
-//! That account makes a series of 40 dates with 10 attendees each, and then moves it as fast as three nodes take it. The limits for
-//! each recipient are off, so only merging and taking turns are measured. It fails if a confirmation takes more than 5 seconds.
+//! That account makes a series of 40 dates with 10 attendees each, and then moves it as fast as
+//! three nodes take it. The limits for each recipient are off, so only merging and taking turns are
+//! measured. It fails if a confirmation takes more than 5 seconds.
 //!
 //! ```text
 //! cargo bench --bench mail -- --seconds 20

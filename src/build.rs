@@ -1,4 +1,5 @@
-//! Build script: records the commit and the optimisation level. `MESTO_COMMIT` names the commit where there is no git checkout.
+//! Build script: records the commit and the optimisation level. `MESTO_COMMIT` names the commit
+//! where there is no git checkout.
 
 use std::path::Path;
 use std::process::Command;
@@ -15,7 +16,8 @@ fn checked_out_commit() -> Option<String> {
         return None;
     }
 
-    // The reflog grows with every commit and checkout. Cargo would take a missing file for a change, each time.
+    // The reflog grows with every commit and checkout. Cargo would take a missing file for a
+    // change, each time.
     let reflog = git(&["rev-parse", "--git-path", "logs/HEAD"])?;
     if Path::new(&reflog).exists() {
         println!("cargo::rerun-if-changed={reflog}");

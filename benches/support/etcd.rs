@@ -1,5 +1,5 @@
-//! The failover of etcd with its default settings, measured as Mesto's is: three members, three clients that write one key after
-//! another, and a leader that is killed.
+//! The failover of etcd with its default settings, measured as Mesto's is: three members, three
+//! clients that write one key after another, and a leader that is killed.
 
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 const MEMBERS: usize = 3;
-/// etcd holds a write that it has forwarded to a dead leader for seven seconds. Clients give up far sooner, so that the figure is the
-/// time until it can serve again.
+/// etcd holds a write that it has forwarded to a dead leader for seven seconds. Clients give up far
+/// sooner, so that the figure is the time until it can serve again.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(100);
 const PATIENCE: Duration = Duration::from_secs(30);
 

@@ -1,7 +1,9 @@
-//! The replicated record of how nodes are admitted: join tokens, and which learners are read-only or still joining.
+//! The replicated record of how nodes are admitted: join tokens, and which learners are read-only
+//! or still joining.
 //!
-//! To openraft a read-only member is a learner. Its membership cannot say more, and released builds must read its bytes. So the
-//! rest is recorded here, and changed by log entries of this package's own, which the application never sees.
+//! To openraft a read-only member is a learner. Its membership cannot say more, and released builds
+//! must read its bytes. So the rest is recorded here, and changed by log entries of this package's
+//! own, which the application never sees.
 
 use std::collections::BTreeMap;
 
@@ -141,7 +143,8 @@ impl Admissions {
     pub(crate) fn note_members(&mut self, before: &Members, after: &Members) {
         self.roles.retain(|id, _| {
             let is_removed = before.nodes.contains_key(id) && !after.nodes.contains_key(id);
-            // While the voters change there are two sets of them, and the role stays until there is one.
+            // While the voters change there are two sets of them, and the role stays until there is
+            // one.
             let is_voter = matches!(&after.voters[..], [voters] if voters.contains(id));
             !is_removed && !is_voter
         });

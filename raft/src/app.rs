@@ -4,12 +4,14 @@ use std::ops::RangeInclusive;
 
 use mesto_storage::{StateView, Transaction};
 
-/// The index, the time and the format with which a command is decided. They are the same on every node.
+/// The index, the time and the format with which a command is decided. They are the same on every
+/// node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamp {
     /// The log index of the command.
     pub index: u64,
-    /// Replicated time in milliseconds since the epoch: what leaders stamped, never running backwards.
+    /// Replicated time in milliseconds since the epoch: what leaders stamped, never running
+    /// backwards.
     pub now_ms: u64,
     /// The active format: the highest that any entry up to this one carries.
     pub format: u32,
@@ -17,27 +19,30 @@ pub struct Stamp {
 
 /// A replicated application.
 ///
-/// `apply` must be a pure function of the state behind `transaction`, of `stamp` and of `command`: no clock, no
-/// randomness, no configuration, no iteration in an order that differs between runs. Two replicas that applied the same
-/// log then have the same bytes, and the state's digest proves it. It reports a refusal in its reply; a panic stops the
-/// node, which is better than letting replicas drift apart. Where the transaction has failed, it may unwind with that
-/// error, which stops the node without a panic.
+/// `apply` must be a pure function of the state behind `transaction`, of `stamp` and of `command`:
+/// no clock, no randomness, no configuration, no iteration in an order that differs between runs.
+/// Two replicas that applied the same log then have the same bytes, and the state's digest proves
+/// it. It reports a refusal in its reply; a panic stops the node, which is better than letting
+/// replicas drift apart. Where the transaction has failed, it may unwind with that error, which
+/// stops the node without a panic.
 pub trait App: Send + Sync + 'static {
-    /// The formats that this build can run. A format numbers everything that `apply` reads, writes and decides by: under one
-    /// [`Stamp::format`], all builds that run it must come to the same bytes.
+    /// The formats that this build can run. A format numbers everything that `apply` reads, writes
+    /// and decides by: under one [`Stamp::format`], all builds that run it must come to the same
+    /// bytes.
     fn formats(&self) -> RangeInclusive<u32>;
 
     /// Decides one command and returns the encoded reply.
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8>;
 
-    /// Whether the state has anything that a person would miss. A cluster without it gives way to one that has.
+    /// Whether the state has anything that a person would miss. A cluster without it gives way to
+    /// one that has.
     fn has_data(&self, state: &StateView<'_>) -> bool {
         let _ = state;
         true
     }
 
-    /// Whether a client, and not only a timer, has changed the state after the entry at `index`. A restored cluster then comes
-    /// before the one that it replaces.
+    /// Whether a client, and not only a timer, has changed the state after the entry at `index`. A
+    /// restored cluster then comes before the one that it replaces.
     fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
         let _ = (state, index);
         true
@@ -54,7 +59,8 @@ pub trait App: Send + Sync + 'static {
     }
 }
 
-/// A node's wall clock, in milliseconds since the epoch. It is injected, so that a simulation can skew it.
+/// A node's wall clock, in milliseconds since the epoch. It is injected, so that a simulation can
+/// skew it.
 pub trait Clock: Send + Sync + 'static {
     fn now_ms(&self) -> u64;
 }

@@ -1,11 +1,13 @@
 //! Backups: streams a snapshot file of this node's state, unchanged.
 //!
-//! A snapshot file has what a backup needs: the state at one log index, read while entries are applied; checksums of
-//! every part; the digest of the whole, which is compared when it is built and whenever it is read; a version in front
-//! and an end that cannot be missed. So a backup needs no format of its own. A snapshot also records its origin
-//! ([`Provenance`]): an operator who restores it wants to know that, and the reader of a backup must run its format.
+//! A snapshot file has what a backup needs: the state at one log index, read while entries are
+//! applied; checksums of every part; the digest of the whole, which is compared when it is built
+//! and whenever it is read; a version in front and an end that cannot be missed. So a backup needs
+//! no format of its own. A snapshot also records its origin ([`Provenance`]): an operator who
+//! restores it wants to know that, and the reader of a backup must run its format.
 //!
-//! A backup holds everything, even the keys that sign access tokens. The caller decides who may have one.
+//! A backup holds everything, even the keys that sign access tokens. The caller decides who may
+//! have one.
 
 pub(crate) mod streamed;
 
@@ -41,10 +43,11 @@ impl Provenance {
         Self { cluster, version: env!("CARGO_PKG_VERSION").to_owned(), format }
     }
 
-    /// The caller's bytes of a header: the provenance, and then the predecessors as JSON, if there are any.
+    /// The caller's bytes of a header: the provenance, and then the predecessors as JSON, if there
+    /// are any.
     ///
-    /// A restored cluster has one member at first. Without its predecessors, its backups would not tell that the addresses of the
-    /// other machines are its own too.
+    /// A restored cluster has one member at first. Without its predecessors, its backups would not
+    /// tell that the addresses of the other machines are its own too.
     pub(crate) fn encode_with(&self, predecessors: &[Predecessor]) -> Vec<u8> {
         let mut bytes = codec::encode(self);
         if gate::BACKUPS_NAME_PREDECESSORS.is_enabled(self.format) && !predecessors.is_empty() {
@@ -98,8 +101,8 @@ impl BackupInfo {
         })
     }
 
-    /// Verifies a whole backup: every checksum, the order of the keys, the counts and the digest. Returns its metadata
-    /// and its number of key-value entries.
+    /// Verifies a whole backup: every checksum, the order of the keys, the counts and the digest.
+    /// Returns its metadata and its number of key-value entries.
     ///
     /// # Errors
     /// Fails if the backup is damaged, naming the damaged part, or if it cannot be read.
@@ -110,7 +113,8 @@ impl BackupInfo {
     }
 }
 
-/// A backup that is open, to be read piece by piece. It stays whole when newer snapshots take its place.
+/// A backup that is open, to be read piece by piece. It stays whole when newer snapshots take its
+/// place.
 pub struct Backup {
     reader: Arc<dyn SnapshotReader>,
     blocking: Blocking,

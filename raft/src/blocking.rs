@@ -26,10 +26,11 @@ impl Blocking {
         }
     }
 
-    /// Runs `step` on `job` until it returns `true` or fails, and returns the job. The outer error means that the thread failed.
+    /// Runs `step` on `job` until it returns `true` or fails, and returns the job. The outer error
+    /// means that the thread failed.
     ///
-    /// On a thread it pauses after each step for as long as the step took, so that bookings get their turn at processor and
-    /// disk while a snapshot is built or read.
+    /// On a thread it pauses after each step for as long as the step took, so that bookings get
+    /// their turn at processor and disk while a snapshot is built or read.
     pub(crate) async fn run<T: Send + 'static>(
         self,
         mut job: T,

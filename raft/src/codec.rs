@@ -1,8 +1,8 @@
 //! Serialization for this package: bincode, with a version byte in front.
 //!
-//! Everything that is decoded came from a disk or a socket, so decoding is limited in size and every byte must be
-//! consumed. bincode is no longer maintained: it is named here and nowhere else in the package, so that it can be
-//! replaced by giving the next format another version byte.
+//! Everything that is decoded came from a disk or a socket, so decoding is limited in size and
+//! every byte must be consumed. bincode is no longer maintained: it is named here and nowhere else
+//! in the package, so that it can be replaced by giving the next format another version byte.
 
 use bincode::config;
 use serde::Serialize;
@@ -45,7 +45,8 @@ pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, CodecError>
     }
 }
 
-/// Decodes the value at the start of `bytes`, and returns it with the number of bytes that follow it.
+/// Decodes the value at the start of `bytes`, and returns it with the number of bytes that follow
+/// it.
 pub(crate) fn decode_first<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, usize), CodecError> {
     let (&version, rest) = bytes.split_first().ok_or(CodecError::Empty)?;
     if version != VERSION {

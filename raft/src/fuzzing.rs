@@ -1,7 +1,8 @@
 //! Fuzz targets for every decoder of peer messages and log entries. Nothing else uses this.
 //!
-//! A frame is authentic or refused, so random bytes stop at its MAC. Here they are also put into frames that are
-//! authentic: a peer with the right secret and a fault of its own must not take this node down.
+//! A frame is authentic or refused, so random bytes stop at its MAC. Here they are also put into
+//! frames that are authentic: a peer with the right secret and a fault of its own must not take
+//! this node down.
 
 use bytes::Bytes;
 use mesto_storage::Applied;
@@ -27,8 +28,8 @@ use crate::types::{
     ClusterId, Command, Entry, NodeId, Party, StorageId, Types, Vote, decode_entry, encode_entry,
 };
 
-/// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
-/// promise was broken.
+/// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given.
+/// `Err` says which promise was broken.
 pub type Target = fn(&[u8]) -> Result<(), String>;
 
 /// Every decoder of this package, by name.
@@ -205,7 +206,8 @@ fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     codec::decode(bytes).ok()
 }
 
-/// Checks that a decoded value round-trips: encoding it, decoding that and encoding again must give the same bytes.
+/// Checks that a decoded value round-trips: encoding it, decoding that and encoding again must give
+/// the same bytes.
 fn again<T: DeserializeOwned + Serialize>(bytes: &[u8]) -> Result<(), String> {
     let Some(value) = decode::<T>(bytes) else {
         return Ok(());

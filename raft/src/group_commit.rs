@@ -1,17 +1,20 @@
 //! Group commit: commands that arrive while others are in flight are sent together, as one batch.
 //!
-//! A sync of the log or a message to a peer costs about as much for many commands as for one. So no proposer sends its own
-//! command:
+//! A sync of the log or a message to a peer costs about as much for many commands as for one. So no
+//! proposer sends its own command:
 //!
 //! 1. It puts the command into a [`Queue`], and waits on the [`Ticket`] that it gets.
-//! 2. Whenever the [window](crate::window) has room, the [`batcher`] takes the waiting commands and sends them as one batch.
-//!    There is no timer: a lone command goes at once, and batches grow only while the window is full.
+//! 2. Whenever the [window](crate::window) has room, the [`batcher`] takes the waiting commands and
+//!    sends them as one batch. There is no timer: a lone command goes at once, and batches grow
+//!    only while the window is full.
 //! 3. The code that sent the batch reports each command's outcome through [`Submission::answer`].
 //!
-//! A node has two batchers. One writes into the log while the node leads, and the other forwards to the leader.
+//! A node has two batchers. One writes into the log while the node leads, and the other forwards to
+//! the leader.
 //!
-//! A proposer whose deadline has passed must know whether its command can still take effect. It calls [`Ticket::withdraw`],
-//! which races with the batcher for one flag. If the proposer wins, the command is never sent. Otherwise its outcome is unknown.
+//! A proposer whose deadline has passed must know whether its command can still take effect. It
+//! calls [`Ticket::withdraw`], which races with the batcher for one flag. If the proposer wins, the
+//! command is never sent. Otherwise its outcome is unknown.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -27,13 +30,16 @@ pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
 /// A batch ends with the command that brings it to this many bytes.
 pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 
-/// How many batches may be in flight into the log, on loopback and a fast disk. Overlapping would only split the commands
-/// over more messages and syncs there: with three, the bookings of four clients take a quarter more syncs.
+/// How many batches may be in flight into the log, on loopback and a fast disk. Overlapping would
+/// only split the commands over more messages and syncs there: with three, the bookings of four
+/// clients take a quarter more syncs.
 const LOG_SLOTS: usize = 1;
-/// How many may be in flight if a sync takes at least [`SLOW_SYNC`]. Overlapping then hides the time of the sync.
+/// How many may be in flight if a sync takes at least [`SLOW_SYNC`]. Overlapping then hides the
+/// time of the sync.
 const SLOW_LOG_SLOTS: usize = 3;
 const SLOW_SYNC: Duration = Duration::from_millis(1);
-/// How many batches may be in flight to the leader, on loopback. The leader batches their commands again.
+/// How many batches may be in flight to the leader, on loopback. The leader batches their commands
+/// again.
 pub(crate) const FORWARD_SLOTS: usize = 3;
 
 /// The slots of the window into the log, on loopback.
@@ -44,7 +50,8 @@ pub(crate) fn log_slots(sync_time: Duration) -> usize {
 /// A queued command, as the batcher sees it.
 pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
-    /// Set by whichever comes first: the batcher that sends the command, or the proposer that withdraws it.
+    /// Set by whichever comes first: the batcher that sends the command, or the proposer that
+    /// withdraws it.
     claimed: Arc<AtomicBool>,
     answer: oneshot::Sender<ForwardOutcome>,
 }
@@ -94,9 +101,11 @@ impl Queue {
     }
 }
 
-/// Makes a queue of at most `capacity` commands, and the task that passes its batches to `send` until every [`Queue`] is gone.
+/// Makes a queue of at most `capacity` commands, and the task that passes its batches to `send`
+/// until every [`Queue`] is gone.
 ///
-/// `slots` returns the current size of the window. A batch occupies one slot until the future from `send` has ended.
+/// `slots` returns the current size of the window. A batch occupies one slot until the future from
+/// `send` has ended.
 pub(crate) fn batcher<Sent: Future<Output = ()>>(
     capacity: usize,
     slots: impl Fn() -> usize,
@@ -119,7 +128,8 @@ pub(crate) fn batcher<Sent: Future<Output = ()>>(
     (Queue { sender }, task)
 }
 
-/// Claims `first` and the commands that already wait behind it, until the batch is full. Withdrawn commands are dropped.
+/// Claims `first` and the commands that already wait behind it, until the batch is full. Withdrawn
+/// commands are dropped.
 fn gather_batch(first: Submission, waiting: &mut mpsc::Receiver<Submission>) -> Vec<Submission> {
     let mut batch = Vec::new();
     let mut dequeued_bytes = 0;

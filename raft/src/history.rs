@@ -1,7 +1,8 @@
 //! The clusters that came before this one, and the member list that outlives a data directory.
 //!
-//! The history is written by a restore or a bootstrap and never changes. It is log metadata, which released builds ignore, and
-//! members pass it on in their reports. So it exists in every format, and it leaves the state's digest as the backup had it.
+//! The history is written by a restore or a bootstrap and never changes. It is log metadata, which
+//! released builds ignore, and members pass it on in their reports. So it exists in every format,
+//! and it leaves the state's digest as the backup had it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -77,7 +78,8 @@ impl History {
         }
     }
 
-    /// The clusters that this one was restored from, or whose place it has taken. A cluster that began empty has none.
+    /// The clusters that this one was restored from, or whose place it has taken. A cluster that
+    /// began empty has none.
     pub(crate) fn descent(&self) -> Vec<ClusterId> {
         if self.ancestor.is_none() {
             return Vec::new();
@@ -117,7 +119,8 @@ impl History {
     }
 }
 
-/// A node's last knowledge of its cluster's members. The application keeps it outside the data directory.
+/// A node's last knowledge of its cluster's members. The application keeps it outside the data
+/// directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MemberList {
     pub cluster: ClusterId,
@@ -134,7 +137,8 @@ impl MemberList {
         [own].into_iter().chain(self.predecessors)
     }
 
-    /// The peer addresses of the members, and of the clusters whose place they have taken. Those of a copy's ancestor are not among them.
+    /// The peer addresses of the members, and of the clusters whose place they have taken. Those of
+    /// a copy's ancestor are not among them.
     #[must_use]
     pub fn peer_addresses(&self) -> BTreeSet<String> {
         let replaced = self.predecessors.iter().filter(|earlier| earlier.overlaps(&self.members));

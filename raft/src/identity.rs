@@ -1,8 +1,9 @@
 //! A node's identity as its disk records it: node id, cluster id and format.
 //!
-//! The format of a disk only rises, and it spreads as a Raft term does. Every frame names its sender's format, and a receiver
-//! writes a higher one to its own disk before it handles the frame, or refuses the frame if its build cannot run that
-//! format. So no entry or snapshot reaches a build that cannot read it, and no build starts on a disk that may hold one.
+//! The format of a disk only rises, and it spreads as a Raft term does. Every frame names its
+//! sender's format, and a receiver writes a higher one to its own disk before it handles the frame,
+//! or refuses the frame if its build cannot run that format. So no entry or snapshot reaches a
+//! build that cannot read it, and no build starts on a disk that may hold one.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -26,10 +27,12 @@ const UNNUMBERED_FORMAT: u32 = 1;
 /// The cluster that a node belongs to, once it does.
 pub(crate) type OwnCluster = Arc<RwLock<Option<ClusterId>>>;
 
-/// A callback that gets the disk's format at the start and at each raise, before anything else can see it.
+/// A callback that gets the disk's format at the start and at each raise, before anything else can
+/// see it.
 pub(crate) type OnFormat = Box<dyn Fn(u32) + Send + Sync>;
 
-/// This node's identity: its id, the incarnation of its disk, and its cluster, once it belongs to one.
+/// This node's identity: its id, the incarnation of its disk, and its cluster, once it belongs to
+/// one.
 pub(crate) struct Identity {
     pub(crate) node: NodeId,
     pub(crate) storage: StorageId,
@@ -75,7 +78,8 @@ pub fn describe_formats(formats: &RangeInclusive<u32>) -> String {
 }
 
 impl Identity {
-    /// Reads the identity that this disk records. A fresh disk is claimed for `node` in the lowest format, so that it can join any cluster.
+    /// Reads the identity that this disk records. A fresh disk is claimed for `node` in the lowest
+    /// format, so that it can join any cluster.
     pub(crate) async fn open(
         log: Log,
         node: NodeId,
@@ -83,7 +87,8 @@ impl Identity {
         formats: RangeInclusive<u32>,
         on_format: OnFormat,
     ) -> Result<Self, IdentityError> {
-        // The format is checked before anything is written, so that the disk of another build stays as that build left it.
+        // The format is checked before anything is written, so that the disk of another build stays
+        // as that build left it.
         let format = stored_format(&log, &formats)?;
 
         let (owner, cluster) = stored(&log)?;
@@ -93,7 +98,8 @@ impl Identity {
             }
             Some(_) => {}
             None => {
-                // The format is written first, because a disk with a node id and without a format counts as `UNNUMBERED_FORMAT`.
+                // The format is written first, because a disk with a node id and without a format
+                // counts as `UNNUMBERED_FORMAT`.
                 put_meta(&log, FORMAT_META, &format).await?;
                 put_meta(&log, NODE_META, &node).await?;
             }
@@ -116,7 +122,8 @@ impl Identity {
         self.format.load(Ordering::Acquire)
     }
 
-    /// Raises the format of this disk for good, unless it is that high already. It is durable when this returns.
+    /// Raises the format of this disk for good, unless it is that high already. It is durable when
+    /// this returns.
     pub(crate) async fn raise_format(&self, format: u32) -> Result<(), MetaError> {
         if format <= self.format() {
             return Ok(());
@@ -165,9 +172,9 @@ impl Identity {
         get_meta(&self.log, BOOTSTRAP_META)
     }
 
-    /// Begins the bootstrap of `cluster`, or goes on with one that was begun, and returns its id. The disk first
-    /// records that the bootstrap began here: a disk that another node admitted must never be taken for one that may
-    /// bootstrap.
+    /// Begins the bootstrap of `cluster`, or goes on with one that was begun, and returns its id.
+    /// The disk first records that the bootstrap began here: a disk that another node admitted must
+    /// never be taken for one that may bootstrap.
     pub(crate) async fn begin_bootstrap(
         &self,
         cluster: ClusterId,

@@ -1,7 +1,7 @@
 //! Raft replication for Mesto, built on openraft.
 //!
-//! A [`Node`] replicates commands, which are bytes to it, through Raft, and applies them to an [`App`], a deterministic
-//! function over a store of keys and values. It guarantees that:
+//! A [`Node`] replicates commands, which are bytes to it, through Raft, and applies them to an
+//! [`App`], a deterministic function over a store of keys and values. It guarantees that:
 //!
 //! - every acknowledged command is synced to the disks of a quorum;
 //! - all nodes apply the commands in one order;
@@ -19,14 +19,14 @@
 //!                              state_machine ─► App::apply ─► mesto_storage::State, one commit a batch
 //! ```
 //!
-//! Clock, randomness, transport, store and application are injected ([`NodeParts`]), so whole nodes run in one process
-//! on simulated time; see [`seed_this_thread`].
+//! Clock, randomness, transport, store and application are injected ([`NodeParts`]), so whole nodes
+//! run in one process on simulated time; see [`seed_this_thread`].
 //!
-//! A call that reaches consensus gives a boxed future. The code of an `async fn` is compiled again in every package that
-//! awaits it, and here it would bring all of openraft along.
+//! A call that reaches consensus gives a boxed future. The code of an `async fn` is compiled again
+//! in every package that awaits it, and here it would bring all of openraft along.
 //!
-//! This package knows nothing of bookings, client routes or configuration files. It does not deduplicate commands; the
-//! application does. It never lets a wiped disk rejoin under its old id.
+//! This package knows nothing of bookings, client routes or configuration files. It does not
+//! deduplicate commands; the application does. It never lets a wiped disk rejoin under its old id.
 
 mod admissions;
 mod app;

@@ -1,9 +1,11 @@
-//! Log compaction: how far the log is purged behind a snapshot, and what is retained for a member that is catching up.
+//! Log compaction: how far the log is purged behind a snapshot, and what is retained for a member
+//! that is catching up.
 //!
-//! A member that is too far behind is sent a snapshot, and then needs the entries after it. If the log were purged behind
-//! each newer snapshot meanwhile, a slow member could need one snapshot after another and never catch up. So the leader keeps
-//! those entries from the moment when it sends the snapshot until the member has caught up. Their number is bounded, and a
-//! member that falls behind the bound is sent another snapshot after all.
+//! A member that is too far behind is sent a snapshot, and then needs the entries after it. If the
+//! log were purged behind each newer snapshot meanwhile, a slow member could need one snapshot
+//! after another and never catch up. So the leader keeps those entries from the moment when it
+//! sends the snapshot until the member has caught up. Their number is bounded, and a member that
+//! falls behind the bound is sent another snapshot after all.
 //!
 //! Entries that continuous backup has not shipped yet are kept within the same bound.
 
@@ -27,7 +29,8 @@ struct Holds {
 }
 
 impl LogRetention {
-    /// Holds the entries after `index` for `member`, to which a snapshot up to `index` is being sent.
+    /// Holds the entries after `index` for `member`, to which a snapshot up to `index` is being
+    /// sent.
     pub(crate) fn begin(&self, member: NodeId, index: u64) {
         self.0.lock().members.insert(member, index);
     }
@@ -43,7 +46,8 @@ impl LogRetention {
         self.0.lock().archive = index;
     }
 
-    /// Keeps only the holds for which `needed` returns `true`, and returns the lowest index among them and the archive.
+    /// Keeps only the holds for which `needed` returns `true`, and returns the lowest index among
+    /// them and the archive.
     pub(crate) fn lowest(&self, needed: impl Fn(NodeId, u64) -> bool) -> Option<u64> {
         let mut held = self.0.lock();
         held.members.retain(|member, index| needed(*member, *index));
@@ -53,8 +57,8 @@ impl LogRetention {
 
 /// The last index that may be purged, if any.
 ///
-/// The log keeps the last `keep_entries` that the snapshot covers. It also keeps the entries after `held_after`, but for that
-/// reason no more than the newest `max_held_entries`.
+/// The log keeps the last `keep_entries` that the snapshot covers. It also keeps the entries after
+/// `held_after`, but for that reason no more than the newest `max_held_entries`.
 pub(crate) fn compaction_limit(
     snapshot_index: u64,
     keep_entries: u64,

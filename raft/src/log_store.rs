@@ -1,11 +1,15 @@
-//! openraft's log storage, on `mesto_storage`'s log: entries become records, and the vote becomes durable metadata.
+//! openraft's log storage, on `mesto_storage`'s log: entries become records, and the vote becomes
+//! durable metadata.
 //!
-//! Raft is safe only if a node remembers, across a crash, what it has told its peers. This module keeps three promises:
+//! Raft is safe only if a node remembers, across a crash, what it has told its peers. This module
+//! keeps three promises:
 //!
 //! - A vote is on the disk before `save_vote` returns, so a node cannot vote twice in one term.
-//! - Entries are on the disk before the callback of `append` is called, and only then count towards a majority. They can be
-//!   read as soon as `append` returns, so a leader replicates them while its own disk is still syncing.
-//! - Entries are purged only as far as the state on the disk has applied them, because later changes exist only in the log.
+//! - Entries are on the disk before the callback of `append` is called, and only then count towards
+//!   a majority. They can be read as soon as `append` returns, so a leader replicates them while
+//!   its own disk is still syncing.
+//! - Entries are purged only as far as the state on the disk has applied them, because later
+//!   changes exist only in the log.
 //!
 //! The entries and the vote live in [`Log`], so all clones of a [`LogStore`] see the same data.
 
@@ -30,9 +34,9 @@ use crate::health::disk_speed::DiskTimer;
 use crate::types::{Entry, LogId, NodeId, StoredLogId, Types, Vote, decode_entry, encode_entry};
 
 const VOTE_META: &str = "vote";
-/// On a fast disk, a follower's consensus thread itself writes an append of up to this many entries, because two thread
-/// switches would cost more than it could do meanwhile. Larger appends come from many clients, and then it has other
-/// work.
+/// On a fast disk, a follower's consensus thread itself writes an append of up to this many
+/// entries, because two thread switches would cost more than it could do meanwhile. Larger appends
+/// come from many clients, and then it has other work.
 const FEW_ENTRIES: usize = 2;
 
 /// The log as openraft sees it.
@@ -44,7 +48,8 @@ pub(crate) struct LogStore {
     /// The most that one AppendEntries message carries, in bytes of encoded entries.
     max_append_bytes: usize,
     id: NodeId,
-    /// Whether this node has won the election of the last saved vote. It only decides which thread writes an append.
+    /// Whether this node has won the election of the last saved vote. It only decides which thread
+    /// writes an append.
     is_leader: Arc<AtomicBool>,
     /// Measures the appends, so that the voters can compare their disks.
     pub(crate) disk_timer: Arc<Mutex<DiskTimer>>,
@@ -202,10 +207,12 @@ impl RaftLogStorage<Types> for LogStore {
         });
 
         if self.is_leader.load(Ordering::Relaxed) || records.len() > FEW_ENTRIES {
-            // The log's own thread writes, because this one has other work: a leader replicates the entries meanwhile.
+            // The log's own thread writes, because this one has other work: a leader replicates the
+            // entries meanwhile.
             self.log.append(records, on_durable);
         } else {
-            // The leader waits for nothing else from this follower, so this thread may block on a fast disk.
+            // The leader waits for nothing else from this follower, so this thread may block on a
+            // fast disk.
             self.log.append_here(records, on_durable);
         }
         Ok(())
@@ -219,12 +226,14 @@ impl RaftLogStorage<Types> for LogStore {
 
     /// Removes the entries up to and including `log_id`, which a snapshot covers.
     async fn purge(&mut self, log_id: LogId) -> Result<(), io::Error> {
-        // The state must have these entries' changes on the disk before the log forgets them. Consensus does nothing else
-        // meanwhile, but the wait is short: `Snapshots::take` has already persisted and flushed the state up to the snapshot,
-        // so the purge flushes only what has come since.
+        // The state must have these entries' changes on the disk before the log forgets them.
+        // Consensus does nothing else meanwhile, but the wait is short: `Snapshots::take` has
+        // already persisted and flushed the state up to the snapshot, so the purge flushes only
+        // what has come since.
         completed(|done| self.state.persist_to(log_id.index, done)).await?;
 
-        // openraft needs the id of the last purged entry after a restart, so the log keeps it as a mark.
+        // openraft needs the id of the last purged entry after a restart, so the log keeps it as a
+        // mark.
         let mark = codec::encode(&StoredLogId::from(log_id));
         Ok(completed(|done| self.log.purge_to(log_id.index, mark, done)).await?)
     }

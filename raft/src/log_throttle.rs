@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Lets a log line about peers through every few seconds, and counts those that it suppresses. A misconfigured peer would
-/// cause the same line many times a second.
+/// Lets a log line about peers through every few seconds, and counts those that it suppresses. A
+/// misconfigured peer would cause the same line many times a second.
 #[derive(Default)]
 pub(crate) struct LogThrottle(parking_lot::Mutex<ThrottleState>);
 
@@ -19,7 +19,8 @@ struct ThrottleState {
 impl LogThrottle {
     const INTERVAL: Duration = Duration::from_secs(5);
 
-    /// Returns `None` if the line is to be suppressed, and otherwise how many were suppressed since the last one.
+    /// Returns `None` if the line is to be suppressed, and otherwise how many were suppressed since
+    /// the last one.
     pub(crate) fn due(&self) -> Option<u64> {
         let mut state = self.0.lock();
         if state.logged_at.is_some_and(|logged_at| logged_at.elapsed() < Self::INTERVAL) {

@@ -47,14 +47,16 @@ type Appended = Result<AppendResult<Types>, RPCError<Types>>;
 pub(crate) struct Network {
     pub(crate) peers: Peers,
     pub(crate) engine: Arc<dyn Engine>,
-    /// How long an append of the log may take. openraft would allow it no more than a heartbeat's interval.
+    /// How long an append of the log may take. openraft would allow it no more than a heartbeat's
+    /// interval.
     pub(crate) append_timeout: Duration,
     /// How long a heartbeat may take. A heartbeat's interval would be too short for distant peers.
     pub(crate) heartbeat_timeout: Duration,
     pub(crate) blocking: Blocking,
     /// Notified when a follower needs the commit index for a read.
     pub(crate) commit_wanted: Arc<Notify>,
-    /// Tracks the members that are sent snapshots, so that the log keeps the entries they need next.
+    /// Tracks the members that are sent snapshots, so that the log keeps the entries they need
+    /// next.
     pub(crate) retention: LogRetention,
 }
 
@@ -222,7 +224,8 @@ impl RaftNetworkV2<Types> for PeerConnection {
     }
 
     fn backoff(&self) -> Option<Backoff> {
-        // Short at first, so that a restarted peer is served at once; never longer than half a second.
+        // Short at first, so that a restarted peer is served at once; never longer than half a
+        // second.
         let pauses_ms = [20_u64, 50, 100, 200, 300].into_iter().chain(std::iter::repeat(500));
         Some(Backoff::new(pauses_ms.map(Duration::from_millis)))
     }

@@ -1,8 +1,8 @@
 //! [`Node`], the public interface of this package.
 //!
-//! [`Node::propose`] has a command decided, wherever the leader is; [`Node::read_barrier`] makes a local read
-//! linearizable; [`Node::state`] is the applied state. Everything else is for operators: bootstrap, membership,
-//! hand-over, status.
+//! [`Node::propose`] has a command decided, wherever the leader is; [`Node::read_barrier`] makes a
+//! local read linearizable; [`Node::state`] is the applied state. Everything else is for operators:
+//! bootstrap, membership, hand-over, status.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -78,8 +78,8 @@ const RETRY_PAUSE: Duration = Duration::from_millis(20);
 /// How long a stopping node may take to flush its applied state to disk.
 const PERSIST_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The components of a node. Clock, transport, store and application are injected, so that whole nodes run in a
-/// simulation.
+/// The components of a node. Clock, transport, store and application are injected, so that whole
+/// nodes run in a simulation.
 pub struct NodeParts {
     pub id: NodeId,
     /// The incarnation of its disk.
@@ -92,7 +92,8 @@ pub struct NodeParts {
     pub state_options: StateOptions,
     pub transport: Arc<dyn Transport>,
     pub key: ClusterKey,
-    /// The nodes of the configuration. They are compared with the membership, and asked whether they belong to another cluster.
+    /// The nodes of the configuration. They are compared with the membership, and asked whether
+    /// they belong to another cluster.
     pub configured: BTreeMap<NodeId, Address>,
     /// This node's wall clock.
     pub clock: Arc<dyn Clock>,
@@ -123,7 +124,8 @@ pub(crate) struct Inner {
     peers: Peers,
     /// Notified when a follower needs the commit index at once, for a read.
     pub(crate) commit_wanted: Arc<Notify>,
-    /// Tracks the members that are sent snapshots, so that the log keeps the entries they need next.
+    /// Tracks the members that are sent snapshots, so that the log keeps the entries they need
+    /// next.
     pub(crate) retention: LogRetention,
     /// The commands that wait to be written to this node's log, while it leads.
     log_queue: Queue,
@@ -180,8 +182,8 @@ impl Node {
         self.inner.progress.applied.subscribe()
     }
 
-    /// How old this node's state may be: it holds everything that was acknowledged anywhere up to that long ago.
-    /// `None` before that was ever established.
+    /// How old this node's state may be: it holds everything that was acknowledged anywhere up to
+    /// that long ago. `None` before that was ever established.
     pub fn staleness(&self) -> Option<Duration> {
         self.inner.fresh_at.lock().map(|at| at.elapsed())
     }
@@ -207,8 +209,8 @@ impl Node {
         })
     }
 
-    /// Stops this node at once; see [`Node::step_down`]. The applied state is flushed to disk if that does not take
-    /// long, so that the next start need not apply it again.
+    /// Stops this node at once; see [`Node::step_down`]. The applied state is flushed to disk if
+    /// that does not take long, so that the next start need not apply it again.
     pub fn stop(&self) -> BoxFuture<'_, ()> {
         Box::pin(self.shut_down())
     }
@@ -216,7 +218,8 @@ impl Node {
     async fn shut_down(&self) {
         self.inner.barrier.write().take();
 
-        // The tasks end first, because none of them may ask consensus for anything once it has ended.
+        // The tasks end first, because none of them may ask consensus for anything once it has
+        // ended.
         let tasks: Vec<_> = self.tasks.lock().drain(..).collect();
         for task in &tasks {
             task.abort();
@@ -275,7 +278,8 @@ impl Inner {
         }
     }
 
-    /// How long a write or a read from this node spends on the network: to the leader, and from there to a majority.
+    /// How long a write or a read from this node spends on the network: to the leader, and from
+    /// there to a majority.
     fn round_trip(&self) -> Duration {
         // Calls would only queue up at a follower that answers one at a time.
         if !gate::PIPELINES_APPENDS.is_enabled(self.peers.identity.format()) {

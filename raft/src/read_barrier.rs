@@ -1,15 +1,19 @@
 //! Linearizable reads: one confirmation of leadership for all the reads that wait for it.
 //!
-//! A read must see every write that was acknowledged before it began. A node's own state may be behind, and even a leader may
-//! have been replaced without knowing it. So a read follows the ReadIndex method (Ongaro's thesis, section 6.4):
+//! A read must see every write that was acknowledged before it began. A node's own state may be
+//! behind, and even a leader may have been replaced without knowing it. So a read follows the
+//! ReadIndex method (Ongaro's thesis, section 6.4):
 //!
 //! 1. The leader notes its commit index. This is the *read index*.
-//! 2. A quorum confirms that it still leads. So no later leader had acknowledged a write when the read began.
-//! 3. The node that serves the read waits until it has applied the read index, and answers from its own state.
+//! 2. A quorum confirms that it still leads. So no later leader had acknowledged a write when the
+//!    read began.
+//! 3. The node that serves the read waits until it has applied the read index, and answers from its
+//!    own state.
 //!
-//! The first two steps are a *round*. A round costs a round trip, so this module lets reads share one; the steps themselves are
-//! in `node/read.rs`. A read cannot join a round that is under way, whose index may lack a write that was acknowledged just
-//! before the read. It waits for the next round, which begins as soon as the [window](crate::window) has room.
+//! The first two steps are a *round*. A round costs a round trip, so this module lets reads share
+//! one; the steps themselves are in `node/read.rs`. A read cannot join a round that is under way,
+//! whose index may lack a write that was acknowledged just before the read. It waits for the next
+//! round, which begins as soon as the [window](crate::window) has room.
 
 use std::time::Duration;
 
@@ -46,7 +50,8 @@ pub(crate) struct Barrier {
 }
 
 impl Barrier {
-    /// Returns the result of a round that begins after this call, or `None` if too many reads wait or the node is stopping.
+    /// Returns the result of a round that begins after this call, or `None` if too many reads wait
+    /// or the node is stopping.
     pub(crate) async fn index(&self) -> Option<ReadIndex> {
         let (sender, receiver) = oneshot::channel();
         self.waiting.try_send(sender).ok()?;
@@ -56,7 +61,8 @@ impl Barrier {
 
 /// Makes a barrier, and the task that runs its rounds until every [`Barrier`] is gone.
 ///
-/// `round` runs one round. `round_trip` returns how long one takes, which decides how many may overlap.
+/// `round` runs one round. `round_trip` returns how long one takes, which decides how many may
+/// overlap.
 pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
     round_trip: impl Fn() -> Duration,
     round: impl Fn() -> Round,
@@ -65,7 +71,8 @@ pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
 
     let slots = move || window::slots(BASE_SLOTS, round_trip());
     let start_round = move |first, waiting: &mut mpsc::Receiver<Reader>| {
-        // The readers are collected before the round begins. One that arrives later must wait for the next.
+        // The readers are collected before the round begins. One that arrives later must wait for
+        // the next.
         let mut readers = vec![first];
         while let Ok(reader) = waiting.try_recv() {
             readers.push(reader);

@@ -1,7 +1,8 @@
 //! The replicated record of the machines whose members `auto_join` has replaced lately.
 //!
-//! Such a machine may only lack its mount, and then loses its new store when the mount returns. While the other voters are a majority,
-//! they have every committed entry between them, and can elect a leader.
+//! Such a machine may only lack its mount, and then loses its new store when the mount returns.
+//! While the other voters are a majority, they have every committed entry between them, and can
+//! elect a leader.
 
 use std::collections::BTreeMap;
 
@@ -44,7 +45,8 @@ impl Replacements {
 
     /// Whether `auto_join` may replace the voter at `peer`, in a cluster with this many `voters`.
     pub(crate) fn allows(&self, peer: &str, voters: usize, now_ms: u64) -> bool {
-        // A second replacement of one machine puts no further copy at risk. It is how a returned volume gets back in.
+        // A second replacement of one machine puts no further copy at risk. It is how a returned
+        // volume gets back in.
         if self.has_recent(peer, now_ms) {
             return true;
         }

@@ -1,4 +1,5 @@
-//! Restore and disaster recovery: creates a new cluster from a backup, from an archive, or from one surviving disk of a lost cluster.
+//! Restore and disaster recovery: creates a new cluster from a backup, from an archive, or from one
+//! surviving disk of a lost cluster.
 //!
 //! ```text
 //!   backup ────────────────────┐  state    ┌────────────┐  snapshot   ┌───────────────┐
@@ -7,26 +8,30 @@
 //!   the log entries after it
 //! ```
 //!
-//! A target is the empty store of a future node. In the end each holds the same state, at the same index, with the same
-//! members, and nothing in its log. Once started, they elect a leader and go on. Nothing here speaks to another node.
+//! A target is the empty store of a future node. In the end each holds the same state, at the same
+//! index, with the same members, and nothing in its log. Once started, they elect a leader and go
+//! on. Nothing here speaks to another node.
 //!
 //! # What is new, and why
-//! - **The cluster's id and the disks' ids.** Peers refuse frames of another cluster, so the remains of the old cluster can
-//!   never mix with the new one, even where node ids and addresses are the same.
-//! - **The members**, and with them the list of removed node ids, which is empty again: a node id means something only in
-//!   its cluster.
-//! - **The index.** The old cluster may have gone on after the backup, or beyond what is left of it, and whatever it
-//!   numbered by the log (ids of bookings and sessions, positions in event streams) may be remembered by somebody. The new
-//!   log therefore begins at least [`INDEX_LEAP`] further, so that no index means two things.
+//! - **The cluster's id and the disks' ids.** Peers refuse frames of another cluster, so the
+//!   remains of the old cluster can never mix with the new one, even where node ids and addresses
+//!   are the same.
+//! - **The members**, and with them the list of removed node ids, which is empty again: a node id
+//!   means something only in its cluster.
+//! - **The index.** The old cluster may have gone on after the backup, or beyond what is left of
+//!   it, and whatever it numbered by the log (ids of bookings and sessions, positions in event
+//!   streams) may be remembered by somebody. The new log therefore begins at least [`INDEX_LEAP`]
+//!   further, so that no index means two things.
 //!
-//! The format stays. Unless the application adjusts it, the state is not changed: its digest afterwards is that of the
-//! backup. From a surviving disk, the entries behind the stored state are applied first, all of them: an entry on one
-//! disk may have been on a quorum's, and so acknowledged, and one that was not may be applied, too, because its
-//! proposer was never told that it would not be.
+//! The format stays. Unless the application adjusts it, the state is not changed: its digest
+//! afterwards is that of the backup. From a surviving disk, the entries behind the stored state are
+//! applied first, all of them: an entry on one disk may have been on a quorum's, and so
+//! acknowledged, and one that was not may be applied, too, because its proposer was never told that
+//! it would not be.
 //!
 //! # Not here
-//! Whether the old cluster is really gone, which nobody can know from one disk. Each target records the old cluster's addresses
-//! (see [`crate::history`]), and its node asks there before it serves.
+//! Whether the old cluster is really gone, which nobody can know from one disk. Each target records
+//! the old cluster's addresses (see [`crate::history`]), and its node asks there before it serves.
 
 pub(crate) mod compact;
 mod surviving_disk;
@@ -52,10 +57,11 @@ use crate::segment::LogSegment;
 use crate::state_machine::{AppliedRecord, StateMachine};
 use crate::types::{Address, ClusterId, Member, Members, NodeId, StorageId, StoredLogId};
 
-/// How far beyond the old state's index the new log begins at the least: more than any cluster writes between two backups.
+/// How far beyond the old state's index the new log begins at the least: more than any cluster
+/// writes between two backups.
 pub const INDEX_LEAP: u64 = 1_000_000_000;
-/// How much further it may begin. How far follows from the new cluster's id, so that two clusters which were restored from the same
-/// state do not give the same index to different things.
+/// How much further it may begin. How far follows from the new cluster's id, so that two clusters
+/// which were restored from the same state do not give the same index to different things.
 const INDEX_SPREAD: u64 = 1 << 40;
 /// The highest index that a restore goes on from, so that indexes stay far from overflowing.
 const INDEX_MAX: u64 = 1 << 47;
@@ -76,7 +82,8 @@ pub struct RestoreTarget {
 /// Where the state of the new cluster comes from.
 pub enum RestoreSource {
     Backup(Arc<dyn SnapshotReader>),
-    /// A backup, and the entries after it up to index `last`. The segments are in order and may overlap.
+    /// A backup, and the entries after it up to index `last`. The segments are in order and may
+    /// overlap.
     Archive {
         base: Arc<dyn SnapshotReader>,
         segments: Box<dyn Iterator<Item = io::Result<LogSegment>> + Send>,
@@ -123,7 +130,8 @@ pub struct Restored {
     pub old_time_ms: u64,
     /// Whether it is a copy for a drill. A cluster that is recovered from a copy is one too.
     pub is_copy: bool,
-    /// The peer addresses of earlier clusters that the new one claims and has no node at. Empty if it runs at other addresses.
+    /// The peer addresses of earlier clusters that the new one claims and has no node at. Empty if
+    /// it runs at other addresses.
     pub inherited_addresses: BTreeSet<String>,
 }
 
@@ -151,8 +159,9 @@ impl OldCluster {
     }
 }
 
-/// Creates a new cluster of the nodes in `targets` from the state of `source`. `app` must run the old
-/// cluster's format. A restore on trial needs no `options`. When this returns, everything is durable.
+/// Creates a new cluster of the nodes in `targets` from the state of `source`. `app` must run the
+/// old cluster's format. A restore on trial needs no `options`. When this returns, everything is
+/// durable.
 ///
 /// # Errors
 /// Fails if a store cannot be read or written. The targets are then unusable.
@@ -191,7 +200,8 @@ async fn restore_cluster(
     let (mut machine, voted_term) = rebuild_state(source, &first, &app).await?;
     let old_record = AppliedRecord::decode(&first.state.applied())?;
 
-    // The replayed entries may have raised the format, and a disk records a format before any snapshot in it.
+    // The replayed entries may have raised the format, and a disk records a format before any
+    // snapshot in it.
     let format = source_format.max(old_record.format());
     first.identity.raise_format(format).await.map_err(io::Error::from)?;
 
@@ -237,7 +247,8 @@ async fn restore_cluster(
 
 /// Imports the state of `source` into `target`, and applies the entries that follow it.
 ///
-/// Returns the state machine, and the term of the source's last vote. Only a surviving disk has one; otherwise it is 0.
+/// Returns the state machine, and the term of the source's last vote. Only a surviving disk has
+/// one; otherwise it is 0.
 async fn rebuild_state(
     source: RestoreSource,
     target: &OpenTarget,
@@ -267,7 +278,8 @@ async fn rebuild_state(
     }
 }
 
-/// The log id after which the log of the new `cluster` begins: in a later term than the source knows, and far beyond its index.
+/// The log id after which the log of the new `cluster` begins: in a later term than the source
+/// knows, and far beyond its index.
 fn log_beginning(
     cluster: ClusterId,
     old: StoredLogId,
@@ -301,14 +313,15 @@ fn new_history(
         predecessors: vec![Predecessor { cluster: old_id, members: old_members.nodes.clone() }],
     };
 
-    // Other clusters may have run at the new members' addresses: those that the machines have listed, and the source's own
-    // predecessors.
+    // Other clusters may have run at the new members' addresses: those that the machines have
+    // listed, and the source's own predecessors.
     let listed = options.member_lists.into_iter().flat_map(MemberList::into_clusters);
     history.inherit(listed.chain(old_cluster.history.predecessors), &new_members.nodes);
     history
 }
 
-/// Writes a snapshot file of the new cluster's first state, which is at `begin`, and returns its reader.
+/// Writes a snapshot file of the new cluster's first state, which is at `begin`, and returns its
+/// reader.
 async fn write_snapshot(
     machine: &StateMachine,
     begin: StoredLogId,
@@ -325,7 +338,8 @@ async fn write_snapshot(
     Ok(file.reader)
 }
 
-/// Applies the entries up to index `last` that `state` lacks, and compares the digests that the segments record.
+/// Applies the entries up to index `last` that `state` lacks, and compares the digests that the
+/// segments record.
 async fn replay_segments(
     machine: &mut StateMachine,
     state: &State,

@@ -1,8 +1,10 @@
-//! The asynchronous runtime that consensus runs on: tokio, with a source of randomness that a simulation can seed.
+//! The asynchronous runtime that consensus runs on: tokio, with a source of randomness that a
+//! simulation can seed.
 //!
-//! openraft asks its runtime for randomness when it draws an election time-out. In production that comes from the
-//! operating system. A simulation runs every node on one thread and calls [`seed_this_thread`] first; from then on all
-//! randomness drawn on that thread follows from the seed, and with tokio's paused clock so does everything else.
+//! openraft asks its runtime for randomness when it draws an election time-out. In production that
+//! comes from the operating system. A simulation runs every node on one thread and calls
+//! [`seed_this_thread`] first; from then on all randomness drawn on that thread follows from the
+//! seed, and with tokio's paused clock so does everything else.
 
 use std::cell::RefCell;
 use std::future::Future;
@@ -22,7 +24,8 @@ pub fn seed_this_thread(seed: u64) {
     SEEDED.with(|cell| *cell.borrow_mut() = Some(StdRng::seed_from_u64(seed)));
 }
 
-/// Sixty-four random bits: from this thread's seed where there is one, from the operating system otherwise.
+/// Sixty-four random bits: from this thread's seed where there is one, from the operating system
+/// otherwise.
 pub fn random_u64() -> u64 {
     SEEDED
         .with(|cell| cell.borrow_mut().as_mut().map(Rng::next_u64))

@@ -26,7 +26,8 @@ pub struct LogSegment {
     pub(crate) cluster: ClusterId,
     pub(crate) first: u64,
     pub(crate) entries: Vec<Bytes>,
-    /// The digest of the state after the last entry, if the node's state was there when it read them.
+    /// The digest of the state after the last entry, if the node's state was there when it read
+    /// them.
     pub(crate) digest: Option<[u8; 16]>,
 }
 

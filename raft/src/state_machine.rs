@@ -1,15 +1,18 @@
 //! The replicated state machine: applies committed entries in batches, and installs snapshots.
 //!
-//! openraft passes the committed entries to [`StateMachine::apply`], in the order of the log. From there:
+//! openraft passes the committed entries to [`StateMachine::apply`], in the order of the log. From
+//! there:
 //!
-//! 1. Each entry is *decided*. A client's command goes to the [`App`], which writes into the transaction of the current
-//!    [`ApplyBatch`] and returns a reply. Other entries change only the [`AppliedRecord`].
+//! 1. Each entry is *decided*. A client's command goes to the [`App`], which writes into the
+//!    transaction of the current [`ApplyBatch`] and returns a reply. Other entries change only the
+//!    [`AppliedRecord`].
 //! 2. The batch is *committed*: the data, the digest and the record change together, in memory.
 //! 3. The new index is published to readers, and then the clients get their replies.
 //!
-//! No reply waits for the state to reach the disk, because a majority's logs already have the entry. The state is flushed in
-//! the background, never ahead of the log that can rebuild it. So a restart finds an earlier commit, reports it through
-//! [`StateMachine::applied_state`], and is given the entries after it again.
+//! No reply waits for the state to reach the disk, because a majority's logs already have the
+//! entry. The state is flushed in the background, never ahead of the log that can rebuild it. So a
+//! restart finds an earlier commit, reports it through [`StateMachine::applied_state`], and is
+//! given the entries after it again.
 
 mod applied_record;
 mod snapshots;
@@ -42,13 +45,14 @@ use crate::types::{
     Command, Entry, LogId, Members, Reply, SnapshotMeta, StoredLogId, StoredMembership, Types,
 };
 
-/// A batch ends with the command that brings it to this many bytes. A long command is much work: a few hundred of them
-/// at once would keep consensus from its heartbeats for seconds.
+/// A batch ends with the command that brings it to this many bytes. A long command is much work: a
+/// few hundred of them at once would keep consensus from its heartbeats for seconds.
 const MAX_APPLY_BATCH_BYTES: usize = 32 << 10;
 
 /// This node's progress in applying entries, shared with all readers.
 pub(crate) struct ApplyProgress {
-    /// The index of the last applied entry. A linearizable read waits for it to reach the read index.
+    /// The index of the last applied entry. A linearizable read waits for it to reach the read
+    /// index.
     pub(crate) applied: watch::Sender<u64>,
     pub(crate) record: Mutex<AppliedRecord>,
     /// The last index of the newest snapshot. Log compaction follows it.
@@ -93,7 +97,8 @@ pub(crate) struct StateMachine {
 struct ApplyBatch {
     /// The application's changes. It is begun by the first command that the application sees.
     transaction: Option<Transaction>,
-    /// The reply to each entry, with the responder that takes it if a client of this node is waiting.
+    /// The reply to each entry, with the responder that takes it if a client of this node is
+    /// waiting.
     replies: Vec<(Option<ApplyResponder<Types>>, Reply)>,
     /// The size of the application's commands so far.
     command_bytes: usize,
@@ -139,7 +144,8 @@ impl ApplyBatch {
         self.now_ms = self.now_ms.max(command.time_ms());
         let stamp = Stamp { index, now_ms: self.now_ms, format: self.record.format() };
 
-        // The commands of a batch share one transaction, so each sees the changes of those before it.
+        // The commands of a batch share one transaction, so each sees the changes of those before
+        // it.
         self.command_bytes += command.bytes.len();
         let transaction = self.transaction.get_or_insert_with(|| state.transaction());
         Reply(Bytes::from(app.apply(transaction, stamp, &command.bytes)))
@@ -147,7 +153,8 @@ impl ApplyBatch {
 }
 
 impl StateMachine {
-    /// Opens the state machine at the last commit of `state`, and returns it with the progress that it publishes.
+    /// Opens the state machine at the last commit of `state`, and returns it with the progress that
+    /// it publishes.
     pub(crate) fn open(
         state: State,
         log: &Log,
@@ -192,8 +199,9 @@ impl StateMachine {
         self.commit_batch().await
     }
 
-    /// Turns a restored state into the first state of a new cluster, which has never had other members than `members`, and
-    /// whose log goes on after `log_id`. A time that is later than `reset_time_ms` is set back to it.
+    /// Turns a restored state into the first state of a new cluster, which has never had other
+    /// members than `members`, and whose log goes on after `log_id`. A time that is later than
+    /// `reset_time_ms` is set back to it.
     pub(crate) async fn begin_new_cluster(
         &mut self,
         log_id: StoredLogId,
@@ -220,7 +228,8 @@ impl StateMachine {
         self.commit_batch().await
     }
 
-    /// Adds one entry to the current batch, and commits the batch if it is full or has reached a checkpoint.
+    /// Adds one entry to the current batch, and commits the batch if it is full or has reached a
+    /// checkpoint.
     async fn apply_entry(
         &mut self,
         entry: Entry,
@@ -236,12 +245,13 @@ impl StateMachine {
             )));
         }
 
-        // A panic must stop the node, but openraft does not watch the task that it would end. So it becomes an error.
+        // A panic must stop the node, but openraft does not watch the task that it would end. So it
+        // becomes an error.
         catch_unwind(AssertUnwindSafe(|| self.decide_entry(entry, responder)))
             .map_err(error_from_unwind)?;
 
-        // Nodes end their batches at different entries, and have a digest only there. All end one at a checkpoint, so that
-        // they have digests to compare.
+        // Nodes end their batches at different entries, and have a digest only there. All end one
+        // at a checkpoint, so that they have digests to compare.
         let is_checkpoint = index > 0 && index.is_multiple_of(CHECKPOINT_ENTRIES);
         if is_checkpoint || self.batch.get_mut().command_bytes >= MAX_APPLY_BATCH_BYTES {
             self.commit_batch().await?;
@@ -286,17 +296,20 @@ impl StateMachine {
         batch.command_bytes = 0;
         batch.record.log_id = Some(last.into());
 
-        // This waits only while the background flush is so far behind that memory would grow without bound.
+        // This waits only while the background flush is so far behind that memory would grow
+        // without bound.
         completed(|done| self.state.when_room(done)).await?;
 
-        // A batch without a command for the application has no transaction yet, and must still advance the record.
+        // A batch without a command for the application has no transaction yet, and must still
+        // advance the record.
         let transaction = batch.transaction.take().unwrap_or_else(|| self.state.transaction());
         let record = batch.record.encode();
         let applied = Applied { index: last.index, now_ms: batch.now_ms, record };
         self.state.commit(transaction, applied).map_err(io::Error::other)?;
         self.progress.publish(&self.state, &batch.record);
 
-        // The replies come last, so that a client which has its reply finds its write in this node's state.
+        // The replies come last, so that a client which has its reply finds its write in this
+        // node's state.
         for (responder, reply) in batch.replies.drain(..) {
             if let Some(responder) = responder {
                 responder.send(reply);
@@ -306,7 +319,8 @@ impl StateMachine {
     }
 }
 
-/// The error for an entry that has unwound: with the failure of its transaction, as [`App::apply`] may, or by a panic.
+/// The error for an entry that has unwound: with the failure of its transaction, as [`App::apply`]
+/// may, or by a panic.
 fn error_from_unwind(payload: Box<dyn Any + Send>) -> io::Error {
     match payload.downcast::<StorageError>() {
         Ok(error) => io::Error::other(*error),
@@ -318,7 +332,8 @@ impl RaftStateMachine<Types> for StateMachine {
     type SnapshotData = SnapshotData;
     type SnapshotBuilder = Arc<Snapshots>;
 
-    /// The last applied entry and the membership there. After a start, openraft goes on from that entry.
+    /// The last applied entry and the membership there. After a start, openraft goes on from that
+    /// entry.
     async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
         let record = self.batch.get_mut().record.clone();
         Ok((record.log_id.map(LogId::from), record.stored_membership()?))
@@ -333,8 +348,8 @@ impl RaftStateMachine<Types> for StateMachine {
         while let Some(item) = entries.next().await {
             let (entry, responder) = item?;
 
-            // On a follower no client waits for these replies, but the leader may be waiting for the response to its append.
-            // That goes first.
+            // On a follower no client waits for these replies, but the leader may be waiting for
+            // the response to its append. That goes first.
             if is_first && responder.is_none() {
                 tokio::task::yield_now().await;
             }
@@ -358,7 +373,8 @@ impl RaftStateMachine<Types> for StateMachine {
     ) -> Result<(), io::Error> {
         let (file_name, restore) = match snapshot {
             SnapshotData::Received { name, filled } => (Some(name), filled.lock().take()),
-            // openraft's conformance suite passes snapshots between state machines without a network.
+            // openraft's conformance suite passes snapshots between state machines without a
+            // network.
             SnapshotData::Local(source) => {
                 let file = source.file(meta.last_log_id).await?;
                 let restore = SnapshotRestore::new(file.reader, &self.state);
@@ -367,7 +383,8 @@ impl RaftStateMachine<Types> for StateMachine {
         };
         let restore = restore.ok_or_else(|| io::Error::other("the snapshot was not received"))?;
 
-        // A received file is already imported beside the live state. The remaining steps put it in its place.
+        // A received file is already imported beside the live state. The remaining steps put it in
+        // its place.
         self.blocking.run(restore, SnapshotRestore::step).await?.map_err(io::Error::other)?;
 
         let applied = self.state.applied();

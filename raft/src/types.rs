@@ -1,8 +1,9 @@
-//! The types that consensus uses: ids, members, commands and replies as bytes, and the stored form of a log entry.
+//! The types that consensus uses: ids, members, commands and replies as bytes, and the stored form
+//! of a log entry.
 //!
-//! openraft is configured here, once. A term has at most one leader (`leader_id_std`), as in the Raft paper, so a log
-//! id is a term and an index. The stored form of an entry is this package's own, not openraft's: a log on disk outlives
-//! a release of a library.
+//! openraft is configured here, once. A term has at most one leader (`leader_id_std`), as in the
+//! Raft paper, so a log id is a term and an index. The stored form of an entry is this package's
+//! own, not openraft's: a log on disk outlives a release of a library.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -45,8 +46,8 @@ const INTERNAL_BIT: u64 = 1 << 63;
 /// A client's command, with the time and the format that the leader stamped on it.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Command {
-    /// Milliseconds since the epoch in the low bits. The format is above them, or zero for [`FIRST_FORMAT`], so that entries of
-    /// all formats have one layout on disk and between nodes.
+    /// Milliseconds since the epoch in the low bits. The format is above them, or zero for
+    /// [`FIRST_FORMAT`], so that entries of all formats have one layout on disk and between nodes.
     stamp: u64,
     /// The application's own encoding.
     pub(crate) bytes: Bytes,
@@ -113,8 +114,8 @@ impl fmt::Debug for Reply {
     }
 }
 
-/// The id of a node's disk, drawn at random when the disk is first used. A wiped disk gets another one, and is therefore not
-/// the member that the cluster knows.
+/// The id of a node's disk, drawn at random when the disk is first used. A wiped disk gets another
+/// one, and is therefore not the member that the cluster knows.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 pub struct StorageId(pub u128);
 
@@ -271,7 +272,8 @@ pub(crate) fn decode_entry(index: u64, bytes: &[u8]) -> Result<Entry, CodecError
     payload.into_entry(StoredLogId { term, index })
 }
 
-/// Whether the voters that agree are a majority of each of the `groups` of voters. There are two groups while they change.
+/// Whether the voters that agree are a majority of each of the `groups` of voters. There are two
+/// groups while they change.
 pub(crate) fn is_quorum(groups: &[BTreeSet<NodeId>], agrees: impl Fn(&NodeId) -> bool) -> bool {
     let has_majority = |voters: &BTreeSet<NodeId>| {
         let agreeing = voters.iter().filter(|voter| agrees(voter));

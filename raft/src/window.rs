@@ -1,7 +1,8 @@
 //! The window of a pipeline: how much may be sent before the first answer has come.
 //!
-//! On loopback an answer comes almost at once, and a small window makes requests gather into large batches, which are cheaper.
-//! Between distant nodes, a request would wait for most of a round trip that way. So a window grows with the round trip.
+//! On loopback an answer comes almost at once, and a small window makes requests gather into large
+//! batches, which are cheaper. Between distant nodes, a request would wait for most of a round trip
+//! that way. So a window grows with the round trip.
 
 use std::ops::{AddAssign, SubAssign};
 use std::time::Duration;
@@ -17,8 +18,8 @@ pub(crate) const MAX_BYTES: usize = 4 << 20;
 
 /// The slots of a window whose answers take `round_trip`. Below a millisecond it has `base_slots`.
 ///
-/// Each request costs processor time on every node, so the window grows only with the square root: by 4 slots at 2 ms, and by 13 at
-/// 20 ms. A slot is then free every 0.4 ms and every 1.4 ms.
+/// Each request costs processor time on every node, so the window grows only with the square root:
+/// by 4 slots at 2 ms, and by 13 at 20 ms. A slot is then free every 0.4 ms and every 1.4 ms.
 pub(crate) fn slots(base_slots: usize, round_trip: Duration) -> usize {
     let extra = (9 * round_trip.as_millis()).isqrt();
     let extra = usize::try_from(extra).unwrap_or(MAX_SLOTS);
@@ -53,10 +54,11 @@ impl SubAssign for Load {
     }
 }
 
-/// Sends the items of `queue` in batches whenever the window has room, until the queue is closed and every batch has ended.
+/// Sends the items of `queue` in batches whenever the window has room, until the queue is closed
+/// and every batch has ended.
 ///
-/// `start` gets the first waiting item, and takes as many more from the queue as it wants. There is no timer, so a lone item is
-/// never delayed.
+/// `start` gets the first waiting item, and takes as many more from the queue as it wants. There is
+/// no timer, so a lone item is never delayed.
 pub(crate) async fn send_in_batches<T, Batch: Future<Output = ()>>(
     mut queue: mpsc::Receiver<T>,
     window_slots: impl Fn() -> usize,

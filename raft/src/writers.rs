@@ -17,7 +17,8 @@ pub(crate) trait Writer: Send + 'static {
 
     /// Writes until the last handle to the log or the state is dropped.
     fn run(self);
-    /// The first half of a step, up to where it would wait for the disk. Returns `false` if there is no work.
+    /// The first half of a step, up to where it would wait for the disk. Returns `false` if there
+    /// is no work.
     fn begin(&mut self) -> bool;
     /// The second half of a step.
     fn end(&mut self);
@@ -63,7 +64,8 @@ impl Writer for StateWriter {
     }
 }
 
-/// Runs a writer on a thread of its own or, in a simulation, as a task, whose handle it then returns.
+/// Runs a writer on a thread of its own or, in a simulation, as a task, whose handle it then
+/// returns.
 pub(crate) fn run_writer<W: Writer>(
     mut writer: W,
     blocking: Blocking,
@@ -89,8 +91,8 @@ pub(crate) fn run_writer<W: Writer>(
 
 /// Runs a writer's steps whenever `work` is notified.
 ///
-/// A simulated disk takes no time. So each step pauses for a random time within `simulated_ms`, during which its writes are not
-/// yet durable.
+/// A simulated disk takes no time. So each step pauses for a random time within `simulated_ms`,
+/// during which its writes are not yet durable.
 async fn simulate_writer(
     mut writer: impl Writer,
     work: Arc<Notify>,

@@ -230,7 +230,8 @@ pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
         return Some(Scope::Admin);
     }
 
-    // Reading under a desk needs more than other reads, because its calendar reveals who sits there.
+    // Reading under a desk needs more than other reads, because its calendar reveals who sits
+    // there.
     if is_read(method) || READS_BY_POST.contains(&path) {
         return Some(if is_under("/api/v1/desks") { Scope::Admin } else { Scope::Read });
     }

@@ -1,6 +1,7 @@
 //! API documentation endpoints: the OpenAPI document, Swagger UI and the list of problem codes.
 //!
-//! Swagger UI's files are compiled in; nothing is loaded from another host, and the content security policy says so.
+//! Swagger UI's files are compiled in; nothing is loaded from another host, and the content
+//! security policy says so.
 
 use std::sync::{Arc, LazyLock};
 

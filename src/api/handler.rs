@@ -1,7 +1,7 @@
 //! A handler without its type.
 //!
-//! axum compiles its routing services once for each type of handler. The route tables give it only [`BoxedHandler`], so it compiles
-//! them once.
+//! axum compiles its routing services once for each type of handler. The route tables give it only
+//! [`BoxedHandler`], so it compiles them once.
 
 use std::sync::Arc;
 
@@ -23,7 +23,8 @@ pub struct BoxedHandler(&'static (dyn Fn(Request, Arc<App>) -> ResponseFuture + 
 
 impl BoxedHandler {
     pub fn new<T, H: HandlerFn<T>>(handler: H) -> Self {
-        // A function has no size, so nothing is allocated or leaked, and requests share no reference count.
+        // A function has no size, so nothing is allocated or leaked, and requests share no
+        // reference count.
         const { assert!(size_of::<H>() == 0) };
         Self(Box::leak(Box::new(move |request, app| handler.call(request, app))))
     }

@@ -1,8 +1,8 @@
 //! The JSON API over HTTP, and the middleware that it shares with the pages.
 //!
-//! `routes.rs` has the route table. A handler extracts parsed values from the request, calls the service, and converts the
-//! result; it decides nothing. Every failure becomes a [`problem::Problem`]. The [`middleware`] limits, identifies, times and
-//! logs each request.
+//! `routes.rs` has the route table. A handler extracts parsed values from the request, calls the
+//! service, and converts the result; it decides nothing. Every failure becomes a
+//! [`problem::Problem`]. The [`middleware`] limits, identifies, times and logs each request.
 //!
 //! ```text
 //!   middleware ── extract ── handler ── service ── replica
@@ -10,8 +10,9 @@
 //!       └──── problem ◀─────────┴──▶ response (wire)
 //! ```
 //!
-//! No cross-origin requests are allowed: there is no CORS header, and the pages are served from the same origin. They have
-//! their own route table ([`Pages`]) behind the same middleware. A client that asked for HTML gets errors as pages.
+//! No cross-origin requests are allowed: there is no CORS header, and the pages are served from the
+//! same origin. They have their own route table ([`Pages`]) behind the same middleware. A client
+//! that asked for HTML gets errors as pages.
 
 pub mod accounts;
 mod auth;

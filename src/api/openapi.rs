@@ -1,7 +1,7 @@
 //! The parts of the OpenAPI document that all operations share.
 //!
-//! Each handler documents only what is specific to it. The problems, headers and parameters that are common to many calls are
-//! added here, so that none is forgotten.
+//! Each handler documents only what is specific to it. The problems, headers and parameters that
+//! are common to many calls are added here, so that none is forgotten.
 
 mod components;
 mod error_codes;
@@ -97,8 +97,8 @@ pub(super) fn complete(document: Document) -> String {
     document.to_string()
 }
 
-/// Makes lists refer to their item schema instead of repeating it, so that a generated client uses one type for a booking, in a
-/// list or alone.
+/// Makes lists refer to their item schema instead of repeating it, so that a generated client uses
+/// one type for a booking, in a list or alone.
 fn refer_to_item_schemas(schemas: &mut Value) {
     let names = schemas.as_object().into_iter().flat_map(Map::keys);
     let items: Vec<String> =
@@ -198,8 +198,8 @@ fn takes_consistency(path: &str, method: &Method) -> bool {
     is_api(path) && only_reads(path, method)
 }
 
-/// Whether the response to a write is stored under its idempotency key. An operator's cluster actions are not commands of the
-/// state machine, and an import is safe to repeat without a key.
+/// Whether the response to a write is stored under its idempotency key. An operator's cluster
+/// actions are not commands of the state machine, and an import is safe to repeat without a key.
 fn remembers_keys(path: &str, method: &Method) -> bool {
     let is_exempt =
         path.starts_with("/api/v1/cluster") || path.starts_with("/api/v1/admin/imports");
@@ -223,7 +223,8 @@ fn remove_null_type(schema: &mut Value) {
     }
 }
 
-/// An optional body may be absent, but not `null`. With `null` in its schema, a generated Python client cannot leave it out.
+/// An optional body may be absent, but not `null`. With `null` in its schema, a generated Python
+/// client cannot leave it out.
 fn remove_null_body(body: &mut Value) {
     if let Some(schema) = body.pointer_mut("/content/application~1json/schema")
         && schema["oneOf"][1] == json!({"type": "null"})

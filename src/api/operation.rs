@@ -1,6 +1,7 @@
 //! An operation of the API: a handler, and the description that `#[utoipa::path]` generates for it.
 //!
-//! Each operation is a few function pointers, so the code that routes and describes it is compiled once for all of them.
+//! Each operation is a few function pointers, so the code that routes and describes it is compiled
+//! once for all of them.
 
 use std::sync::Arc;
 

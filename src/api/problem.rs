@@ -26,7 +26,8 @@ use serde_json::{Map, Value};
 pub use self::codes::Code;
 use crate::middleware::ResponseIndex;
 
-/// The path of the page that explains the codes. A problem's `type` is this path followed by `#code`.
+/// The path of the page that explains the codes. A problem's `type` is this path followed by
+/// `#code`.
 pub const PROBLEMS_PATH: &str = "/api/docs/problems";
 
 /// Whether a failed request may have changed anything.

@@ -97,8 +97,9 @@ pub(crate) fn to_json(body: &impl Serialize) -> Vec<u8> {
     buffer.0.into()
 }
 
-/// A writer that every codegen unit can inline. JSON is written a few bytes at a time, and without link-time optimisation the
-/// writes to a `Vec` are inlined only if they happen to share a codegen unit with the serializer.
+/// A writer that every codegen unit can inline. JSON is written a few bytes at a time, and without
+/// link-time optimisation the writes to a `Vec` are inlined only if they happen to share a codegen
+/// unit with the serializer.
 struct JsonBuffer(BytesMut);
 
 impl io::Write for JsonBuffer {

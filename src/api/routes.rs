@@ -1,7 +1,8 @@
 //! The route table of the API, and the OpenAPI document that is generated from it.
 //!
-//! Each line names handlers of one module. A handler's method and path are declared above it with its documentation, so the document
-//! and the routes cannot disagree. Only Swagger UI and the probes' second paths are routed elsewhere.
+//! Each line names handlers of one module. A handler's method and path are declared above it with
+//! its documentation, so the document and the routes cannot disagree. Only Swagger UI and the
+//! probes' second paths are routed elsewhere.
 
 use std::sync::{Arc, LazyLock};
 
@@ -24,7 +25,8 @@ pub(crate) fn api() -> Router<Arc<App>> {
     ROUTER.clone()
 }
 
-/// The OpenAPI document, as JSON. It is built on first use, because that would be most of the work of a node's start.
+/// The OpenAPI document, as JSON. It is built on first use, because that would be most of the work
+/// of a node's start.
 #[must_use]
 pub fn openapi_document() -> &'static str {
     static DOCUMENT: LazyLock<String> = LazyLock::new(|| {

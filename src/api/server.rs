@@ -1,8 +1,9 @@
 //! The HTTP server: the accept loop, connection limits and graceful shutdown.
 //!
-//! A request's header is limited in size and in time, which stops clients that trickle bytes (slowloris); the request timeout
-//! bounds the body. Connections beyond the limit wait in the operating system's listen queue. The server speaks only HTTP/1.1,
-//! which is what proxies use with a backend. With [`Tls`], a connection begins with a handshake, which is limited in time too.
+//! A request's header is limited in size and in time, which stops clients that trickle bytes
+//! (slowloris); the request timeout bounds the body. Connections beyond the limit wait in the
+//! operating system's listen queue. The server speaks only HTTP/1.1, which is what proxies use with
+//! a backend. With [`Tls`], a connection begins with a handshake, which is limited in time too.
 
 use std::{future::Future, io, net::SocketAddr, sync::Arc, time::Duration};
 
@@ -31,7 +32,8 @@ use tower::Layer;
 
 use crate::problem::Problem;
 
-/// How long to wait before accepting again after the process has run out of resources for connections.
+/// How long to wait before accepting again after the process has run out of resources for
+/// connections.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
 /// How long a TLS handshake may take, unless the time for a request's header is shorter.
@@ -158,8 +160,8 @@ async fn open(
         return Some((tls.accept(stream).await?, router));
     }
 
-    // Plain HTTP is refused, not redirected: a client that follows a redirect would keep sending its
-    // token in the clear, and nobody would notice.
+    // Plain HTTP is refused, not redirected: a client that follows a redirect would keep sending
+    // its token in the clear, and nobody would notice.
     let refuse = || async {
         let problem = Problem::of_status(StatusCode::BAD_REQUEST)
             .with_detail("this port speaks HTTPS, but the request was plain HTTP; use https://");

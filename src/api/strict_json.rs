@@ -1,11 +1,13 @@
-//! Strict JSON deserialization: a struct must be an object, a tuple must have its exact length, and a map has each key once.
+//! Strict JSON deserialization: a struct must be an object, a tuple must have its exact length, and
+//! a map has each key once.
 //!
-//! serde also reads a struct from an array, so `[null, null]` would be a whole invitation. It reads an enum variant from
-//! `{"name": null}`. And if an array is longer than its tuple, serde_json calls the body malformed, although it is valid JSON.
-//! [`Strict`] sits between serde_json and the types, at every level of nesting, and passes everything else through.
+//! serde also reads a struct from an array, so `[null, null]` would be a whole invitation. It reads
+//! an enum variant from `{"name": null}`. And if an array is longer than its tuple, serde_json
+//! calls the body malformed, although it is valid JSON. [`Strict`] sits between serde_json and the
+//! types, at every level of nesting, and passes everything else through.
 //!
-//! An enum variant must be a plain name. Variants with data are not supported, and values that serde buffers (`flatten`,
-//! `untagged`) are not checked: no request has either.
+//! An enum variant must be a plain name. Variants with data are not supported, and values that
+//! serde buffers (`flatten`, `untagged`) are not checked: no request has either.
 
 use std::{collections::BTreeSet, fmt};
 

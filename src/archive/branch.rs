@@ -6,8 +6,9 @@
 //! CLUSTER-moved-INDEX-TAG    the history of a single node at other addresses than its recorded ones
 //! ```
 //!
-//! A moved node cannot know whether it is a copy. `INDEX` is where the folder that it left ended, or 0 if that had other entries
-//! already. If that folder goes beyond `INDEX`, the node at the recorded addresses has written on.
+//! A moved node cannot know whether it is a copy. `INDEX` is where the folder that it left ended,
+//! or 0 if that had other entries already. If that folder goes beyond `INDEX`, the node at the
+//! recorded addresses has written on.
 
 use std::fs::{self, File};
 use std::io::Write as _;
@@ -42,7 +43,8 @@ impl<'a> FolderName<'a> {
     }
 }
 
-/// The folder that a cluster writes to. Each voter keeps it in its data directory, and takes over a later one from the others.
+/// The folder that a cluster writes to. Each voter keeps it in its data directory, and takes over a
+/// later one from the others.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Branch {
     /// How often the folder has changed.
@@ -115,7 +117,8 @@ impl Branch {
         self.next(&format!("moved-{index}"), Some(self.folder.clone()))
     }
 
-    /// The branch for a moved node whose addresses are recorded now, but which cannot go back. A restore no longer takes it for a copy.
+    /// The branch for a moved node whose addresses are recorded now, but which cannot go back. A
+    /// restore no longer takes it for a copy.
     pub(super) fn settled(&self) -> Self {
         let mut next = self.next("fork", None);
         next.earlier.push(self.folder.clone());

@@ -5,9 +5,11 @@
 //! CLUSTER/log/2026-11-30T03/FIRST-LAST-TIME.PREVIOUS-HASH.log
 //! ```
 //!
-//! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It does not advance between writes, so
-//! `WRITTEN` is the time that a write would have got at that moment. Names sort by index, and the folders by hour keep listings
-//! short. `PREVIOUS-HASH` is a [`SegmentHashes`], which formats before 9 leave out. Encrypted files have a further suffix. Files with other names are left alone.
+//! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It does
+//! not advance between writes, so `WRITTEN` is the time that a write would have got at that moment.
+//! Names sort by index, and the folders by hour keep listings short. `PREVIOUS-HASH` is a
+//! [`SegmentHashes`], which formats before 9 leave out. Encrypted files have a further suffix.
+//! Files with other names are left alone.
 
 use std::io::{self, Read, Write};
 use std::ops::RangeInclusive;
@@ -21,7 +23,8 @@ use super::s3::Bucket;
 use super::store::{ArchiveStore, Download};
 use super::{AgeRecipient, FolderName, Identities, Location, Object, S3Options};
 
-/// A segment's time is later than the cluster's by up to this many milliseconds, depending on the node.
+/// A segment's time is later than the cluster's by up to this many milliseconds, depending on the
+/// node.
 pub(super) const NAME_OFFSETS_MS: u64 = 32;
 const BASES: &str = "bases";
 const LOG: &str = "log";
@@ -45,7 +48,8 @@ pub(crate) struct Segment {
     pub(super) link: Option<SegmentHashes>,
 }
 
-/// The hashes in a segment's name. With them a node can tell its own entries from others' without the archive's key.
+/// The hashes in a segment's name. With them a node can tell its own entries from others' without
+/// the archive's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct SegmentHashes {
     /// The hash of the segment that this one continues; 0 if its writer did not know it.
@@ -110,7 +114,8 @@ impl Base {
         Some(Self { object, index, time_ms, written_ms })
     }
 
-    /// The time of its state. A base from before the cluster's first write has none, and counts from when it was written.
+    /// The time of its state. A base from before the cluster's first write has none, and counts
+    /// from when it was written.
     pub(crate) fn begins_ms(&self) -> u64 {
         match self.time_ms {
             0 => self.written_ms,
@@ -145,7 +150,8 @@ impl Archive {
         Ok(Self { location, store })
     }
 
-    /// The archives at a location: its own if it is a cluster's folder, and else those of the clusters that ship there.
+    /// The archives at a location: its own if it is a cluster's folder, and else those of the
+    /// clusters that ship there.
     pub(crate) fn find(location: &Location, s3: &S3Options) -> anyhow::Result<Vec<Self>> {
         let root = Self::open(location.clone(), s3)?;
         let mut folders = root.store.folders("")?;
@@ -224,7 +230,8 @@ impl Archive {
         Ok(Catalog { bases: bases.to_vec(), segments: self.segments(&start)? })
     }
 
-    /// Opens a file, and decrypts it if its name says so. `observe` wraps the stream of the stored bytes.
+    /// Opens a file, and decrypts it if its name says so. `observe` wraps the stream of the stored
+    /// bytes.
     pub(crate) fn read<'a>(
         &'a self,
         object: &'a Object,
@@ -289,7 +296,8 @@ impl Archive {
         Ok(Segment { object: self.write(name, recipient, fill)?, first, last, time_ms, link })
     }
 
-    /// Lists the root, and writes a small file there. The file is removed, unless the credentials may not remove files.
+    /// Lists the root, and writes a small file there. The file is removed, unless the credentials
+    /// may not remove files.
     pub(super) fn try_writing(&self) -> anyhow::Result<()> {
         self.store.folders("")?;
         let fill = |file: &mut dyn Write| Ok(file.write_all(b"You may remove this file.\n")?);
@@ -298,7 +306,8 @@ impl Archive {
         Ok(())
     }
 
-    /// Removes the first `count` of `bases`, which must leave one, and the segments that only they need.
+    /// Removes the first `count` of `bases`, which must leave one, and the segments that only they
+    /// need.
     pub(super) fn prune(&self, bases: &[Base], count: usize) -> anyhow::Result<()> {
         if let (old @ [_, ..], [kept, ..]) = bases.split_at(count) {
             // Bases go first, so that an interruption leaves no base without its segments.
@@ -358,10 +367,11 @@ impl Catalog {
         bases.chain(segments).max().unwrap_or(0)
     }
 
-    /// The last index of the chain that begins with the base number `at`, which is usually the index of the next base.
+    /// The last index of the chain that begins with the base number `at`, which is usually the
+    /// index of the next base.
     ///
-    /// The log may not have reached the newest base yet, and never does if the cluster dies just then. That is no gap: the base has
-    /// everything.
+    /// The log may not have reached the newest base yet, and never does if the cluster dies just
+    /// then. That is no gap: the base has everything.
     pub(crate) fn chain_end(&self, at: usize) -> u64 {
         let log_end = self.segments.iter().map(|segment| segment.last).max();
         match &self.bases[at..] {
@@ -377,7 +387,8 @@ impl Catalog {
         bases.chain(segments).max().unwrap_or(0)
     }
 
-    /// The end of the first file that has the cluster's last write. The entries after it are only those of elections.
+    /// The end of the first file that has the cluster's last write. The entries after it are only
+    /// those of elections.
     pub(crate) fn last_write_index(&self) -> u64 {
         let bases = self.bases.iter().map(|base| (base.index, base.time_ms));
         let files =
@@ -399,7 +410,8 @@ impl Catalog {
                 rest.split_at(rest.partition_point(|next| next.first <= last + 1));
             rest = later;
 
-            // Of two files with the same end, the smaller may be a damaged one that the other replaces.
+            // Of two files with the same end, the smaller may be a damaged one that the other
+            // replaces.
             let longest =
                 reachable.iter().max_by_key(|segment| (segment.last, segment.object.bytes));
             let Some(next) = longest.filter(|segment| segment.last > last) else {

@@ -26,7 +26,8 @@ pub(crate) struct ArchiveSettings {
     pub(crate) keep_ms: u64,
 }
 
-/// The continuous backup of a running node. Dropping it ends the shipping, the alarm and the metrics.
+/// The continuous backup of a running node. Dropping it ends the shipping, the alarm and the
+/// metrics.
 pub(crate) struct ContinuousBackup {
     node: Node,
     run: Run,
@@ -34,9 +35,11 @@ pub(crate) struct ContinuousBackup {
 }
 
 impl ContinuousBackup {
-    /// Touches no archive yet: one that is out of reach raises the alarm, and does not keep the node from starting.
+    /// Touches no archive yet: one that is out of reach raises the alarm, and does not keep the
+    /// node from starting.
     ///
-    /// While `settings_differ` is true, the voters disagree about `[backup]`. Nothing is pruned then, and the key does not change.
+    /// While `settings_differ` is true, the voters disagree about `[backup]`. Nothing is pruned
+    /// then, and the key does not change.
     pub(crate) fn start(
         node: &Node,
         id: NodeId,
@@ -62,7 +65,8 @@ impl ContinuousBackup {
         Ok(backup)
     }
 
-    /// Ships the remaining entries even if this node is not the leader, because the next leader may be stopping too.
+    /// Ships the remaining entries even if this node is not the leader, because the next leader may
+    /// be stopping too.
     pub(crate) async fn stop(self) {
         let (done, shipped) = oneshot::channel();
         if self.stop.send(done).is_ok()

@@ -1,7 +1,8 @@
-//! The credentials and the address of an S3 server: from the usual `AWS_` environment variables, the file that one of them names, or
-//! else the settings.
+//! The credentials and the address of an S3 server: from the usual `AWS_` environment variables,
+//! the file that one of them names, or else the settings.
 //!
-//! There is no other source. In particular, the metadata service of a cloud instance is never asked.
+//! There is no other source. In particular, the metadata service of a cloud instance is never
+//! asked.
 
 use std::sync::Arc;
 use std::{fmt, fs, future};
@@ -27,7 +28,8 @@ pub(crate) struct S3Options {
 }
 
 impl S3Options {
-    /// The server's URL, from the environment or else the settings. `variable` looks up an environment variable.
+    /// The server's URL, from the environment or else the settings. `variable` looks up an
+    /// environment variable.
     pub(super) fn endpoint_in_effect(
         &self,
         variable: impl Fn(&str) -> Option<String>,
@@ -106,7 +108,8 @@ impl Profile {
     }
 }
 
-/// The credentials for each request. A file is read every time, because another program may renew it.
+/// The credentials for each request. A file is read every time, because another program may renew
+/// it.
 pub(super) struct S3Credentials {
     profile: Option<Profile>,
     /// They stay in use while the file is absent or half written.
@@ -114,7 +117,8 @@ pub(super) struct S3Credentials {
 }
 
 impl S3Credentials {
-    /// Takes the keys from the environment, or else from the file that it names, or else from `options`.
+    /// Takes the keys from the environment, or else from the file that it names, or else from
+    /// `options`.
     fn read(
         options: &S3Options,
         variable: impl Fn(&str) -> Option<String>,

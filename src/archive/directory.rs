@@ -17,7 +17,8 @@ const PARTIAL_PREFIX: &str = ".partial-";
 /// A partial file that has not been written for this long is abandoned.
 const PARTIAL_MAX_AGE: Duration = Duration::from_secs(24 * 3_600);
 
-/// The store at a root directory. It never creates the root: that would hide a volume that is not mounted.
+/// The store at a root directory. It never creates the root: that would hide a volume that is not
+/// mounted.
 pub(super) struct DirectoryStore(pub(super) PathBuf);
 
 /// Creates a folder and its parents, durably and for this user only.

@@ -1,4 +1,5 @@
-//! Encryption of an archive's files with age. Nodes have only the public key, so they cannot read what they have shipped.
+//! Encryption of an archive's files with age. Nodes have only the public key, so they cannot read
+//! what they have shipped.
 
 use std::fs;
 use std::io::{self, Read, Write};
@@ -24,7 +25,8 @@ impl AgeRecipient {
         })
     }
 
-    /// The ending of its files' names. It tells an operator which key a file needs, and a leader that the key has changed.
+    /// The ending of its files' names. It tells an operator which key a file needs, and a leader
+    /// that the key has changed.
     pub(super) fn suffix(&self) -> String {
         let key = self.0.to_string();
         format!(".{}.age", &key[key.len() - TAG_CHARS..])

@@ -1,7 +1,9 @@
-//! Forks within one folder: the files that two writers have shipped before either noticed the other.
+//! Forks within one folder: the files that two writers have shipped before either noticed the
+//! other.
 //!
-//! Successive leaders write overlapping segments with equal entries. Only different entries at one index are a fork. From there on,
-//! the [links](super::catalog::SegmentHashes) tell which file continues which.
+//! Successive leaders write overlapping segments with equal entries. Only different entries at one
+//! index are a fork. From there on, the [links](super::catalog::SegmentHashes) tell which file
+//! continues which.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +21,8 @@ impl Catalog {
     /// The first index at which two segments differ. Only those that overlap are fetched.
     pub(crate) fn first_fork(&self, fetch: Fetch<'_>) -> Option<u64> {
         let mut fork = None;
-        // The earlier segments that may overlap the next, each with its entries once they are fetched.
+        // The earlier segments that may overlap the next, each with its entries once they are
+        // fetched.
         let mut open: Vec<(&Segment, Option<Vec<Vec<u8>>>)> = Vec::new();
         for segment in self.segments.iter().filter(|segment| segment.link.is_some()) {
             if fork.is_some_and(|index| index <= segment.first) {
@@ -45,7 +48,8 @@ impl Catalog {
         fork
     }
 
-    /// One catalog for each history. A base after a fork does not say whose it is, so they have none of those.
+    /// One catalog for each history. A base after a fork does not say whose it is, so they have
+    /// none of those.
     pub(crate) fn into_histories(self, fetch: Fetch<'_>) -> Vec<Self> {
         let Some(fork) = self.first_fork(fetch) else {
             return vec![self];
@@ -70,7 +74,8 @@ impl Catalog {
             .collect()
     }
 
-    /// The files before `fork`, the segments with one of the `hashes`, and the segments that continue those.
+    /// The files before `fork`, the segments with one of the `hashes`, and the segments that
+    /// continue those.
     fn history(&self, fork: u64, mut hashes: BTreeSet<u64>) -> Self {
         // They are in order, so a segment comes after the one that it continues.
         let mut segments = self.segments.clone();
@@ -94,7 +99,8 @@ mod tests {
     use crate::archive::Object;
     use crate::archive::catalog::SegmentHashes;
 
-    /// Segments as their first index, a letter for each entry, and the position of the segment that they continue, from 1.
+    /// Segments as their first index, a letter for each entry, and the position of the segment that
+    /// they continue, from 1.
     fn histories(files: &[(u64, &str, u64)]) -> Vec<String> {
         let segment = |(&(first, entries, previous), hash): (&(u64, &str, u64), u64)| Segment {
             object: Object { name: entries.to_owned(), bytes: 1 },

@@ -1,6 +1,7 @@
 //! The health of continuous backup: its age, the backup alarm, the hold on the log, and metrics.
 //!
-//! The age is measured apart from the shipper, so it grows even while the shipper hangs on a volume or a server.
+//! The age is measured apart from the shipper, so it grows even while the shipper hangs on a volume
+//! or a server.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
@@ -18,14 +19,17 @@ use prometheus_client::metrics::counter::ConstCounter;
 use super::peers::Note;
 
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
-/// A failure raises the alarm when it has lasted this long. At the first start, followers check before the leader has written
-/// anything.
+/// A failure raises the alarm when it has lasted this long. At the first start, followers check
+/// before the leader has written anything.
 const FAILURE_GRACE: Duration = Duration::from_secs(5);
-/// How much older than two intervals of shipping the backup may be. Followers learn of new files some seconds late.
+/// How much older than two intervals of shipping the backup may be. Followers learn of new files
+/// some seconds late.
 const AGE_GRACE: Duration = Duration::from_secs(15);
-/// Damage may be repaired within a second. Its alarm lasts at least so long, so that monitoring can see it.
+/// Damage may be repaired within a second. Its alarm lasts at least so long, so that monitoring can
+/// see it.
 const DAMAGE_ALARM: Duration = Duration::from_secs(20);
-/// How long the log is still held after a stop: the node may be exiting, or about to go on with other settings.
+/// How long the log is still held after a stop: the node may be exiting, or about to go on with
+/// other settings.
 const HOLD_AFTER_STOP: Duration = Duration::from_secs(30);
 const UNSHIPPED_MAX: usize = 4_096;
 
@@ -121,7 +125,8 @@ pub(super) fn is_voter(node: &Node, id: NodeId) -> bool {
     node.voters().iter().any(|voters| voters.contains(&id))
 }
 
-/// The handle through which one start of continuous backup updates the health. It stops working with the stop, so a thread that was stuck on the archive cannot disturb the next start.
+/// The handle through which one start of continuous backup updates the health. It stops working
+/// with the stop, so a thread that was stuck on the archive cannot disturb the next start.
 #[derive(Clone)]
 pub(super) struct Run {
     metrics: BackupMetrics,
@@ -212,8 +217,8 @@ pub(crate) struct BackupSummary {
 }
 
 impl BackupMetrics {
-    /// Takes the notes of the members that have responded recently, and returns this node's note for them. A node calls it a
-    /// few times a second.
+    /// Takes the notes of the members that have responded recently, and returns this node's note
+    /// for them. A node calls it a few times a second.
     pub(crate) fn exchange_notes(&self, heard: BTreeMap<NodeId, String>) -> Option<String> {
         let mut health = self.0.lock();
         health.heard = heard;

@@ -1,4 +1,5 @@
-//! Questions about an archive that need no shipper: whether a place can hold one, and where one ends.
+//! Questions about an archive that need no shipper: whether a place can hold one, and where one
+//! ends.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
@@ -26,7 +27,8 @@ pub(crate) fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
     })
 }
 
-/// The leader creates a directory that does not exist. That is allowed only where its parent cannot be an empty mount point.
+/// The leader creates a directory that does not exist. That is allowed only where its parent cannot
+/// be an empty mount point.
 fn parent_of_new_directory(path: &Path) -> anyhow::Result<&Path> {
     let name = path.display();
     ensure!(path.symlink_metadata().is_err(), "{name} is not a directory");
@@ -48,8 +50,8 @@ pub(super) fn is_same_volume(one: &Path, other: &Path) -> bool {
     device(one).is_some_and(|one| Some(one) == device(other))
 }
 
-/// The last index in a cluster's folders, and when their newest file was written, in milliseconds since the epoch. `None` if they
-/// have no file. It blocks for at most [`TIMEOUT`].
+/// The last index in a cluster's folders, and when their newest file was written, in milliseconds
+/// since the epoch. `None` if they have no file. It blocks for at most [`TIMEOUT`].
 pub(crate) fn end_of(
     settings: &ArchiveSettings,
     cluster_id: &str,
@@ -70,7 +72,8 @@ pub(crate) fn end_of(
     })
 }
 
-/// Runs `work` on a thread, and fails after [`TIMEOUT`]. A call on a network file system cannot be interrupted, so the work is then left behind.
+/// Runs `work` on a thread, and fails after [`TIMEOUT`]. A call on a network file system cannot be
+/// interrupted, so the work is then left behind.
 fn within_timeout<T: Send + 'static>(
     settings: &ArchiveSettings,
     work: impl FnOnce(ArchiveSettings) -> anyhow::Result<T> + Send + 'static,

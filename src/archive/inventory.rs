@@ -1,7 +1,9 @@
-//! The inventory: the files of the newest chain that this node has written or seen, with their sizes.
+//! The inventory: the files of the newest chain that this node has written or seen, with their
+//! sizes.
 //!
-//! A node cannot read an encrypted archive, and a listing alone shows neither a lost last file nor a truncated one. Comparing it with
-//! the inventory shows both. The inventory is also kept in the data directory. Losing that copy only loses a check, so it is not synced.
+//! A node cannot read an encrypted archive, and a listing alone shows neither a lost last file nor
+//! a truncated one. Comparing it with the inventory shows both. The inventory is also kept in the
+//! data directory. Losing that copy only loses a check, so it is not synced.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
@@ -145,7 +147,8 @@ impl Inventory {
         }
     }
 
-    /// Whether a segment belongs to the newest chain, and this node has neither written nor seen it.
+    /// Whether a segment belongs to the newest chain, and this node has neither written nor seen
+    /// it.
     pub(super) fn is_new(&self, segment: &Segment) -> bool {
         self.base.is_none_or(|[index, ..]| segment.last > index)
             && !self.segments.contains_key(&key(segment))
@@ -162,7 +165,8 @@ impl Inventory {
         segment.object.bytes >= self.segments.get(&key(segment)).map_or(1, |bytes| 1.max(*bytes))
     }
 
-    /// The folder of the first segment after the hour of `time_ms`, or of the very first, with that segment's time.
+    /// The folder of the first segment after the hour of `time_ms`, or of the very first, with that
+    /// segment's time.
     pub(super) fn next_folder(&self, time_ms: Option<u64>) -> Option<(String, u64)> {
         let from_ms = time_ms.map_or(0, |ms| (ms / HOUR_MS + 1) * HOUR_MS);
         let ([time_ms, ..], _) = self.segments.range([from_ms, 0, 0]..).next()?;
@@ -178,7 +182,8 @@ impl Inventory {
         known.all(|(key, _)| whole.contains(key))
     }
 
-    /// Checks the newest chain in a listing that [`Self::learn`] has seen. Lost files that others make up for are forgotten.
+    /// Checks the newest chain in a listing that [`Self::learn`] has seen. Lost files that others
+    /// make up for are forgotten.
     pub(super) fn find_damage(&mut self, mut listed: Catalog) -> Option<Damage> {
         let [index, _, bytes] = self.base?;
         let of_base = |cause| Some(Damage { cause, first_missing: None });
@@ -215,7 +220,8 @@ mod tests {
         Object { name, bytes }
     }
 
-    /// A listing with bases as (index, size) and segments as (first, last, size). Entry N was made N hours after the epoch.
+    /// A listing with bases as (index, size) and segments as (first, last, size). Entry N was made
+    /// N hours after the epoch.
     fn listing(bases: &[(u64, u64)], segments: &[(u64, u64, u64)]) -> Catalog {
         let base = |&(index, bytes): &(u64, u64)| Base {
             object: object(bytes),

@@ -1,4 +1,5 @@
-//! Writing bases and pruning. Both can take minutes, so they run on a thread beside the shipper's, one at a time.
+//! Writing bases and pruning. Both can take minutes, so they run on a thread beside the shipper's,
+//! one at a time.
 
 use std::io::Write;
 use std::thread::{self, JoinHandle};
@@ -59,7 +60,8 @@ impl Maintenance {
         }
     }
 
-    /// Begins a base that sorts after `newest`, unless a job is running or the last attempt has just failed. Says whether it did.
+    /// Begins a base that sorts after `newest`, unless a job is running or the last attempt has
+    /// just failed. Says whether it did.
     pub(super) fn write_base(
         &mut self,
         archive: &Archive,
@@ -78,7 +80,8 @@ impl Maintenance {
             let building = node.clone();
             let backup = wait(async move { building.backup().await })?;
             let reader = backup.context("cannot build a base")?.into_reader();
-            // Older chains are pruned on the strength of this base, and no node can read it once it is encrypted.
+            // Older chains are pruned on the strength of this base, and no node can read it once it
+            // is encrypted.
             let (info, _) =
                 BackupInfo::check(&*reader).context("the snapshot for a base is damaged")?;
 
@@ -157,7 +160,8 @@ impl Maintenance {
     }
 }
 
-/// The time of writing for the base of the snapshot `info`. If `newest` has the same index, this is later, so that the new base sorts after it.
+/// The time of writing for the base of the snapshot `info`. If `newest` has the same index, this is
+/// later, so that the new base sorts after it.
 fn written_ms(node: &Node, info: &BackupInfo, newest: Option<&Base>) -> u64 {
     let earliest_ms = match newest {
         Some(base) if base.index == info.index => base.written_ms + 1,

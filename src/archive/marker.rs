@@ -1,7 +1,8 @@
-//! The marker of an archive in a directory: the cluster's folder, which is created once for each cluster and place.
+//! The marker of an archive in a directory: the cluster's folder, which is created once for each
+//! cluster and place.
 //!
-//! A node that lacks a folder which it or another voter has seen has probably not mounted the volume. Files would then go to its own
-//! disk, below the mount point, so it writes nothing.
+//! A node that lacks a folder which it or another voter has seen has probably not mounted the
+//! volume. Files would then go to its own disk, below the mount point, so it writes nothing.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +12,8 @@ use anyhow::{Context as _, bail};
 use super::directory::create_folder;
 use super::inspect::is_same_volume;
 
-/// The file in a node's data directory that names the folder in which its cluster's archive is known to be.
+/// The file in a node's data directory that names the folder in which its cluster's archive is
+/// known to be.
 pub(crate) const SEEN_FILE: &str = "backup-folder";
 
 pub(super) struct Marker {

@@ -1,9 +1,11 @@
 //! Continuous backup: the archive in a directory or an S3 bucket, and the shipper that fills it.
 //!
-//! An archive holds bases, which are snapshot files, and log segments with the committed entries after them. A base and the segments
-//! up to the next base are a chain. No file is ever changed, and the listing is the only index, so any leader can resume from it.
+//! An archive holds bases, which are snapshot files, and log segments with the committed entries
+//! after them. A base and the segments up to the next base are a chain. No file is ever changed,
+//! and the listing is the only index, so any leader can resume from it.
 //!
-//! Everything here blocks, so a node runs it on threads of its own. `mesto restore` and `mesto verify` read archives in `cli/backup/`.
+//! Everything here blocks, so a node runs it on threads of its own. `mesto restore` and `mesto
+//! verify` read archives in `cli/backup/`.
 
 mod backoff;
 mod branch;

@@ -1,7 +1,8 @@
 //! The notes that voters pass each other about the archive: that it exists, and how far it reaches.
 //!
-//! A note travels with a node's status, outside the log. So it works in every format, and an idle cluster stays idle. A record in the log
-//! would be an entry to ship, and so a reason for the next record.
+//! A note travels with a node's status, outside the log. So it works in every format, and an idle
+//! cluster stays idle. A record in the log would be an entry to ship, and so a reason for the next
+//! record.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +39,8 @@ pub(super) struct End {
     pub(super) base_written_ms: u64,
 }
 
-/// A short name for the folder of a cluster, which is equal on the nodes that reach it by the same address.
+/// A short name for the folder of a cluster, which is equal on the nodes that reach it by the same
+/// address.
 pub(super) fn place(location: &Location, s3: &S3Options) -> String {
     let address = match location {
         Location::Directory(path) => {
@@ -61,7 +63,8 @@ pub(super) struct ResponsiveVoters {
     pub(super) is_alone: bool,
     /// Whether a majority has responded, this node included.
     pub(super) has_majority: bool,
-    /// Whether one of them, or the leader, runs a build that may have made the marker without saying so.
+    /// Whether one of them, or the leader, runs a build that may have made the marker without
+    /// saying so.
     pub(super) has_silent_build: bool,
     pub(super) leader_is_silent: bool,
 }

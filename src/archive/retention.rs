@@ -1,14 +1,17 @@
 //! Retention: which chains are old enough to be pruned, whatever the clocks have done.
 //!
-//! A clock that jumps ahead on all nodes makes every chain look old, just when a restore may be needed. So age is also measured along
-//! the archive itself, and there the time from one base to the next counts as a day or so at most. A jump of any length then costs that
-//! much history, once. The rule needs no memory, so restarts and changes of leader cannot weaken it.
+//! A clock that jumps ahead on all nodes makes every chain look old, just when a restore may be
+//! needed. So age is also measured along the archive itself, and there the time from one base to
+//! the next counts as a day or so at most. A jump of any length then costs that much history, once.
+//! The rule needs no memory, so restarts and changes of leader cannot weaken it.
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
-/// How many chains may be removed from the front. `written_ms` has the time of each base, in the order of their indexes.
+/// How many chains may be removed from the front. `written_ms` has the time of each base, in the
+/// order of their indexes.
 pub(super) fn expired(written_ms: &[u64], now_ms: u64, full_every_ms: u64, keep_ms: u64) -> usize {
-    // The time from each base to the next, or to now, capped so that a jump of the clock counts little.
+    // The time from each base to the next, or to now, capped so that a jump of the clock counts
+    // little.
     let step_max_ms = full_every_ms.max(DAY_MS.min(keep_ms / 4));
     let next_ms = written_ms.iter().skip(1).chain([&now_ms]);
     let step = |(from, to): (&u64, &u64)| to.saturating_sub(*from).min(step_max_ms);
@@ -19,7 +22,8 @@ pub(super) fn expired(written_ms: &[u64], now_ms: u64, full_every_ms: u64, keep_
     let mut age_ms: u64 = steps.iter().sum();
     let mut old: usize = 0;
     for (written_ms, step_ms) in written_ms.iter().zip(steps) {
-        // A time in the future says nothing, and must not stop pruning for as long as it lies there.
+        // A time in the future says nothing, and must not stop pruning for as long as it lies
+        // there.
         let is_recent = (now_ms.checked_sub(*written_ms)).is_some_and(|ms| ms < keep_ms);
         if is_recent || age_ms < keep_ms {
             break;

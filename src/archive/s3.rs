@@ -61,7 +61,8 @@ impl Bucket {
             .build()
             .context("cannot set up the HTTP client for S3")?;
 
-        // Without a provider of credentials, the builder would fall back to the instance metadata service.
+        // Without a provider of credentials, the builder would fall back to the instance metadata
+        // service.
         let mut builder = AmazonS3Builder::new()
             .with_credentials(Arc::new(access.credentials))
             .with_http_connector(Connector(http))
@@ -103,8 +104,8 @@ impl Bucket {
     }
 }
 
-/// Returns the cause of a failure. It takes only the code from a response body, because the rest may repeat the access key and
-/// the session token.
+/// Returns the cause of a failure. It takes only the code from a response body, because the rest
+/// may repeat the access key and the session token.
 fn cause(error: object_store::Error) -> String {
     let error = anyhow::Error::new(error);
     let text = format!("{error:#}");

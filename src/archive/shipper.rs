@@ -1,8 +1,10 @@
-//! The shipper: the leader writes segments and bases to the archive, checks its newest chain, and has it pruned.
+//! The shipper: the leader writes segments and bases to the archive, checks its newest chain, and
+//! has it pruned.
 //!
-//! Every voter follows the archive's end, and keeps the later entries in its log, so a new leader resumes where the old one
-//! stopped. In a directory, a follower lists the files, and so notices one that it does not share. In a bucket each request
-//! costs money, so it trusts the leader's report. Bookings never wait for shipping.
+//! Every voter follows the archive's end, and keeps the later entries in its log, so a new leader
+//! resumes where the old one stopped. In a directory, a follower lists the files, and so notices
+//! one that it does not share. In a bucket each request costs money, so it trusts the leader's
+//! report. Bookings never wait for shipping.
 
 mod branching;
 
@@ -30,7 +32,8 @@ use super::view::ArchiveContents;
 use super::{Archive, ArchiveSettings, Base, Location};
 
 const TICK: Duration = Duration::from_millis(100);
-/// How long the other voters need to be heard after a start or a change. A step that they could object to waits so long.
+/// How long the other voters need to be heard after a start or a change. A step that they could
+/// object to waits so long.
 const HEARING: Duration = Duration::from_secs(2);
 
 /// How often an archive may be asked.
@@ -131,7 +134,8 @@ struct Shipper {
     end_checked_at: Instant,
     /// Whether this node has shipped since then.
     has_unchecked_writes: bool,
-    /// Whether the base that is being written replaces [one of an older format](ArchiveContents::has_older_base).
+    /// Whether the base that is being written replaces [one of an older
+    /// format](ArchiveContents::has_older_base).
     is_raising: bool,
     /// When the leader may ship again.
     ship_at: Instant,
@@ -289,14 +293,16 @@ impl Shipper {
         Ok(self.archive.insert(archive).clone())
     }
 
-    /// Checks that the marker exists, and creates it if this node may. Returns `false` while it is too early to say whether it may.
+    /// Checks that the marker exists, and creates it if this node may. Returns `false` while it is
+    /// too early to say whether it may.
     fn check_marker(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         let Some(marker) = &mut self.marker else {
             return Ok(true);
         };
 
         let mut marked = peers.notes.iter().filter(|(_, note)| note.has_marker);
-        // A marker in another place may be the same one under another path, or the voters are moving to this place.
+        // A marker in another place may be the same one under another path, or the voters are
+        // moving to this place.
         let is_marked = marked.clone().next().is_some();
         if marked.any(|(_, note)| note.place == self.place) {
             marker.remember()?;
@@ -355,12 +361,14 @@ impl Shipper {
         self.check_not_foreign()
     }
 
-    /// The interval of a follower's access check. It depends on the id, so that followers that have started together do not ask in the same minute.
+    /// The interval of a follower's access check. It depends on the id, so that followers that have
+    /// started together do not ask in the same minute.
     fn access_interval(&self) -> Duration {
         ACCESS_INTERVAL + Duration::from_secs(self.id % 10 * 300)
     }
 
-    /// Makes the next listing. Every other one is of the cluster's folders, because a second writer must raise the alarm within a minute.
+    /// Makes the next listing. Every other one is of the cluster's folders, because a second writer
+    /// must raise the alarm within a minute.
     fn check_next(&mut self, archive: &Archive, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         let requests = match self.checks % 4 {
             1 | 3 => self.look_for_branches().map(|()| 1)?,
@@ -377,7 +385,8 @@ impl Shipper {
         Ok(())
     }
 
-    /// A copy of a single node writes without asking anybody. So while one ships, it also looks at the end before and after.
+    /// A copy of a single node writes without asking anybody. So while one ships, it also looks at
+    /// the end before and after.
     fn is_end_check_due(&self, peers: &ResponsiveVoters) -> bool {
         peers.is_alone
             && (self.has_unchecked_writes || self.has_work())
@@ -414,7 +423,8 @@ impl Shipper {
         self.write_what_is_due(archive)
     }
 
-    /// Lists the cluster's folders and the newest chain again. The view stays stale if this node cannot catch up with the archive.
+    /// Lists the cluster's folders and the newest chain again. The view stays stale if this node
+    /// cannot catch up with the archive.
     fn refresh_view(&mut self, archive: &Archive) -> anyhow::Result<()> {
         self.look_for_branches()?;
         let damage = self.view.list_all(archive, &self.node)?;
@@ -492,7 +502,8 @@ impl Shipper {
         clock::since(self.differed_at) >= HEARING
     }
 
-    /// Fails if this node's files would fork the archive, or need a key that nobody may have. `false` means that it is too early to say.
+    /// Fails if this node's files would fork the archive, or need a key that nobody may have.
+    /// `false` means that it is too early to say.
     fn may_write(&self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         let recipient = self.settings.recipient.as_ref();
         let Some(base) = self.view.bases.last() else {
@@ -516,7 +527,8 @@ impl Shipper {
             return Ok(true);
         }
 
-        // One node that lacks the setting must not put the state into an encrypted archive in clear.
+        // One node that lacks the setting must not put the state into an encrypted archive in
+        // clear.
         ensure!(
             recipient.is_some(),
             "the archive is encrypted, but this node has no `recipient` under [backup]: set it, or name another place in `to`"
@@ -559,7 +571,8 @@ impl Shipper {
                 .context("cannot read the log")?;
             match segment {
                 Some(segment) => {
-                    // Two nodes may ship the same entries, in files of different sizes. Neither must replace the other's.
+                    // Two nodes may ship the same entries, in files of different sizes. Neither
+                    // must replace the other's.
                     let offset_ms = 1 + self.id % NAME_OFFSETS_MS;
                     let time_ms = self.node.state().applied().now_ms + offset_ms;
                     let recipient = self.settings.recipient.as_ref();
@@ -609,7 +622,8 @@ impl Shipper {
         Ok(())
     }
 
-    /// Begins a base if one is due. `is_needed` means that the log cannot continue from the archive's end.
+    /// Begins a base if one is due. `is_needed` means that the log cannot continue from the
+    /// archive's end.
     fn begin_base(&mut self, archive: &Archive, is_needed: bool) -> anyhow::Result<()> {
         let newest = self.view.bases.last();
         let settings = &self.settings;

@@ -70,7 +70,8 @@ impl Read for Download<'_> {
     }
 }
 
-/// Runs a future on the archive's own runtime, so that it takes no time from clients or consensus, and blocks until it ends.
+/// Runs a future on the archive's own runtime, so that it takes no time from clients or consensus,
+/// and blocks until it ends.
 pub(super) fn wait<T: Send + 'static>(
     future: impl Future<Output = T> + Send + 'static,
 ) -> anyhow::Result<T> {

@@ -1,4 +1,5 @@
-//! A node's view of its cluster's archive: the bases, the end of the log, and whether the newest chain is whole.
+//! A node's view of its cluster's archive: the bases, the end of the log, and whether the newest
+//! chain is whole.
 
 use std::time::Duration;
 
@@ -14,7 +15,8 @@ use super::{Archive, Base, Catalog, Segment};
 const BARRIER_TIMEOUT: Duration = Duration::from_secs(3);
 /// How many files one request lists.
 const PAGE_FILES: usize = 1_000;
-/// How many of the last segments are compared with the log at each full listing, besides those that are new.
+/// How many of the last segments are compared with the log at each full listing, besides those that
+/// are new.
 const COMPARED_SEGMENTS: usize = 64;
 
 pub(super) struct ArchiveContents {
@@ -24,7 +26,8 @@ pub(super) struct ArchiveContents {
     pub(super) shipped: u64,
     /// Whether the whole of the newest chain must be listed before anything is written.
     pub(super) is_stale: bool,
-    /// Whether the newest base may be from a format without links. An older build would restore it without the linked segments.
+    /// Whether the newest base may be from a format without links. An older build would restore it
+    /// without the linked segments.
     pub(super) has_older_base: bool,
     pub(super) inventory: Inventory,
     /// The time of the folder in which the next segment is, or of one before it.
@@ -54,14 +57,16 @@ impl ArchiveContents {
         self.bases.last().map_or(0, |base| base.index.max(self.shipped))
     }
 
-    /// Lists the last two chains, and returns the damage of the newest. The view stays stale if this node cannot catch up with the archive.
+    /// Lists the last two chains, and returns the damage of the newest. The view stays stale if
+    /// this node cannot catch up with the archive.
     pub(super) fn list_all(
         &mut self,
         archive: &Archive,
         node: &Node,
     ) -> anyhow::Result<Option<Damage>> {
         let bases = archive.bases()?;
-        // Segments may lag behind the newest base, so the search for their end begins at the one before it.
+        // Segments may lag behind the newest base, so the search for their end begins at the one
+        // before it.
         let recent = &bases[bases.len().saturating_sub(2)..];
         let listed = match recent {
             [] => Catalog { bases: Vec::new(), segments: Vec::new() },
@@ -110,8 +115,9 @@ impl ArchiveContents {
         Ok(())
     }
 
-    /// Compares one folder of the newest chain with the inventory, another each time. It leaves that of the current hour to
-    /// [`Self::check_end`]. A difference makes the view stale. Returns the number of requests that this takes in a bucket.
+    /// Compares one folder of the newest chain with the inventory, another each time. It leaves
+    /// that of the current hour to [`Self::check_end`]. A difference makes the view stale. Returns
+    /// the number of requests that this takes in a bucket.
     pub(super) fn check_next_folder(&mut self, archive: &Archive) -> anyhow::Result<u32> {
         let next = self
             .inventory
@@ -203,7 +209,8 @@ impl ArchiveContents {
         }
     }
 
-    /// Detects an archive with entries that the cluster never made. Returns `false` if that cannot be determined yet.
+    /// Detects an archive with entries that the cluster never made. Returns `false` if that cannot
+    /// be determined yet.
     fn check_history(&mut self, node: &Node, segments: &[&Segment]) -> anyhow::Result<bool> {
         let applied = || *node.applied().borrow();
         if self.end() > applied() {

@@ -1,6 +1,8 @@
-//! The ACME records that nodes share: the account, the pending challenges, the certificate and the latest attempt.
+//! The ACME records that nodes share: the account, the pending challenges, the certificate and the
+//! latest attempt.
 //!
-//! The state machine only stores them. The leader talks to the certificate authority, and every node reads the records.
+//! The state machine only stores them. The leader talks to the certificate authority, and every
+//! node reads the records.
 
 use std::fmt;
 
@@ -71,7 +73,8 @@ pub struct Certificate {
     pub chain: Vec<Vec<u8>>,
 }
 
-/// The latest attempt to order a certificate. It is shared so that a new leader keeps to the backoff.
+/// The latest attempt to order a certificate. It is shared so that a new leader keeps to the
+/// backoff.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attempt {
     /// A hash of the settings that it used. Other settings start without a backoff.

@@ -1,6 +1,7 @@
 //! Authorization: what the caller may do (rule 1).
 //!
-//! Roles are read from the state at this log entry, so a revoked right is gone whatever an access token still says.
+//! Roles are read from the state at this log entry, so a revoked right is gone whatever an access
+//! token still says.
 
 use crate::{
     View,
@@ -118,7 +119,8 @@ pub(crate) fn check_role(store: &dyn Store, role: Role) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Checks that an anonymous caller may register with this address. Returns the invitation used, if any.
+/// Checks that an anonymous caller may register with this address. Returns the invitation used, if
+/// any.
 pub(crate) fn admission(
     store: &dyn Store,
     now: Instant,
@@ -200,7 +202,8 @@ pub(crate) fn account_booked_for(
     Ok(account)
 }
 
-/// As [`account_booked_for`], for a new booking or series, which a team's manager may also make for its members.
+/// As [`account_booked_for`], for a new booking or series, which a team's manager may also make for
+/// its members.
 pub(crate) fn account_to_seat(
     store: &dyn Store,
     actor: Actor,
@@ -240,7 +243,8 @@ pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
     if is_stranger(store, &user) { None } else { Some(team) }
 }
 
-/// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest without a host.
+/// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest
+/// without a host.
 pub(crate) fn host_booked_for(
     View { store, format, .. }: View<'_>,
     actor: Actor,
@@ -255,8 +259,8 @@ pub(crate) fn host_booked_for(
     if is_staff { Ok(UserId::NOBODY) } else { Err(Refusal::Forbidden) }
 }
 
-/// If the settings require it, a user who acts for themselves needs a verified address. A caller who acts for another user
-/// vouches for them.
+/// If the settings require it, a user who acts for themselves needs a verified address. A caller
+/// who acts for another user vouches for them.
 fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Refusal> {
     let is_for_oneself = actor == Actor::Member(user.id);
     if is_for_oneself
@@ -307,7 +311,8 @@ pub(crate) fn may_move_to(
     check_verified(store, actor, &user)
 }
 
-/// A booking that the caller may act on. Others' bookings don't exist for a member, nor for the front desk of another space.
+/// A booking that the caller may act on. Others' bookings don't exist for a member, nor for the
+/// front desk of another space.
 pub(crate) fn own_booking(
     store: &dyn Store,
     actor: Actor,

@@ -1,7 +1,8 @@
-//! The configuration that is stored in the cluster: the keys of `[mail]`, `[backup]` and `[webhooks]`, and their secrets.
+//! The configuration that is stored in the cluster: the keys of `[mail]`, `[backup]` and
+//! `[webhooks]`, and their secrets.
 //!
-//! The state machine stores the values without reading them; nodes parse and apply them. It decides only who may change a key, and
-//! that a secret does not follow an administrator to another server.
+//! The state machine stores the values without reading them; nodes parse and apply them. It decides
+//! only who may change a key, and that a secret does not follow an administrator to another server.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +27,8 @@ pub struct ConfigValue {
     pub json: String,
     /// Whether an administrator set it, and not the operator.
     pub by_admin: bool,
-    /// The log index at which it was set. After a restore, it tells a restored value from a new one.
+    /// The log index at which it was set. After a restore, it tells a restored value from a new
+    /// one.
     pub index: u64,
 }
 
@@ -57,8 +59,8 @@ impl ConfigSecret {
         Self::ALL.into_iter().find(|secret| secret.key() == key)
     }
 
-    /// The keys that say who receives this secret, or a token that is fetched with it. When an administrator changes one of them,
-    /// the stored secret is removed.
+    /// The keys that say who receives this secret, or a token that is fetched with it. When an
+    /// administrator changes one of them, the stored secret is removed.
     #[must_use]
     pub const fn recipients(self) -> &'static [&'static str] {
         match self {
@@ -81,7 +83,8 @@ pub struct ConfigChange {
 }
 
 impl ClusterConfig {
-    /// The configuration after a change of `values` at log index `index`, and the secrets that the change removes unless it sets them.
+    /// The configuration after a change of `values` at log index `index`, and the secrets that the
+    /// change removes unless it sets them.
     #[must_use]
     pub fn changed(
         &self,
@@ -95,7 +98,8 @@ impl ClusterConfig {
         let mut removed_secrets = Vec::new();
         for (key, json) in values {
             if by_admin {
-                // An administrator's form repeats the values that it showed, and those stay the operator's.
+                // An administrator's form repeats the values that it showed, and those stay the
+                // operator's.
                 if self.values.get(key).map(|old| &old.json) == json.as_ref() {
                     continue;
                 }

@@ -1,4 +1,5 @@
-//! Serialization of stored values: a version byte, then bincode (variable-length little-endian integers).
+//! Serialization of stored values: a version byte, then bincode (variable-length little-endian
+//! integers).
 //!
 //! bincode is no longer maintained. Nothing outside this file names it, the golden files under
 //! `tests/golden/` pin its bytes, and the version byte lets another encoding take its place.
@@ -67,8 +68,8 @@ fn versioned<T: Serialize>(version: u8, value: &T) -> Vec<u8> {
         return bytes;
     }
 
-    // The first attempt wrote the fields before the one that needs a newer format in the old one, so
-    // encode the value again.
+    // The first attempt wrote the fields before the one that needs a newer format in the old one,
+    // so encode the value again.
     let number = u8::try_from(needed).expect("formats are small numbers");
     let (bytes, _) = format::within(needed, || write(&[WITH_FORMAT, number, version], value));
     bytes

@@ -66,8 +66,8 @@ pub enum Actor {
     System,
 }
 
-/// An interval's position on a space's grid, as the proposer computed it from its time-zone data. `schedule_revision`
-/// identifies the schedule that it used.
+/// An interval's position on a space's grid, as the proposer computed it from its time-zone data.
+/// `schedule_revision` identifies the schedule that it used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Placement {
     /// The space by whose grid it was placed.
@@ -114,7 +114,8 @@ pub enum GridRefusal {
 
 /// A change that the state machine decides. A variant's comment also says who may send it.
 ///
-/// A superseded command gets no new field. It stays for old logs, and for requests that an older format can express.
+/// A superseded command gets no new field. It stays for old logs, and for requests that an older
+/// format can express.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Command {
     /// Changes nothing but time, which moves on with every entry.
@@ -123,12 +124,13 @@ pub enum Command {
     InstallSigningKey {
         /// The new key's secret.
         secret: KeySecret,
-        /// The current signing key as the proposer knows it (`None` if there is none yet). If another key is current, nothing
-        /// changes and the reply names that key, because several nodes may try to create the first key at once.
+        /// The current signing key as the proposer knows it (`None` if there is none yet). If
+        /// another key is current, nothing changes and the reply names that key, because several
+        /// nodes may try to create the first key at once.
         replaces: Option<KeyId>,
     },
-    /// Makes an account, with the role of a member or the one that the invitation gives. System, as far as the settings allow
-    /// self-registration; operator and admins.
+    /// Makes an account, with the role of a member or the one that the invitation gives. System, as
+    /// far as the settings allow self-registration; operator and admins.
     RegisterUser {
         /// Must not be taken.
         email: Email,
@@ -156,9 +158,10 @@ pub enum Command {
         /// A session that stays open.
         keep_session: Option<SessionId>,
     },
-    /// Erases an account: removes personal data, the credential and sessions, cancels upcoming bookings, and keeps past ones
-    /// for statistics. For the user or an admin. Repeating the command for an erased user (as admin, operator or system)
-    /// cancels the bookings that the first, bounded pass left. Stored replies to the user's own commands are removed when they
+    /// Erases an account: removes personal data, the credential and sessions, cancels upcoming
+    /// bookings, and keeps past ones for statistics. For the user or an admin. Repeating the
+    /// command for an erased user (as admin, operator or system) cancels the bookings that the
+    /// first, bounded pass left. Stored replies to the user's own commands are removed when they
     /// expire, within two days.
     DeleteUser { user: UserId },
     /// Gives a user another role. Operator and admins.
@@ -214,7 +217,8 @@ pub enum Command {
         draft: HallDraft,
         /// Refused if the hall's version differs.
         expected_version: Option<u32>,
-        /// Refused as stale if the names of the space's halls have another [digest](crate::query::names_digest).
+        /// Refused as stale if the names of the space's halls have another
+        /// [digest](crate::query::names_digest).
         names_seen: Added<7, u64>,
     },
     /// Makes or changes desks of a hall, all or none. Operator and admins.
@@ -222,7 +226,8 @@ pub enum Command {
         hall: HallId,
         /// At most [`MAX_DESKS_PER_COMMAND`].
         desks: Vec<DeskDraft>,
-        /// Refused as stale if the labels of the hall's desks have another [digest](crate::query::names_digest).
+        /// Refused as stale if the labels of the hall's desks have another
+        /// [digest](crate::query::names_digest).
         names_seen: Added<7, u64>,
     },
     /// Switches a desk on or off; bookings it has stay. Operator and admins.
@@ -250,8 +255,8 @@ pub enum Command {
         placement: Placement,
         /// Refused if the booking's version differs.
         expected_version: Option<u32>,
-        /// The version from which the proposer took the unchanged fields. If the booking has another version now, the placement
-        /// is refused as stale, like one from an old schedule.
+        /// The version from which the proposer took the unchanged fields. If the booking has
+        /// another version now, the placement is refused as stale, like one from an old schedule.
         placed_from: Option<u32>,
     },
     /// Cancels a booking; cancelling a cancelled one changes nothing. As [`Self::CreateBooking`].
@@ -262,8 +267,8 @@ pub enum Command {
         /// Refused if the booking's version differs.
         expected_version: Option<u32>,
     },
-    /// Imports many bookings of one space, past ones too: rules 4 and 5 (not started, window and limits) don't apply, all others do.
-    /// Rows that are refused are left out. Operator and admins.
+    /// Imports many bookings of one space, past ones too: rules 4 and 5 (not started, window and
+    /// limits) don't apply, all others do. Rows that are refused are left out. Operator and admins.
     ///
     /// Superseded by [`Self::Import`].
     ImportBookings {
@@ -274,7 +279,8 @@ pub enum Command {
         /// At most [`MAX_IMPORT_ROWS`]; each lies on the grid.
         rows: Vec<ImportRow>,
     },
-    /// Like [`Self::SetRole`], but names the user by id. An address may change its holder, and an id never does.
+    /// Like [`Self::SetRole`], but names the user by id. An address may change its holder, and an
+    /// id never does.
     ///
     /// Superseded by [`Self::ChangeUser`].
     SetRoleOf { user: UserId, role: Role },
@@ -283,7 +289,8 @@ pub enum Command {
         space: SpaceId,
         /// The block's desks, interval and reason.
         block: BlockDraft,
-        /// Whether bookings in the way are cancelled, as far as they haven't started; else they are a reason to refuse.
+        /// Whether bookings in the way are cancelled, as far as they haven't started; else they are
+        /// a reason to refuse.
         cancel_bookings: bool,
         /// The message for the users who lose a booking, in place of the block's reason.
         notice: Added<9, Notice>,
@@ -292,7 +299,8 @@ pub enum Command {
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },
-    /// Changes a user's role, suspension, membership plan and details in one step. Operator and admins.
+    /// Changes a user's role, suspension, membership plan and details in one step. Operator and
+    /// admins.
     ChangeUser {
         user: UserId,
         /// The role from now on; `None` stays.
@@ -314,11 +322,13 @@ pub enum Command {
         floor: FloorDraft,
         /// Refused if the hall's version differs.
         expected_version: Option<u32>,
-        /// Refused as stale if the names of the space's halls and the hall's desks have another [digest](crate::query::names_digest).
+        /// Refused as stale if the names of the space's halls and the hall's desks have another
+        /// [digest](crate::query::names_digest).
         names_seen: Added<7, u64>,
     },
     /// Cancels bookings that haven't started, at most
-    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS). Operator and admins.
+    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS).
+    /// Operator and admins.
     BulkCancel { space: SpaceId, bulk_cancel: BulkCancel },
     /// Gives the caller's calendar feed a new token. The user only.
     OpenFeed { token_hash: TokenHash },
@@ -350,7 +360,8 @@ pub enum Command {
     LeaveWaitlist { wait: WaitId },
     /// Confirms a held booking. As [`Self::JoinWaitlist`].
     ConfirmHold { wait: WaitId },
-    /// Re-resolves waitlist entries by the current schedule; entries that cannot be placed end. System only.
+    /// Re-resolves waitlist entries by the current schedule; entries that cannot be placed end.
+    /// System only.
     ResolveWaitlist {
         space: SpaceId,
         /// At most [`MAX_RESOLVED`](crate::bookings::waitlist::MAX_RESOLVED).
@@ -363,7 +374,8 @@ pub enum Command {
         /// For each seat, as far as its desk asks the questions.
         answers: Added<9, Vec<Answer>>,
     },
-    /// Cancels the bookings of a group that can still be cancelled. For the organiser, or anyone who may act for all users.
+    /// Cancels the bookings of a group that can still be cancelled. For the organiser, or anyone
+    /// who may act for all users.
     CancelGroup { group: GroupId },
     /// Books a desk for several times, all or none. As [`Self::CreateBooking`].
     CreateSeries {
@@ -372,7 +384,8 @@ pub enum Command {
         desk: DeskId,
         /// For display only. The placements decide what is booked.
         rule: Recurrence,
-        /// One to [`MAX_OCCURRENCES`](crate::bookings::group_and_series::MAX_OCCURRENCES), as the proposer worked them out.
+        /// One to [`MAX_OCCURRENCES`](crate::bookings::group_and_series::MAX_OCCURRENCES), as the
+        /// proposer worked them out.
         occurrences: Vec<Placement>,
         /// The answers of every booking.
         answers: Added<8, Vec<Answer>>,
@@ -413,7 +426,8 @@ pub enum Command {
         /// Refused if the booking's version differs.
         expected_version: Option<u32>,
     },
-    /// As [`Self::CheckInAtDesk`]; a caller who has no booking there now books the desk and is checked in.
+    /// As [`Self::CheckInAtDesk`]; a caller who has no booking there now books the desk and is
+    /// checked in.
     BookAtDesk {
         since: Since<7>,
         desk: DeskId,
@@ -425,8 +439,8 @@ pub enum Command {
     /// Key rotation.
     Rotate { since: Since<7>, command: RotationCommand },
 
-    /// As [`Self::CreateBooking`], with a title or for a guest, whose host the user is. From format 8, staff can name
-    /// [`UserId::NOBODY`] for a guest without a host.
+    /// As [`Self::CreateBooking`], with a title or for a guest, whose host the user is. From format
+    /// 8, staff can name [`UserId::NOBODY`] for a guest without a host.
     CreateBookingWithInfo {
         since: Since<7>,
         for_user: Option<UserId>,
@@ -434,7 +448,8 @@ pub enum Command {
         placement: Placement,
         info: NewInfo,
     },
-    /// Sets or removes a booking's title, and may move the booking in the same step. As [`Self::CreateBooking`].
+    /// Sets or removes a booking's title, and may move the booking in the same step. As
+    /// [`Self::CreateBooking`].
     ///
     /// Superseded by [`ChangeDetails`](crate::meetings::MeetingCommand::ChangeDetails).
     SetTitle {
@@ -452,27 +467,32 @@ pub enum Command {
         expected_version: Option<u32>,
         reason: Notice,
     },
-    /// Checks a booking in, whether or not the rules ask for that and outside their window too. Staff of its space.
+    /// Checks a booking in, whether or not the rules ask for that and outside their window too.
+    /// Staff of its space.
     RecordArrival { since: Since<7>, booking: BookingId },
     /// Membership plans and assigned desks.
     Membership { since: Since<7>, command: MembershipCommand },
     /// Imports members or bookings; rows that are refused are left out. Operator and admins.
     Import { since: Since<7>, batch: Batch },
-    /// Records the token with which a member who [needs an invitation](crate::imports::needs_invitation) sets a password, in place
-    /// of an earlier one. Operator, admins and system. From format 8, only the system's token is the emailed one; any other is a
-    /// copied link, which is audited and ends with its maker's right.
+    /// Records the token with which a member who [needs an
+    /// invitation](crate::imports::needs_invitation) sets a password, in place of an earlier one.
+    /// Operator, admins and system. From format 8, only the system's token is the emailed one; any
+    /// other is a copied link, which is audited and ends with its maker's right.
     PutInvitationToken { since: Since<7>, user: UserId, hash: TokenHash, expires_at: Instant },
     /// Uploads a part of an [image](crate::branding::image). Operator and admins.
     AppendImage { since: Since<7>, part: ImagePart },
-    /// Makes an uploaded image the picture of a hall's floor, or removes the picture. Operator and admins.
+    /// Makes an uploaded image the picture of a hall's floor, or removes the picture. Operator and
+    /// admins.
     SetHallImage { since: Since<7>, hall: HallId, image: Option<ImageId> },
     /// Operator and admins.
     ChangeBranding { since: Since<7>, change: BrandingChange<ImageId> },
     /// Single sign-on.
     Sso { since: Since<7>, command: crate::accounts::sso::SsoCommand },
-    /// Changes the configuration that is stored in the cluster. Operator; admins for the keys of `[mail]`.
+    /// Changes the configuration that is stored in the cluster. Operator; admins for the keys of
+    /// `[mail]`.
     ChangeConfig { since: Since<8>, change: crate::cluster_config::ConfigChange },
-    /// Undoes a cancellation, under the rules for a new booking; any other booking stays as it is. As [`Self::CreateBooking`].
+    /// Undoes a cancellation, under the rules for a new booking; any other booking stays as it is.
+    /// As [`Self::CreateBooking`].
     RestoreBooking {
         since: Since<8>,
         booking: BookingId,
@@ -485,7 +505,8 @@ pub enum Command {
     Recount { since: Since<8>, step: crate::spaces::recount::RecountStep },
     /// Takes a check-in back; a booking without one stays as it is. Staff of its space.
     UndoCheckIn { since: Since<8>, booking: BookingId },
-    /// Cancels a booking, even one that has started, within [`UNDO_WITHIN_MS`] of its creation. Staff of its space.
+    /// Cancels a booking, even one that has started, within [`UNDO_WITHIN_MS`] of its creation.
+    /// Staff of its space.
     UndoBookingAsStaff { since: Since<8>, booking: BookingId },
     /// Moves or renames the upcoming bookings of a series. As [`Self::CreateBooking`].
     ChangeSeries { since: Since<8>, change: SeriesChange },
@@ -493,11 +514,13 @@ pub enum Command {
     Meeting { since: Since<8>, command: crate::meetings::MeetingCommand },
     /// Takes one step of a [review](crate::bookings::review). System only.
     ReviewBookings { since: Since<9>, step: crate::bookings::review::ReviewStep },
-    /// Adds some bookings from before format 9 to their users' [history](crate::query::history). System only.
+    /// Adds some bookings from before format 9 to their users' [history](crate::query::history).
+    /// System only.
     IndexHistory { since: Since<9> },
     /// Closing months, waivers, and the bookings that only staff can make.
     Statement { since: Since<9>, command: crate::statements::StatementCommand },
-    /// [Undoes](crate::bookings::undo) a new booking, with the rest of its series or group. The caller who made it.
+    /// [Undoes](crate::bookings::undo) a new booking, with the rest of its series or group. The
+    /// caller who made it.
     UndoOwnBooking { since: Since<9>, booking: BookingId },
     /// Changes a room's description, photo or own rules. Operator and admins.
     ChangeRoom { since: Since<9>, desk: DeskId, change: crate::spaces::room::RoomChange },

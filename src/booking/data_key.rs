@@ -1,7 +1,8 @@
-//! Keys at rest: values that the cluster's data key wraps (encrypts), and the places in the state that hold them.
+//! Keys at rest: values that the cluster's data key wraps (encrypts), and the places in the state
+//! that hold them.
 //!
-//! The data key itself is in files on the nodes. The state has only its id. Proposers wrap and readers unwrap, so `apply` never
-//! needs it.
+//! The data key itself is in files on the nodes. The state has only its id. Proposers wrap and
+//! readers unwrap, so `apply` never needs it.
 
 use std::fmt;
 
@@ -46,7 +47,8 @@ pub struct Wrapped {
     pub bytes: Vec<u8>,
 }
 
-/// A key as it is stored: in clear, or wrapped if the cluster has a data key. In format 6, a clear one has the bytes of `T`.
+/// A key as it is stored: in clear, or wrapped if the cluster has a data key. In format 6, a clear
+/// one has the bytes of `T`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrappable<T> {
     Clear(T),
@@ -182,14 +184,17 @@ pub struct Lost {
     /// How many webhooks lose their secret.
     pub webhooks: usize,
     pub acme_keys: bool,
-    /// How many identity providers lose their client secret. Passwords are then turned on, so that an administrator can sign in.
+    /// How many identity providers lose their client secret. Passwords are then turned on, so that
+    /// an administrator can sign in.
     pub client_secrets: usize,
     pub config_secrets: Vec<ConfigSecret>,
 }
 
-/// Removes the values whose data key is missing, so that the cluster makes new ones. `None` if no key is missing.
+/// Removes the values whose data key is missing, so that the cluster makes new ones. `None` if no
+/// key is missing.
 ///
-/// This runs once, on the state of a new cluster before its nodes start, so it is no command and its work is not bounded.
+/// This runs once, on the state of a new cluster before its nodes start, so it is no command and
+/// its work is not bounded.
 pub fn remove_unreadable(
     store: &mut dyn StoreMut,
     is_missing: impl Fn(DataKeyId) -> bool,

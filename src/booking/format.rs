@@ -1,14 +1,17 @@
 //! Storage formats: how commands and records grow without changing the bytes of older ones.
 //!
-//! A format is a number for everything that is stored, sent through the log and decided. A value is encoded in the oldest
-//! format that can hold it, so a value that uses nothing new keeps its bytes, and no stored value is ever rewritten.
-//! [`codec`](crate::codec) puts the format in front of a value that needs more than [`OLDEST`].
+//! A format is a number for everything that is stored, sent through the log and decided. A value is
+//! encoded in the oldest format that can hold it, so a value that uses nothing new keeps its bytes,
+//! and no stored value is ever rewritten. [`codec`](crate::codec) puts the format in front of a
+//! value that needs more than [`OLDEST`].
 //!
-//! Each type declares which format it needs, at any depth of a command or record: [`Added`] is an optional field and [`Since`]
-//! marks a new command. From that alone, the service refuses a command that the cluster cannot take yet, and
-//! [`apply`](crate::apply) replies to it as an older build would.
+//! Each type declares which format it needs, at any depth of a command or record: [`Added`] is an
+//! optional field and [`Since`] marks a new command. From that alone, the service refuses a command
+//! that the cluster cannot take yet, and [`apply`](crate::apply) replies to it as an older build
+//! would.
 //!
-//! A decision that a format changes has a [gate](crate::gate). `docs/internals/formats.md` lists what each format adds.
+//! A decision that a format changes has a [gate](crate::gate). `docs/internals/formats.md` lists
+//! what each format adds.
 
 use std::cell::Cell;
 use std::ops::{Deref, DerefMut};
@@ -21,12 +24,14 @@ pub const OLDEST: u32 = 6;
 pub const NEWEST: u32 = 10;
 
 thread_local! {
-    /// The format of the bytes that are being read or written. serde passes no context down to a field, so it is here, for
-    /// the length of one call of [`within`]. Nothing is carried from one call to the next.
+    /// The format of the bytes that are being read or written. serde passes no context down to a
+    /// field, so it is here, for the length of one call of [`within`]. Nothing is carried from one
+    /// call to the next.
     static CURRENT: Cell<u32> = const { Cell::new(NEWEST) };
 }
 
-/// Runs one encoding or decoding in `format`. Also returns the format that the value turned out to need.
+/// Runs one encoding or decoding in `format`. Also returns the format that the value turned out to
+/// need.
 pub(crate) fn within<T>(format: u32, work: impl FnOnce() -> T) -> (T, u32) {
     let outer = CURRENT.replace(format);
     let result = work();
@@ -43,9 +48,11 @@ pub(crate) fn has(format: u32) -> bool {
     CURRENT.get() >= format
 }
 
-/// An optional field that came with `FORMAT`. Older bytes read as `None`, and `None` needs no new format.
+/// An optional field that came with `FORMAT`. Older bytes read as `None`, and `None` needs no new
+/// format.
 ///
-/// It dereferences to its `Option`, so code reads it like one: `desk.note.is_some()`, `desk.note.as_ref()`.
+/// It dereferences to its `Option`, so code reads it like one: `desk.note.is_some()`,
+/// `desk.note.as_ref()`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Added<const FORMAT: u32, T>(pub Option<T>);
 
@@ -109,7 +116,8 @@ impl<'de, const FORMAT: u32, T: Deserialize<'de>> Deserialize<'de> for Added<FOR
     }
 }
 
-/// A field without bytes that marks an enum variant, such as a command, as having come with `FORMAT`.
+/// A field without bytes that marks an enum variant, such as a command, as having come with
+/// `FORMAT`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Since<const FORMAT: u32>;
 

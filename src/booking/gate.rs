@@ -1,7 +1,8 @@
 //! Feature gates: everything that a cluster does only from some [format](crate::format) on.
 //!
-//! Nodes of two builds run side by side during an upgrade, and old logs are replayed by new builds. Both must come to the
-//! same result, so a new decision takes effect only once the cluster's format has reached its gate.
+//! Nodes of two builds run side by side during an upgrade, and old logs are replayed by new builds.
+//! Both must come to the same result, so a new decision takes effect only once the cluster's format
+//! has reached its gate.
 //!
 //! A gate is named for one decision. Code asks a gate, and never compares a format with a number.
 

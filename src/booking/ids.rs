@@ -34,7 +34,8 @@ macro_rules! id {
             /// The prefix of the text form.
             pub const PREFIX: &'static str = $prefix;
 
-            /// Returns the id of the `ordinal`-th object that the log entry at `index` created, counted from 0 over all kinds.
+            /// Returns the id of the `ordinal`-th object that the log entry at `index` created,
+            /// counted from 0 over all kinds.
             ///
             /// # Panics
             /// The index has more than 48 bits, which no log reaches.

@@ -1,7 +1,7 @@
 //! Instants, intervals and days in UTC.
 //!
-//! The domain reads no clock: every moment comes from a log entry's stamp or from a command. The proposer handles local time
-//! (opening hours, midnight), so all times here are UTC.
+//! The domain reads no clock: every moment comes from a log entry's stamp or from a command. The
+//! proposer handles local time (opening hours, midnight), so all times here are UTC.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -7,31 +7,38 @@
 //! service ─ query::…(store) ◀────────── keys (tables and indexes)
 //! ```
 //!
-//! The only entry point for writes is [`apply`], a synchronous function over a [`StoreMut`] and a stamped
-//! command; the only one for reads is [`query`], over a [`Store`]. Both are plain data in, plain
-//! data out.
+//! The only entry point for writes is [`apply`], a synchronous function over a [`StoreMut`] and a
+//! stamped command; the only one for reads is [`query`], over a [`Store`]. Both are plain data in,
+//! plain data out.
 //!
 //! Invariants:
-//! - At most one booking that isn't cancelled holds a desk at a time, and at most one of each kind of desk holds a
-//!   user. The timetables under [`query::Taken`] and [`query::Stay`] assert it with every entry.
-//! - Between the bookings of two users a desk is empty for as long as the buffer was when the later of the two was made.
+//! - At most one booking that isn't cancelled holds a desk at a time, and at most one of each kind
+//!   of desk holds a user. The timetables under [`query::Taken`] and [`query::Stay`] assert it with
+//!   every entry.
+//! - Between the bookings of two users a desk is empty for as long as the buffer was when the later
+//!   of the two was made.
 //! - No booking that isn't cancelled overlaps a block of its desk.
-//! - A booking without a timely check-in is released, and counts as cancelled for the invariants above.
+//! - A booking without a timely check-in is released, and counts as cancelled for the invariants
+//!   above.
 //! - No command but the empty one is decided while a timer is due.
-//! - A freed desk goes to the first waitlist entry that satisfies all rules, before anything else is decided.
+//! - A freed desk goes to the first waitlist entry that satisfies all rules, before anything else
+//!   is decided.
 //! - The bookings of a group, and those of a series, were made by one entry, all of them or none.
-//! - Timetables mirror the blocks that haven't ended, and the bookings that aren't cancelled exactly.
-//! - The ledger records every change, in order, in one unbroken chain. Its booking events agree with the stored bookings,
-//!   except for imported ones.
+//! - Timetables mirror the blocks that haven't ended, and the bookings that aren't cancelled
+//!   exactly.
+//! - The ledger records every change, in order, in one unbroken chain. Its booking events agree
+//!   with the stored bookings, except for imported ones.
 //! - A dedup key gets the same reply for at least 24 hours.
-//! - Values are valid by construction: every value of these types has passed its checks, even a decoded one.
+//! - Values are valid by construction: every value of these types has passed its checks, even a
+//!   decoded one.
 //!
-//! The domain is a separate package, so that its dependencies (see its `Cargo.toml`) enforce its purity, and so that it builds
-//! and is tested alone, in seconds.
+//! The domain is a separate package, so that its dependencies (see its `Cargo.toml`) enforce its
+//! purity, and so that it builds and is tested alone, in seconds.
 //!
-//! Deliberately absent: Raft, the store's engine, HTTP, clocks, randomness, time-zone data, any configuration of a node,
-//! unordered maps. Local time is worked out by the proposer and arrives as a [`Placement`]. That a booking is past is computed
-//! when it is read; effects of time on other users, such as releasing a no-show's desk, are applied by timers in log entries.
+//! Deliberately absent: Raft, the store's engine, HTTP, clocks, randomness, time-zone data, any
+//! configuration of a node, unordered maps. Local time is worked out by the proposer and arrives as
+//! a [`Placement`]. That a booking is past is computed when it is read; effects of time on other
+//! users, such as releasing a no-show's desk, are applied by timers in log entries.
 
 pub mod accounts;
 pub mod acme;

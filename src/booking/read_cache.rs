@@ -1,7 +1,8 @@
 //! A read cache for one decision, valid while nothing is written.
 //!
-//! A search for a desk in twenty zones is judged twenty times, and each time the rules read the same timetables of the same user. Behind
-//! a [`CachedStore`], each key is read from the store once. The cache also counts its reads, which bounds the work of waitlist promotion.
+//! A search for a desk in twenty zones is judged twenty times, and each time the rules read the
+//! same timetables of the same user. Behind a [`CachedStore`], each key is read from the store
+//! once. The cache also counts its reads, which bounds the work of waitlist promotion.
 
 use crate::store::{Order, Pair, Store};
 use std::cell::{Cell, RefCell};

@@ -1,7 +1,7 @@
 //! Replies of the state machine: outcomes and refusals.
 //!
-//! A refusal is an ordinary reply: it is decided in log order, is the same on every replica, and is stored under the command's
-//! key.
+//! A refusal is an ordinary reply: it is decided in log order, is the same on every replica, and is
+//! stored under the command's key.
 
 use crate::{
     accounts::{account::User, invite::Invite, token::ApiToken},
@@ -192,8 +192,9 @@ pub enum Outcome {
     Device(crate::ids::DeviceId),
 }
 
-/// The reason why a command was refused. Variants are in order of precedence: if several apply, the first is returned. New
-/// variants go at the end, so that the others keep their encoding, and their comments give their precedence.
+/// The reason why a command was refused. Variants are in order of precedence: if several apply, the
+/// first is returned. New variants go at the end, so that the others keep their encoding, and their
+/// comments give their precedence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// The bytes aren't a command of a known version, or its parts contradict each other.
@@ -250,8 +251,8 @@ pub enum Refusal {
     /// The desk is switched off (rule 2).
     #[error("the desk is not in use")]
     DeskInactive,
-    /// The space's schedule has changed since the interval was placed. The proposer places it again and retries with the same
-    /// key; this reply is not stored.
+    /// The space's schedule has changed since the interval was placed. The proposer places it again
+    /// and retries with the same key; this reply is not stored.
     #[error("the space's schedule has changed to revision {current}")]
     StaleSchedule {
         /// The revision now.
@@ -302,7 +303,8 @@ pub enum Refusal {
         /// The fewest slots.
         min: u16,
     },
-    /// Someone else has the desk too shortly before or after (rule 6). Comes after [`Self::SlotTaken`].
+    /// Someone else has the desk too shortly before or after (rule 6). Comes after
+    /// [`Self::SlotTaken`].
     #[error("the desk stays empty for {minutes} minutes between the bookings of two people")]
     BufferRequired {
         /// The interval of the first conflict.
@@ -310,7 +312,8 @@ pub enum Refusal {
         /// How long it stays empty.
         minutes: u16,
     },
-    /// The booking starts so soon that only an admin can cancel it or move it away. Comes after [`Self::AlreadyStarted`].
+    /// The booking starts so soon that only an admin can cancel it or move it away. Comes after
+    /// [`Self::AlreadyStarted`].
     #[error("bookings can be given up until {minutes} minutes before they start")]
     TooLateToCancel {
         /// How long before its start the booking could be given up.
@@ -340,7 +343,8 @@ pub enum Refusal {
     /// Only addresses of some domains may register.
     #[error("addresses of this domain may not register")]
     EmailDomainRefused,
-    /// No usable invitation has this token: it does not exist, is for another address, was used or has expired.
+    /// No usable invitation has this token: it does not exist, is for another address, was used or
+    /// has expired.
     #[error("the invitation is not good, or not any more")]
     InviteInvalid,
     /// The password is right, and the user has a second factor.
@@ -361,8 +365,8 @@ pub enum Refusal {
     /// The address was verified before.
     #[error("the e-mail address is verified already")]
     EmailAlreadyVerified,
-    /// More timers are due than one entry fires, so nothing is decided yet. The proposer retries with the same key; this reply
-    /// is not stored.
+    /// More timers are due than one entry fires, so nothing is decided yet. The proposer retries
+    /// with the same key; this reply is not stored.
     #[error("what is due by now is still being done")]
     CatchingUp,
     /// The booking needs no check-in.
@@ -395,7 +399,8 @@ pub enum Refusal {
     /// Some bookings of a group or series were refused, so none was made.
     #[error("{} of the bookings that were asked for together cannot be had", .0.len())]
     Conflicts(Vec<Conflict>),
-    /// The desk or the user has another part of the same request at that time (rules 6 and 7 among themselves).
+    /// The desk or the user has another part of the same request at that time (rules 6 and 7 among
+    /// themselves).
     #[error("the desk or the user is in the same request twice at that time")]
     AlreadyInRequest {
         /// The zero-based number of the part in the request.
@@ -407,7 +412,8 @@ pub enum Refusal {
     /// The webhook is not active.
     #[error("the webhook is switched off")]
     WebhookOff,
-    /// The user waits for the same desk, zone or hall already, at a time that overlaps. Comes after [`Self::SlotFree`].
+    /// The user waits for the same desk, zone or hall already, at a time that overlaps. Comes after
+    /// [`Self::SlotFree`].
     #[error("the user waits for that already at an overlapping time")]
     AlreadyWaiting {
         /// The existing waitlist entry.
@@ -432,7 +438,8 @@ pub enum Refusal {
     /// A key in the command is not wrapped by the active data key. The proposer wraps it again.
     #[error("the data key has just changed; nothing was changed, try again")]
     DataKeyChanged,
-    /// A member books for a guest where the rules leave that to staff. Comes after [`Self::NotFound`].
+    /// A member books for a guest where the rules leave that to staff. Comes after
+    /// [`Self::NotFound`].
     #[error(
         "only staff can book for guests here; the rule guests_per_member allows it for members"
     )]
@@ -440,7 +447,8 @@ pub enum Refusal {
     /// The user's plan does not include the desk (rule 5). Comes before [`Self::QuotaExceeded`].
     #[error("the user's membership plan does not include this space, zone or kind of desk")]
     NotInPlan,
-    /// The desk has another owner, who has not released it (rule 6). Comes before [`Self::SlotTaken`].
+    /// The desk has another owner, who has not released it (rule 6). Comes before
+    /// [`Self::SlotTaken`].
     #[error("the desk is assigned to somebody else, who has not released it for that time")]
     DeskAssigned,
     #[error("the desk is assigned to nobody")]
@@ -480,7 +488,8 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// Whether the command was not decided: its proposer sends it again, and the refusal is not stored.
+    /// Whether the command was not decided: its proposer sends it again, and the refusal is not
+    /// stored.
     #[must_use]
     pub fn is_transient(&self) -> bool {
         matches!(
@@ -489,7 +498,8 @@ impl Refusal {
         )
     }
 
-    /// Whether it is only because of the user's bookings or plan: [`Rule::OF_PEOPLE`](crate::bookings::judge::Rule::OF_PEOPLE).
+    /// Whether it is only because of the user's bookings or plan:
+    /// [`Rule::OF_PEOPLE`](crate::bookings::judge::Rule::OF_PEOPLE).
     pub(crate) fn is_about_the_user(&self) -> bool {
         matches!(
             self,

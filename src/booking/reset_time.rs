@@ -1,8 +1,8 @@
 //! Time reset: sets the cluster's time back after a wrong clock has moved it into the future.
 //!
-//! This runs once, on the state of a new cluster before its nodes start, so it is no command and its work is not bounded. A
-//! booking needs nothing: whether it is past is computed when it is read. The effects of timers that fired while the time was
-//! wrong are not undone.
+//! This runs once, on the state of a new cluster before its nodes start, so it is no command and
+//! its work is not bounded. A booking needs nothing: whether it is past is computed when it is
+//! read. The effects of timers that fired while the time was wrong are not undone.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -40,8 +40,8 @@ use crate::{
     webhooks::Webhook,
 };
 
-/// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime and no retry waits for the
-/// wrong time.
+/// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime
+/// and no retry waits for the wrong time.
 pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
     keys::stored_reply::delete_after(store, now);
     reset_credentials(store, now);
@@ -79,7 +79,8 @@ fn reset_credentials(store: &mut dyn StoreMut, now: Instant) {
     });
 }
 
-/// Makes the retries of emails and webhooks due now, and limits how long a webhook's old secret signs.
+/// Makes the retries of emails and webhooks due now, and limits how long a webhook's old secret
+/// signs.
 fn reset_deliveries(store: &mut dyn StoreMut, now: Instant) {
     update(store, keys::FAILED_EMAIL.kind, |email: &mut FailedEmail| {
         email.retry_at = email.retry_at.map(|at| at.min(now));
@@ -94,7 +95,8 @@ fn reset_deliveries(store: &mut dyn StoreMut, now: Instant) {
     });
 }
 
-/// Reopens the months that were closed at the wrong time, and gives the sales of that time today's date.
+/// Reopens the months that were closed at the wrong time, and gives the sales of that time today's
+/// date.
 fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
     let Some(today) = LocalDate::from_days(now.day().number()) else {
         return;
@@ -193,7 +195,8 @@ fn reset_former_terms(store: &mut dyn StoreMut, month: Month) {
 
 /// Settles every member's months with bookings again, from `first` on.
 fn settle_from(store: &mut dyn StoreMut, first: Month, now: Instant) {
-    // No log entry gives a format here, so the state must tell it: only a format with statements has stored any sales.
+    // No log entry gives a format here, so the state must tell it: only a format with statements
+    // has stored any sales.
     let format = if keys::SALES_PROGRESS.get(store).is_some() {
         gate::HAS_STATEMENTS.format()
     } else {
@@ -217,7 +220,8 @@ fn shift_back(created_at: &mut Instant, expires_at: &mut Instant, now: Instant) 
     *expires_at = expires_at.minus_ms(ahead_ms);
 }
 
-/// Makes the timers of background work due now, such as waitlist promotion, anonymization and erasure. They were set from the wrong time.
+/// Makes the timers of background work due now, such as waitlist promotion, anonymization and
+/// erasure. They were set from the wrong time.
 fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
     let is_delayed = |timer: &Timer| {
         matches!(

@@ -25,7 +25,8 @@ pub enum RotationCommand {
     DeskCodes { secret: KeySecret },
     /// Replaces the key from which the secrets of all webhooks are derived.
     WebhookKey { key: Wrappable<KeySecret> },
-    /// Activates the data key that wraps `signing_key`, which signs from now on: the log may hold the older ones in clear.
+    /// Activates the data key that wraps `signing_key`, which signs from now on: the log may hold
+    /// the older ones in clear.
     DataKey {
         signing_key: Wrapped,
         /// Stored if there is none, because `apply` cannot derive it from a wrapped signing key.
@@ -35,7 +36,8 @@ pub enum RotationCommand {
         /// Whether nothing happens if the cluster has a signing key.
         only_if_new: bool,
     },
-    /// Replaces stored values by the same keys under the active data key. A value that has changed meanwhile is left as it is.
+    /// Replaces stored values by the same keys under the active data key. A value that has changed
+    /// meanwhile is left as it is.
     Rewrap(Vec<Rewrapped>),
 }
 

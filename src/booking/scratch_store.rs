@@ -1,6 +1,7 @@
 //! A scratch store: buffers writes over another store, which stays unchanged.
 //!
-//! `apply` runs a command that is all or nothing over one, and keeps the writes if it succeeds. Dry runs drop them.
+//! `apply` runs a command that is all or nothing over one, and keeps the writes if it succeeds. Dry
+//! runs drop them.
 
 use crate::store::{Order, Pair, Store, StoreMut};
 use std::collections::BTreeMap;
@@ -47,7 +48,8 @@ impl Store for ScratchStore<'_> {
         let range = (Bound::Included(from), end);
         let written: Vec<_> = self.written.range::<[u8], _>(range).collect();
 
-        // The writes here remove at most `written.len()` underlying entries, so this many include the first `limit` results.
+        // The writes here remove at most `written.len()` underlying entries, so this many include
+        // the first `limit` results.
         let enough = limit.saturating_add(written.len());
         let under = self.under.scan(from, to, order, enough);
         let mut pairs: BTreeMap<Vec<u8>, Vec<u8>> = under.into_iter().collect();
@@ -82,7 +84,8 @@ mod tests {
     use proptest::prelude::*;
 
     proptest! {
-        /// A scratch store reads as the store would after the same writes, and that store stays unchanged.
+        /// A scratch store reads as the store would after the same writes, and that store stays
+        /// unchanged.
         #[test]
         fn a_scratch_store_reads_as_if_it_were_written(
             below in prop::collection::btree_map(0u8..24, any::<u8>(), 0..16),

@@ -54,7 +54,8 @@ impl fmt::Debug for PasswordHash {
     }
 }
 
-/// A 256-bit hash of a refresh token, an API token, an invitation or an emailed token. Only its holder knows the token itself.
+/// A 256-bit hash of a refresh token, an API token, an invitation or an emailed token. Only its
+/// holder knows the token itself.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct TokenHash([u8; 32]);
 
@@ -69,7 +70,8 @@ impl TokenHash {
         &self.0
     }
 
-    /// The first half, which the hashes of all refresh tokens of one session have in common, and nothing else has.
+    /// The first half, which the hashes of all refresh tokens of one session have in common, and
+    /// nothing else has.
     pub(crate) fn lineage(&self) -> &[u8] {
         &self.0[..16]
     }
@@ -81,8 +83,8 @@ impl fmt::Debug for TokenHash {
     }
 }
 
-/// The 160-bit secret that a user's authenticator app shares with the cluster (RFC 6238). A hash of it could not check a
-/// code, so the state holds it as it holds the keys that sign.
+/// The 160-bit secret that a user's authenticator app shares with the cluster (RFC 6238). A hash of
+/// it could not check a code, so the state holds it as it holds the keys that sign.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TotpSecret([u8; 20]);
 
@@ -130,8 +132,8 @@ impl fmt::Debug for KeySecret {
     }
 }
 
-/// The proposer's random seed for the secrets of one request. The secrets are derived from the seed, a signing key and the
-/// client's `Idempotency-Key`, of which the state stores only a hash.
+/// The proposer's random seed for the secrets of one request. The secrets are derived from the
+/// seed, a signing key and the client's `Idempotency-Key`, of which the state stores only a hash.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seed([u8; 16]);
 

@@ -19,7 +19,8 @@ pub const MAX_DOMAINS: usize = 20;
 pub const DEFAULT_GUEST_RETENTION_DAYS: u16 = 30;
 /// The allowed range of the guest retention period.
 pub const GUEST_RETENTION_DAYS: RangeInclusive<u16> = 1..=365;
-/// After how many days past bookings can be made anonymous. Monthly limits count a user's bookings, so it is more than a month.
+/// After how many days past bookings can be made anonymous. Monthly limits count a user's bookings,
+/// so it is more than a month.
 pub const ANONYMIZE_AFTER_DAYS: RangeInclusive<u16> = 32..=3_650;
 pub const INVOICE_NAMES_DAYS: RangeInclusive<u16> = 0..=3_650;
 /// The value of a new cluster.
@@ -28,15 +29,18 @@ pub const USUAL_INVOICE_NAMES_DAYS: u16 = 60;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
     pub registration: Registration,
-    /// Whether a user must have shown that the email address is theirs before they book for themselves.
+    /// Whether a user must have shown that the email address is theirs before they book for
+    /// themselves.
     pub verify_email: bool,
     /// The language of emails to users who have chosen none.
     pub language: Language,
     /// Counts changes, from 0: nothing has been set yet.
     pub version: u32,
-    /// Whether a common password is refused when one is chosen. It is off if unset; see [`crate::query::settings_in_force`].
+    /// Whether a common password is refused when one is chosen. It is off if unset; see
+    /// [`crate::query::settings_in_force`].
     pub refuse_common_passwords: Added<7, bool>,
-    /// How many days after a booking its guest's data is erased; [`DEFAULT_GUEST_RETENTION_DAYS`] if unset.
+    /// How many days after a booking its guest's data is erased; [`DEFAULT_GUEST_RETENTION_DAYS`]
+    /// if unset.
     pub guest_retention_days: Added<7, u16>,
     /// How many days after its end a booking is made anonymous; never if unset.
     pub anonymize_after_days: Added<7, u16>,
@@ -46,7 +50,8 @@ pub struct Settings {
     pub default_plan: Added<8, MembershipPlanId>,
     /// Set if the default plan was changed ahead: the last month of the one before it.
     pub former_default_plan: Added<9, (Month, Option<MembershipPlanId>)>,
-    /// How many days after a month's end its lines keep the names of erased payers. Unset after an upgrade, which counts as 0.
+    /// How many days after a month's end its lines keep the names of erased payers. Unset after an
+    /// upgrade, which counts as 0.
     pub invoice_names_days: Added<9, u16>,
 }
 
@@ -59,15 +64,16 @@ pub struct RetentionChange {
     pub invoice_names_days: Added<9, u16>,
 }
 
-/// The registration policy. An invitation admits its holder under every policy, and administrators and the operator may always
-/// create accounts.
+/// The registration policy. An invitation admits its holder under every policy, and administrators
+/// and the operator may always create accounts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Registration {
     /// Everybody.
     Open,
     /// Only invited people may register.
     Invitation,
-    /// People with an email address in one of these domains may register. The list is sorted and has no duplicates.
+    /// People with an email address in one of these domains may register. The list is sorted and
+    /// has no duplicates.
     Domains(Vec<MailDomain>),
 }
 

@@ -1,10 +1,12 @@
 //! Usage statistics: one small record of counters per desk and local month.
 //!
-//! The counts are updated in the same entry that creates, moves, cancels or releases a booking. A report on a year therefore
-//! reads twelve records for each desk, regardless of the number of bookings. The counts name no user, so they outlive accounts.
+//! The counts are updated in the same entry that creates, moves, cancels or releases a booking. A
+//! report on a year therefore reads twelve records for each desk, regardless of the number of
+//! bookings. The counts name no user, so they outlive accounts.
 //!
-//! A booking is stored whole in the month in which it starts, with hours and weekdays counted on from its start. Month ends and
-//! clock changes need time-zone data, so the service layer splits bookings there as it reads.
+//! A booking is stored whole in the month in which it starts, with hours and weekdays counted on
+//! from its start. Month ends and clock changes need time-zone data, so the service layer splits
+//! bookings there as it reads.
 
 use crate::{
     bookings::booking::Booking,
@@ -17,7 +19,8 @@ use std::str::FromStr;
 
 /// The upper bounds of the buckets of lead time, in hours. See [`LEADS`].
 pub const LEAD_HOURS: [u64; 7] = [1, 4, 24, 72, 168, 336, 720];
-/// How many buckets of lead time there are: made after the start, below each of [`LEAD_HOURS`], and above.
+/// How many buckets of lead time there are: made after the start, below each of [`LEAD_HOURS`], and
+/// above.
 pub const LEADS: usize = LEAD_HOURS.len() + 2;
 
 /// A month of a local calendar, counted from January 1970.
@@ -128,7 +131,8 @@ impl Counts {
 
     /// Counts the minutes for which a booking held its desk, by hour and weekday.
     fn count_minutes(&mut self, booking: &Booking) {
-        // A no-show may be released after the booking's end, if the cluster was down when that was due.
+        // A no-show may be released after the booking's end, if the cluster was down when that was
+        // due.
         let ends = booking.interval.ends();
         let held_until = booking.released_at.map_or(ends, |at| at.min(ends));
         self.minutes = held_until.ms_since(booking.interval.starts()) / MINUTE_MS;

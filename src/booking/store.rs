@@ -19,7 +19,8 @@ pub type Pair = (Vec<u8>, Vec<u8>);
 pub trait Store {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
 
-    /// Shows `visitor` the value of a key, if it has one. A store may save a copy that way. `visitor` must not use the store.
+    /// Shows `visitor` the value of a key, if it has one. A store may save a copy that way.
+    /// `visitor` must not use the store.
     fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
         if let Some(value) = self.get(key) {
             visitor(&value);
@@ -29,8 +30,8 @@ pub trait Store {
     /// At most `limit` pairs with keys in `[from, to)`; an empty `to` is no bound.
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair>;
 
-    /// The log index at which a key with this [`mark`](crate::mark) last changed, or a later one. `None` if the store does
-    /// not track changes, or could not read them.
+    /// The log index at which a key with this [`mark`](crate::mark) last changed, or a later one.
+    /// `None` if the store does not track changes, or could not read them.
     fn changed_at(&self, mark: &[u8]) -> Option<u64> {
         let _ = mark;
         None
@@ -41,8 +42,8 @@ pub trait Store {
 pub trait StoreMut: Store {
     fn put(&mut self, key: &[u8], value: Vec<u8>);
 
-    /// Sets the value of a key that has none, such as a key that contains the current entry's index. A store may rely on this
-    /// and skip the lookup of the old value.
+    /// Sets the value of a key that has none, such as a key that contains the current entry's
+    /// index. A store may rely on this and skip the lookup of the old value.
     fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
         self.put(key, value);
     }

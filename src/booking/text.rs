@@ -1,7 +1,7 @@
 //! Validated text types: their values are trimmed, bounded and free of control characters.
 //!
-//! Lengths are limited in characters. Format 6 also limits them to two bytes a character on average, so a longer text
-//! needs format 7.
+//! Lengths are limited in characters. Format 6 also limits them to two bytes a character on
+//! average, so a longer text needs format 7.
 
 use serde::de::{Error as _, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -288,8 +288,8 @@ fn is_hidden(c: char) -> bool {
         )
 }
 
-/// Whether the character at `index` is a zero-width joiner or non-joiner where it can have a visible
-/// effect. Persian and Indian words need those, and so do some emoji.
+/// Whether the character at `index` is a zero-width joiner or non-joiner where it can have a
+/// visible effect. Persian and Indian words need those, and so do some emoji.
 fn is_visible_joiner(chars: &[char], index: usize) -> bool {
     // The Arabic script begins at U+0600, and the Indian scripts and emoji come after it.
     let can_join = |c: &char| *c >= '\u{600}' && !is_hidden(*c);

@@ -1,14 +1,17 @@
 //! Webhooks: subscriptions that deliver ledger events to other programs.
 //!
-//! A webhook is a cursor over the ledger with a URL. Its messages are a function of its record and the ledger
-//! ([`Webhook::wants`]), so a booking writes nothing for it, and no message can be lost or made up. The cursor advances only
-//! past delivered messages. A receiver that does not respond delays only its own webhook, which is switched off after
-//! [`MAX_ATTEMPTS`] attempts and keeps its cursor. So nothing is skipped unless an admin moves the cursor.
+//! A webhook is a cursor over the ledger with a URL. Its messages are a function of its record and
+//! the ledger ([`Webhook::wants`]), so a booking writes nothing for it, and no message can be lost
+//! or made up. The cursor advances only past delivered messages. A receiver that does not respond
+//! delays only its own webhook, which is switched off after [`MAX_ATTEMPTS`] attempts and keeps its
+//! cursor. So nothing is skipped unless an admin moves the cursor.
 //!
-//! A message takes its id from its ledger record ([`MessageId`]), so the id is the same for every attempt, node and webhook.
+//! A message takes its id from its ledger record ([`MessageId`]), so the id is the same for every
+//! attempt, node and webhook.
 //!
-//! Whichever node leads needs the signing secret in clear for every delivery. No command or record holds it. It is derived by a
-//! keyed hash from a key in the state, the webhook's id and a number that counts rotations.
+//! Whichever node leads needs the signing secret in clear for every delivery. No command or record
+//! holds it. It is derived by a keyed hash from a key in the state, the webhook's id and a number
+//! that counts rotations.
 
 use crate::{
     codec,
@@ -38,7 +41,8 @@ pub const MAX_REDELIVERIES: usize = 16;
 /// The longest address, in bytes.
 pub const MAX_URL_BYTES: usize = 512;
 
-/// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are stored.
+/// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are
+/// stored.
 const KINDS: [&str; 63] = [
     "booked",
     "moved",
@@ -182,8 +186,8 @@ impl fmt::Debug for EventKinds {
     }
 }
 
-/// A webhook's destination: an absolute `http` or `https` URL in ASCII, with a host, without credentials or a fragment. It may
-/// contain a secret, so it is never logged.
+/// A webhook's destination: an absolute `http` or `https` URL in ASCII, with a host, without
+/// credentials or a fragment. It may contain a secret, so it is never logged.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct WebhookUrl(String);
@@ -282,8 +286,8 @@ pub enum WebhookState {
     Active,
     /// An administrator has switched it off.
     Paused,
-    /// The webhook was disabled automatically, because its receiver failed for too long or reported that it is permanently
-    /// gone.
+    /// The webhook was disabled automatically, because its receiver failed for too long or reported
+    /// that it is permanently gone.
     Disabled,
 }
 
@@ -300,7 +304,8 @@ pub struct Webhook {
     pub generation: u16,
     /// Until when the secret before that signs too.
     pub old_secret_until: Option<Instant>,
-    /// Its position in the ledger: it has passed every record whose [`MessageId`] has a lower number.
+    /// Its position in the ledger: it has passed every record whose [`MessageId`] has a lower
+    /// number.
     pub cursor: u64,
     /// Messages to redeliver before any other.
     pub again: Vec<MessageId>,
@@ -406,7 +411,8 @@ pub enum WebhookCommand {
         webhook: WebhookId,
         url: Option<WebhookUrl>,
         kinds: Option<Option<EventKinds>>,
-        /// Whether the webhook delivers. When enabled again, it resumes immediately where it stopped.
+        /// Whether the webhook delivers. When enabled again, it resumes immediately where it
+        /// stopped.
         enabled: Option<bool>,
         /// Refused if its version differs.
         expected_version: Option<u32>,
@@ -436,8 +442,8 @@ pub enum WebhookCommand {
         /// A message that the webhook subscribes to.
         message: MessageId,
     },
-    /// Advances a webhook's cursor. If the cursor is not where the caller expects, nothing changes and the reply gives its
-    /// position. System only.
+    /// Advances a webhook's cursor. If the cursor is not where the caller expects, nothing changes
+    /// and the reply gives its position. System only.
     Advance {
         webhook: WebhookId,
         progress: DeliveryProgress,
@@ -457,7 +463,8 @@ pub struct DeliveryProgress {
     pub again: Vec<MessageId>,
     /// How many messages were delivered.
     pub delivered: u16,
-    /// Why the next one was not, if it was tried, and after how long to try it again, in milliseconds.
+    /// Why the next one was not, if it was tried, and after how long to try it again, in
+    /// milliseconds.
     pub failed: Option<(DeliveryFailure, u64)>,
 }
 

@@ -1,6 +1,7 @@
 //! `mesto admin`: creates, invites and rescues accounts, and grants roles.
 //!
-//! A password or a link is printed alone on standard output, so that it can be piped; the explanation goes to standard error.
+//! A password or a link is printed alone on standard output, so that it can be piped; the
+//! explanation goes to standard error.
 
 use std::io::{self, Read as _};
 use std::process::ExitCode;
@@ -253,7 +254,8 @@ async fn invite(args: &InviteArgs) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Returns the public URL for links: the configuration's, else the one stored in the cluster, else that of the first node.
+/// Returns the public URL for links: the configuration's, else the one stored in the cluster, else
+/// that of the first node.
 async fn site_url(cluster: &ClusterArgs, client: &Client) -> anyhow::Result<String> {
     let node = client.nodes().first().context("no node is named")?;
     // With --server there may be no configuration, or that of another cluster.

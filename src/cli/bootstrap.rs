@@ -12,7 +12,8 @@ use crate::config::Address;
 
 /// Bootstraps a cluster, and returns a line that reports the result.
 ///
-/// Every node is queried first. An unreachable node blocks the bootstrap, because it might belong to a cluster.
+/// Every node is queried first. An unreachable node blocks the bootstrap, because it might belong
+/// to a cluster.
 pub(super) async fn bootstrap(
     client: &Client,
     timeout: Duration,
@@ -46,13 +47,15 @@ pub(super) async fn bootstrap(
     }
 }
 
-/// Says which cluster the nodes belong to, if any. Fails if they belong to several, or if the command runs unattended and a node has lost its data.
+/// Says which cluster the nodes belong to, if any. Fails if they belong to several, or if the
+/// command runs unattended and a node has lost its data.
 async fn existing_cluster(
     client: &Client,
     deadline: Instant,
     is_unattended: bool,
 ) -> anyhow::Result<Option<String>> {
-    // The first node that is in a cluster, and the first whose data directory was emptied, each with its cluster's id.
+    // The first node that is in a cluster, and the first whose data directory was emptied, each
+    // with its cluster's id.
     let mut found: Option<(&Address, String)> = None;
     let mut emptied = None;
     for node in client.nodes() {

@@ -1,7 +1,9 @@
-//! `mesto check-config`: finds what would stop a node's start, without starting one and without changing anything.
+//! `mesto check-config`: finds what would stop a node's start, without starting one and without
+//! changing anything.
 //!
-//! Secrets and certificates are read by the functions that the start uses. Folders and addresses are tried with the rights of the
-//! user who runs the command. The content of a store is left to `mesto verify`.
+//! Secrets and certificates are read by the functions that the start uses. Folders and addresses
+//! are tried with the rights of the user who runs the command. The content of a store is left to
+//! `mesto verify`.
 
 use std::fs::{self, File, TryLockError};
 use std::io::ErrorKind;
@@ -62,7 +64,8 @@ pub(super) fn run(args: &CheckConfigArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Whether this machine has secrets or a node's files. False on a machine that only edits or deploys the file.
+/// Whether this machine has secrets or a node's files. False on a machine that only edits or
+/// deploys the file.
 fn is_set_up(config: &Config) -> bool {
     let secrets = [config.cluster_secrets(), config.operator_tokens()];
     let is_missing =

@@ -314,7 +314,8 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
 
     let deadline = Instant::now() + JOIN_TIMEOUT;
     let mut announced = false;
-    // Sending a large state takes longer than a request. Repeating the request reports the progress.
+    // Sending a large state takes longer than a request. Repeating the request reports the
+    // progress.
     while let Err(error) = client.expect(Method::POST, "/api/v1/cluster/nodes", Some(&body)).await {
         let is_slow = matches!(error, ClientError::NoAnswer { .. });
         if !is_slow || Instant::now() >= deadline || !is_learner(&client, args.id).await {

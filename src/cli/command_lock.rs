@@ -11,7 +11,8 @@ use anyhow::{Context as _, bail};
 #[error("{0}")]
 pub(super) struct InUse(String);
 
-/// A held lock. Dropping it removes the file and the folder if `take` created them, the folder only if it is empty.
+/// A held lock. Dropping it removes the file and the folder if `take` created them, the folder only
+/// if it is empty.
 pub(super) struct CommandLock {
     _file: File,
     new_file: Option<PathBuf>,

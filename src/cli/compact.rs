@@ -117,7 +117,8 @@ fn handle_emails(folder: &Path, purge: bool) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Names or deletes the old data of rejoins. Until the node has a state again, that is this machine's only copy.
+/// Names or deletes the old data of rejoins. Until the node has a state again, that is this
+/// machine's only copy.
 fn handle_old_data(data: &Path, purge: bool, has_state: bool) -> anyhow::Result<()> {
     for folder in old_data(data) {
         let place = folder.display();

@@ -1,4 +1,5 @@
-//! `mesto config` and `mesto mail`: the settings that the cluster stores, and a test of its mail server.
+//! `mesto config` and `mesto mail`: the settings that the cluster stores, and a test of its mail
+//! server.
 
 use std::io::{self, BufRead as _, IsTerminal as _};
 use std::process::{Command, ExitStatus};
@@ -204,7 +205,8 @@ async fn adopt(cluster: &ClusterArgs) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Parses `KEY=VALUE` arguments. No error quotes an argument without a key, which may be a secret that was split at a space.
+/// Parses `KEY=VALUE` arguments. No error quotes an argument without a key, which may be a secret
+/// that was split at a space.
 fn parse_values(arguments: &[String]) -> anyhow::Result<Map<String, Value>> {
     let mut values = Map::new();
     for (position, argument) in (1..).zip(arguments) {
@@ -225,7 +227,8 @@ fn parse_values(arguments: &[String]) -> anyhow::Result<Map<String, Value>> {
     Ok(values)
 }
 
-/// Reads the value of `key` from standard input. On a terminal it prompts for it, and hides a secret as it is typed.
+/// Reads the value of `key` from standard input. On a terminal it prompts for it, and hides a
+/// secret as it is typed.
 fn read_line(key: &str) -> anyhow::Result<String> {
     let stdin = io::stdin();
     let _no_echo = if stdin.is_terminal() {
@@ -260,7 +263,8 @@ impl Drop for NoEcho {
     }
 }
 
-/// Returns the body of a successful response. Otherwise the error has one line for each invalid key, after `outcome`, which says what the failure means.
+/// Returns the body of a successful response. Otherwise the error has one line for each invalid
+/// key, after `outcome`, which says what the failure means.
 fn success_body(answer: NodeResponse, outcome: &str) -> anyhow::Result<Value> {
     if answer.is_success() {
         return Ok(answer.body);

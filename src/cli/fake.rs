@@ -1,7 +1,8 @@
 //! A fake cluster for tests of the commands.
 //!
-//! Its nodes respond as the API specifies, each from its own memory. They do not replicate, and some tests need exactly that: a
-//! load generator that sees no double booking there would not see one anywhere.
+//! Its nodes respond as the API specifies, each from its own memory. They do not replicate, and
+//! some tests need exactly that: a load generator that sees no double booking there would not see
+//! one anywhere.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -38,7 +39,8 @@ pub(crate) struct Memory {
     pub(crate) members: BTreeSet<u64>,
     /// A dead leader that the node keeps reporting until a client has waited for its readiness.
     pub(crate) former_leader: Option<u64>,
-    /// The number of requests to add a node that get a 503 because the node is still receiving the state.
+    /// The number of requests to add a node that get a 503 because the node is still receiving the
+    /// state.
     pub(crate) catching_up: u32,
     /// Its backup, which is never valid, ends with a broken connection.
     pub(crate) cuts_backups: bool,

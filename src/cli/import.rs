@@ -1,4 +1,5 @@
-//! `mesto import`: sends a file of members, desks or bookings to the cluster, and shows the progress and the result.
+//! `mesto import`: sends a file of members, desks or bookings to the cluster, and shows the
+//! progress and the result.
 
 use std::fs::File;
 use std::io::Read as _;
@@ -106,7 +107,8 @@ pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
     Ok(if answer.body["refused"] == 0 { ExitCode::SUCCESS } else { ExitCode::from(SOME_REFUSED) })
 }
 
-/// Sends the file to one node after another, and shows the progress, until one gives a response that is not retryable.
+/// Sends the file to one node after another, and shows the progress, until one gives a response
+/// that is not retryable.
 async fn upload(client: &Client, path: &str, file: Bytes) -> anyhow::Result<NodeResponse> {
     let mut failover = RequestAttempts::new(client, &Method::POST, path);
     loop {

@@ -1,4 +1,5 @@
-//! `mesto completions` and `mesto manual`: shell completions and manual pages, generated from the command line's definition.
+//! `mesto completions` and `mesto manual`: shell completions and manual pages, generated from the
+//! command line's definition.
 
 use std::fs;
 use std::path::PathBuf;

@@ -1,7 +1,8 @@
 //! The `mesto` command line (CLI).
 //!
-//! `serve` is a node, and `dev` runs several. `verify` reads the directory of a stopped node, and `compact` rewrites it; `restore` and `recover` fill
-//! empty ones; `init` and `join` set up a machine.
+//! `serve` is a node, and `dev` runs several. `verify` reads the directory of a stopped node, and
+//! `compact` rewrites it; `restore` and `recover` fill empty ones; `init` and `join` set up a
+//! machine.
 //! Every other command is a client that speaks the public HTTP API to a running cluster,
 //! authenticated by the operator token, so it can do nothing that the API does not offer, and works
 //! from any machine that has the token.
@@ -247,7 +248,8 @@ pub fn run() -> ExitCode {
     match execute(line.command) {
         Ok(code) => code,
         Err(error) => {
-            // systemd sets this for a command whose output goes to the journal, which must not quote the file.
+            // systemd sets this for a command whose output goes to the journal, which must not
+            // quote the file.
             let is_logged = std::env::var_os("JOURNAL_STREAM").is_some();
             let text = match error.downcast_ref() {
                 Some(crate::config::ConfigError::Syntax { .. }) if is_logged => {

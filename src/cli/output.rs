@@ -15,8 +15,8 @@ pub(crate) fn print_error(line: &str) {
     drop(writeln!(io::stderr().lock(), "{line}"));
 }
 
-/// Formats an error with its chain of causes. A cause is not repeated if the message already includes it, as store and
-/// configuration errors do.
+/// Formats an error with its chain of causes. A cause is not repeated if the message already
+/// includes it, as store and configuration errors do.
 pub(crate) fn chain(error: &anyhow::Error) -> String {
     let mut text = error.to_string();
     for cause in error.chain().skip(1).map(ToString::to_string) {

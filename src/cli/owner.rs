@@ -1,4 +1,5 @@
-//! Keeps root from writing among another user's files. The service runs as that user, and could not open what root has made.
+//! Keeps root from writing among another user's files. The service runs as that user, and could not
+//! open what root has made.
 //!
 //! Any other wrong user is stopped by the files' permissions.
 
@@ -27,7 +28,8 @@ pub(super) fn check_node(config: &Config, data: &Path) -> anyhow::Result<()> {
     check(&config.security.secret_file)
 }
 
-/// Checks the user of a command that sets a node up in `folder`. A folder that others can read may be a volume of anybody's.
+/// Checks the user of a command that sets a node up in `folder`. A folder that others can read may
+/// be a volume of anybody's.
 pub(super) fn check_new(folder: &Path) -> anyhow::Result<()> {
     match fs::metadata(folder) {
         Ok(found) if found.mode() & 0o007 == 0 => check(folder),

@@ -1,6 +1,7 @@
 //! Advice for a node's command that fails on a file's permissions, or on a read-only file system.
 //!
-//! It goes by the error's text, because a failure passes through consensus and the restart for self-repair only as text.
+//! It goes by the error's text, because a failure passes through consensus and the restart for
+//! self-repair only as text.
 
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};

@@ -61,7 +61,8 @@ fn member_at(members: &BTreeMap<u64, String>, peer: &Address) -> Option<u64> {
     members.iter().find(|(_, address)| **address == peer.to_string()).map(|(id, _)| *id)
 }
 
-/// A node that joins gets the next free id, so the file and the cluster can give one number to two members.
+/// A node that joins gets the next free id, so the file and the cluster can give one number to two
+/// members.
 fn refuse_ambiguous_id(
     args: &ClusterArgs,
     members: &BTreeMap<u64, String>,

@@ -1,7 +1,7 @@
 //! `mesto serve`: from the command line to a running node.
 //!
-//! Only the concerns of the process are here: arguments, configuration, logging and the runtimes. [`crate::node`] assembles the
-//! node.
+//! Only the concerns of the process are here: arguments, configuration, logging and the runtimes.
+//! [`crate::node`] assembles the node.
 
 use std::io::IsTerminal as _;
 use std::num::NonZero;
@@ -119,7 +119,8 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     }
 }
 
-/// The node that `--node` names, or the only one. If the flag is missing, this says so and returns the exit code.
+/// The node that `--node` names, or the only one. If the flag is missing, this says so and returns
+/// the exit code.
 pub(super) fn choose_node<'a>(
     config: &'a Config,
     path: &Path,
@@ -142,7 +143,8 @@ pub(super) fn choose_node<'a>(
     }
 }
 
-/// Has the kernel kill this process when its parent ends. SIGKILL loses no acknowledged write, and ends a paused process too.
+/// Has the kernel kill this process when its parent ends. SIGKILL loses no acknowledged write, and
+/// ends a paused process too.
 fn end_with_parent(parent: i32) -> anyhow::Result<()> {
     #[cfg(target_os = "linux")]
     rustix::process::set_parent_process_death_signal(Some(rustix::process::Signal::KILL))
@@ -151,11 +153,13 @@ fn end_with_parent(parent: i32) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Files and sockets that a node needs beside those of its clients: for the store, snapshots, peers, mail, webhooks.
+/// Files and sockets that a node needs beside those of its clients: for the store, snapshots,
+/// peers, mail, webhooks.
 const RESERVED_FILES: u64 = 256;
 
-/// Raises the limit of open files as far as allowed, and lowers `http.max_connections` so that the node keeps [`RESERVED_FILES`]. Without a free file,
-/// neither the log nor a snapshot can go on, which ends the node.
+/// Raises the limit of open files as far as allowed, and lowers `http.max_connections` so that the
+/// node keeps [`RESERVED_FILES`]. Without a free file, neither the log nor a snapshot can go on,
+/// which ends the node.
 fn budget_open_files(config: &mut Config) {
     let limit = getrlimit(Resource::Nofile);
     let raised = Rlimit { current: limit.maximum, ..limit };
@@ -182,8 +186,9 @@ fn connections_within(files: u64, wanted: usize) -> usize {
     usize::try_from(left).unwrap_or(usize::MAX).min(wanted)
 }
 
-/// Builds the runtime that serves clients. One core is left to consensus. A thread more than there are cores costs more in wake-ups than it brings: a lone
-/// client's booking on three nodes and two cores, p50 0.84 ms with two threads for clients and 0.75 ms with one.
+/// Builds the runtime that serves clients. One core is left to consensus. A thread more than there
+/// are cores costs more in wake-ups than it brings: a lone client's booking on three nodes and two
+/// cores, p50 0.84 ms with two threads for clients and 0.75 ms with one.
 fn client_runtime() -> anyhow::Result<Runtime> {
     let cores = std::thread::available_parallelism().map_or(2, NonZero::get);
     tokio::runtime::Builder::new_multi_thread()
@@ -239,7 +244,8 @@ fn list_node_ids(config: &Config) -> String {
     ids.join(", ")
 }
 
-/// The log targets of release 0.1, and the modules that have their lines now. `log.level` may name either.
+/// The log targets of release 0.1, and the modules that have their lines now. `log.level` may name
+/// either.
 const RELEASED_LOG_TARGETS: &[(&str, &str)] = &[
     ("mesto::http", "mesto_api"),
     ("mesto::pages", "mesto_pages"),
@@ -260,7 +266,8 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
     }
 
     directives += &format!("{level},{RELOAD_LOG_TARGET}=info");
-    // Consensus reports each failed heartbeat to a dead peer; the node itself says once that the peer is down.
+    // Consensus reports each failed heartbeat to a dead peer; the node itself says once that the
+    // peer is down.
     if !level.contains("openraft") {
         directives += ",openraft=error";
     }

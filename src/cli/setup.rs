@@ -1,7 +1,8 @@
 //! `mesto init` and `mesto join`: write the configuration and the secrets of one machine.
 //!
-//! `cluster.toml` is written last, so a directory that has one is complete, and a command that was interrupted can be run again.
-//! Its first line says which command wrote it, so that repeating a finished command succeeds and changes nothing.
+//! `cluster.toml` is written last, so a directory that has one is complete, and a command that was
+//! interrupted can be run again. Its first line says which command wrote it, so that repeating a
+//! finished command succeeds and changes nothing.
 
 use std::fs;
 use std::io;
@@ -118,7 +119,8 @@ impl MachineArgs {
         ExitCode::SUCCESS
     }
 
-    /// Runs the checks that are possible before anything is written, and returns the configuration of a first node.
+    /// Runs the checks that are possible before anything is written, and returns the configuration
+    /// of a first node.
     fn check(&self) -> anyhow::Result<(String, Config)> {
         ensure!(
             !self.config_path().exists(),
@@ -251,7 +253,8 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
             ));
         }
         Err(error) => {
-            // An earlier run may have spent a token on this disk. If something cannot be removed, the marker stays for the next run.
+            // An earlier run may have spent a token on this disk. If something cannot be removed,
+            // the marker stays for the next run.
             if !is_repeat {
                 let is_undone = empty_dir(&data).and_then(|()| fs::remove_file(&marker)).is_ok();
                 if is_undone && is_new {
@@ -285,7 +288,8 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Checks that the cluster can reach `--peer`, and that the address to `listen` on is this machine's.
+/// Checks that the cluster can reach `--peer`, and that the address to `listen` on is this
+/// machine's.
 fn check_peer_address(
     machine: &MachineArgs,
     token: &JoinToken,
@@ -345,8 +349,8 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome, heading: &str) -> anyho
     write_private_file(&machine.config_path(), &[heading, &text].concat())
 }
 
-/// Writes the files that a member has sent for the store in `data`. A secret that the machine has already is left alone, because its
-/// folder may be read-only.
+/// Writes the files that a member has sent for the store in `data`. A secret that the machine has
+/// already is left alone, because its folder may be read-only.
 pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyhow::Result<()> {
     if let Some(folder) = &setup.archive_folder {
         write_private_file(&data.join(SEEN_FILE), folder)?;
@@ -379,7 +383,8 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
             ));
         }
 
-        // The node itself may start without the variable, so a missing file is written if that is possible.
+        // The node itself may start without the variable, so a missing file is written if that is
+        // possible.
         match (is_same, path.exists()) {
             (true, true) => {}
             (true, false) => drop(write_secret_files(path, in_use, accepted)),
@@ -396,7 +401,8 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
     Ok(())
 }
 
-/// Deletes a directory's content. Keeps the directory itself, which may be a mount point, and its `lost+found`.
+/// Deletes a directory's content. Keeps the directory itself, which may be a mount point, and its
+/// `lost+found`.
 pub(super) fn empty_dir(dir: &Path) -> io::Result<()> {
     fs::read_dir(dir)?.try_for_each(|entry| {
         let entry = entry?;

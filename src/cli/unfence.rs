@@ -26,7 +26,8 @@ pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let rival = args.rival.trim().to_ascii_lowercase();
 
-    // The rival may answer at an address of the configuration, so each node is first asked for its cluster.
+    // The rival may answer at an address of the configuration, so each node is first asked for its
+    // cluster.
     let mut nodes = BTreeMap::new();
     let mut failure = None;
     for node in client.nodes() {

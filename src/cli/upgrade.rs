@@ -17,7 +17,8 @@ pub(super) struct Build {
 }
 
 impl Build {
-    /// From a node's view of the cluster; `None` if there is none. Only the first release does not name its build.
+    /// From a node's view of the cluster; `None` if there is none. Only the first release does not
+    /// name its build.
     pub(super) fn of(view: &Value) -> Option<Self> {
         let format = |value: &Value| value.as_u64().and_then(|n| n.try_into().ok()).unwrap_or(6);
         (!view.is_null()).then(|| Self {

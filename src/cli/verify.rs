@@ -49,8 +49,8 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     }
 }
 
-/// Checks the stored data and, in the same pass, the ledger's hash chain. The chain reveals a ledger that was altered by somebody
-/// who could also write valid checksums.
+/// Checks the stored data and, in the same pass, the ledger's hash chain. The chain reveals a
+/// ledger that was altered by somebody who could also write valid checksums.
 fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
     let mut walk = StateWalk::default();
     let bar = backup::progress::stream("checking");
@@ -117,7 +117,8 @@ mod tests {
     /// The kind of the ledger's keys.
     const LEDGER: u8 = 0x30;
 
-    /// Builds a store with three spaces, then tampers with it through a transaction that updates the digests, as a node does.
+    /// Builds a store with three spaces, then tampers with it through a transaction that updates
+    /// the digests, as a node does.
     fn store(directory: &Path, tamper: impl FnOnce(&mut Transaction)) {
         let data = DataDir::open(directory, &DataDirOptions::default()).expect("a new store");
         let (log, log_writer) = Log::open(data.engine(), LogOptions::default()).expect("a log");

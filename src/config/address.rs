@@ -10,8 +10,8 @@ use thiserror::Error;
 /// The longest host name that DNS allows.
 const MAX_HOST_CHARS: usize = 253;
 
-/// A server's address: a host (a name, an IPv4 address, or an IPv6 address in brackets) and a port other than 0. It prints as
-/// written, in a form that a socket can bind to.
+/// A server's address: a host (a name, an IPv4 address, or an IPv6 address in brackets) and a port
+/// other than 0. It prints as written, in a form that a socket can bind to.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Address {
     host: String,
@@ -42,8 +42,8 @@ impl Address {
         self.host() == "localhost" || self.host().parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
     }
 
-    /// Whether the address means every interface of a machine. A server can listen on such an address, but clients cannot
-    /// connect to it.
+    /// Whether the address means every interface of a machine. A server can listen on such an
+    /// address, but clients cannot connect to it.
     pub fn is_unspecified(&self) -> bool {
         self.host().parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified())
     }

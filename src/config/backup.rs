@@ -16,7 +16,8 @@ const DAY_S: u64 = 24 * 3_600;
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct BackupSettings {
-    /// A directory that all voters share, or `s3://bucket/prefix`. Without it, there is no continuous backup.
+    /// A directory that all voters share, or `s3://bucket/prefix`. Without it, there is no
+    /// continuous backup.
     pub to: Option<PathBuf>,
     /// How often new log entries are shipped.
     pub ship_every_s: u64,
@@ -29,7 +30,8 @@ pub struct BackupSettings {
     /// The URL of the S3 server, if it is not Amazon's.
     pub s3_endpoint: Option<String>,
     pub s3_region: Option<String>,
-    /// Whether each upload carries a checksum. Object Lock requires one, and some servers refuse it.
+    /// Whether each upload carries a checksum. Object Lock requires one, and some servers refuse
+    /// it.
     pub s3_checksums: bool,
     /// The credentials come from the cluster's settings, never from the file.
     #[serde(skip)]
@@ -92,7 +94,8 @@ impl BackupSettings {
         })
     }
 
-    /// The shipper's settings, if there is an archive. It does not fail for a configuration that was checked.
+    /// The shipper's settings, if there is an archive. It does not fail for a configuration that
+    /// was checked.
     pub(crate) fn for_shipper(&self) -> anyhow::Result<Option<ArchiveSettings>> {
         let Some(to) = &self.to else {
             return Ok(None);

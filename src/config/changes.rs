@@ -6,9 +6,11 @@ use toml::{Table, Value};
 
 use super::RENAMED_KEYS;
 
-/// The keys, such as `raft.heartbeat_ms`, that were added, removed or changed. All `[[nodes]]` count as the one key `nodes`.
+/// The keys, such as `raft.heartbeat_ms`, that were added, removed or changed. All `[[nodes]]`
+/// count as the one key `nodes`.
 ///
-/// The texts are compared, not the parsed settings, so a new key needs no code here. A renamed key counts under its current name.
+/// The texts are compared, not the parsed settings, so a new key needs no code here. A renamed key
+/// counts under its current name.
 pub fn changed_keys(before: &str, after: &str) -> Vec<String> {
     let before = current_values(before);
     let after = current_values(after);

@@ -182,7 +182,8 @@ fn nodes(config: &Config, found: &mut Problems) {
     }
 }
 
-/// Whether each directive ends in a level. The filter itself would take a misspelt level for the name of a module, and log nothing.
+/// Whether each directive ends in a level. The filter itself would take a misspelt level for the
+/// name of a module, and log nothing.
 fn are_log_directives(text: &str) -> bool {
     text.split(',').all(|directive| {
         let level = directive.rsplit_once('=').map_or(directive, |(_module, level)| level);

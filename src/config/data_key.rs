@@ -1,4 +1,5 @@
-//! The file of data keys: one key a line, oldest first. Older keys stay, because older backups need them.
+//! The file of data keys: one key a line, oldest first. Older keys stay, because older backups need
+//! them.
 
 use std::fs;
 use std::io::ErrorKind::{NotADirectory, NotFound, PermissionDenied};
@@ -41,7 +42,8 @@ pub fn read_data_keys(path: &Path) -> anyhow::Result<Vec<Secret>> {
     keys.map(|(line, number)| Ok(Secret::new(line, &format!("line {number} of {name}"))?)).collect()
 }
 
-/// Durably adds the keys that the file lacks. Nodes that share the file add the same keys at the same time, so they lose none.
+/// Durably adds the keys that the file lacks. Nodes that share the file add the same keys at the
+/// same time, so they lose none.
 pub fn add_data_keys(path: &Path, new: &[String]) -> anyhow::Result<()> {
     let mut keys = read_data_keys(path)?;
     let before = keys.len();

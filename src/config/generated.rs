@@ -1,4 +1,5 @@
-//! The configuration files that `mesto init` and `mesto join` write, each of which names only its own node.
+//! The configuration files that `mesto init` and `mesto join` write, each of which names only its
+//! own node.
 
 use std::path::PathBuf;
 
@@ -17,7 +18,8 @@ pub struct Setup {
     pub accepted_secrets: Vec<String>,
     #[serde(default)]
     pub accepted_tokens: Vec<String>,
-    /// The folder in which the member has found the cluster's archive. The newcomer must find it too, and never create it.
+    /// The folder in which the member has found the cluster's archive. The newcomer must find it
+    /// too, and never create it.
     pub archive_folder: Option<String>,
     pub metrics_token: Option<String>,
     pub data_keys: Vec<String>,
@@ -63,7 +65,8 @@ pub fn with_self_repair(settings: &str) -> anyhow::Result<String> {
     Ok(table.to_string())
 }
 
-/// The text of a configuration with another id for its only node. `None` if it has several, or the id has no line of its own.
+/// The text of a configuration with another id for its only node. `None` if it has several, or the
+/// id has no line of its own.
 pub fn with_node_id(text: &str, id: u64) -> Option<String> {
     let mut wanted: Table = text.parse().ok()?;
     let [node] = &mut wanted.get_mut("nodes")?.as_array_mut()?[..] else {
@@ -99,8 +102,9 @@ pub fn generate(node: &NodeSettings, has_metrics_token: bool, settings: &str) ->
 }
 
 impl NodeSettings {
-    /// While this file exists, the node bootstraps a cluster of one when it starts on an empty directory. The first start
-    /// removes it, so that a node that loses its data never begins a second cluster.
+    /// While this file exists, the node bootstraps a cluster of one when it starts on an empty
+    /// directory. The first start removes it, so that a node that loses its data never begins a
+    /// second cluster.
     pub fn bootstrap_marker(&self) -> PathBuf {
         self.data.with_added_extension("bootstrap")
     }

@@ -15,9 +15,11 @@ pub const SMTP_CLIENT_SECRET_VARIABLE: &str = "MESTO_SMTP_OAUTH_CLIENT_SECRET";
 pub struct MailSettings {
     /// The sender of emails.
     pub from: String,
-    /// The public address of the pages, for links in emails; by default the `http` of the node that writes the email.
+    /// The public address of the pages, for links in emails; by default the `http` of the node that
+    /// writes the email.
     pub public_url: Option<String>,
-    /// The folder of the file transport; by default `mail` in the node's data. It belongs to one machine, so the cluster does not store it.
+    /// The folder of the file transport; by default `mail` in the node's data. It belongs to one
+    /// machine, so the cluster does not store it.
     #[serde(skip_serializing)]
     pub spool: Option<PathBuf>,
     pub transport: MailTransport,
@@ -72,7 +74,8 @@ impl Default for MailSettings {
 }
 
 impl MailSettings {
-    /// Writes international domains in ASCII. A value that cannot be converted stays, and the checks refuse it.
+    /// Writes international domains in ASCII. A value that cannot be converted stays, and the
+    /// checks refuse it.
     pub(super) fn convert_domains(&mut self) {
         if let Some(from) = text::ascii_mailbox(&self.from) {
             self.from = from;

@@ -1,8 +1,9 @@
 //! The files in which a node notes its membership.
 //!
-//! With `members.json` in the data directory, commands on the node's machine reach the whole cluster, also while the node is down. The
-//! member list tells `restore`, `rejoin` and a bootstrap where the old members are; a second copy beside the directory outlives it. The
-//! node rewrites all three at each start and whenever the membership changes.
+//! With `members.json` in the data directory, commands on the node's machine reach the whole
+//! cluster, also while the node is down. The member list tells `restore`, `rejoin` and a bootstrap
+//! where the old members are; a second copy beside the directory outlives it. The node rewrites all
+//! three at each start and whenever the membership changes.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -20,8 +21,8 @@ const REPLACEMENT_FILE: &str = "replacement.json";
 /// While this file exists, a data directory belongs to a rejoin, and no node has started on it.
 pub const UNUSED_STORE_FILE: &str = "mesto.unused";
 
-/// The id that a rejoin has given a node. It is kept in the data directory, because the configuration may be read-only, or shared with
-/// other machines.
+/// The id that a rejoin has given a node. It is kept in the data directory, because the
+/// configuration may be read-only, or shared with other machines.
 #[derive(Serialize, Deserialize)]
 pub struct Replacement {
     /// The earlier ids of this machine, by which a configuration or `--node` may still name it.
@@ -74,7 +75,8 @@ impl NodeSettings {
         self.data.with_added_extension("members")
     }
 
-    /// The list that was last written in this node's data directory or beside it, if there is a sound one.
+    /// The list that was last written in this node's data directory or beside it, if there is a
+    /// sound one.
     pub fn read_member_list(&self, config: &Config) -> Option<MemberList> {
         read_own_member_list(&config.data_dir(self)).or_else(|| read_json(&self.member_list_file()))
     }

@@ -1,8 +1,9 @@
 //! The configuration: strict parsing of `cluster.toml`.
 //!
-//! A file either names only its own node, as `mesto init` and `mesto join` write it, or describes the whole cluster, and a node
-//! is given its number (`mesto serve --node N`). Everything but the list of nodes has a default, and every key is explained by
-//! a comment in the `cluster.toml` at the root of the repository.
+//! A file either names only its own node, as `mesto init` and `mesto join` write it, or describes
+//! the whole cluster, and a node is given its number (`mesto serve --node N`). Everything but the
+//! list of nodes has a default, and every key is explained by a comment in the `cluster.toml` at
+//! the root of the repository.
 //!
 //! Invariants:
 //! - An unknown key, a wrong type or an unsound value is refused before anything starts, with the
@@ -10,12 +11,14 @@
 //!   shows every mistake.
 //! - Units are part of the key (`_ms`, `_s`, `_kb`, `_mb`, `_entries`), so a bare number is never
 //!   ambiguous.
-//! - Relative paths are relative to the file that names them, not to the working directory. `~` is the home directory.
+//! - Relative paths are relative to the file that names them, not to the working directory. `~` is
+//!   the home directory.
 //! - Secrets are never part of the file: it names files that hold them ([`SecuritySettings`]), and
 //!   what is read from those prints as `[redacted]`.
 //!
-//! The environment overrides secrets and the data directory: `MESTO_CLUSTER_SECRET`, `MESTO_OPERATOR_TOKEN`, `MESTO_METRICS_TOKEN`,
-//! `MESTO_DATA_DIR`. The cluster can store `[mail]`, `[backup]` and `[webhooks]` with their secrets; see `shared.rs`.
+//! The environment overrides secrets and the data directory: `MESTO_CLUSTER_SECRET`,
+//! `MESTO_OPERATOR_TOKEN`, `MESTO_METRICS_TOKEN`, `MESTO_DATA_DIR`. The cluster can store `[mail]`,
+//! `[backup]` and `[webhooks]` with their secrets; see `shared.rs`.
 //!
 //! Deliberately not here: the limits of the product itself (lengths of names, slots of a day, sizes
 //! of pages). They must be equal on all nodes, so they are constants; see `limits.rs`. Membership
@@ -78,7 +81,8 @@ pub const METRICS_TOKEN_VARIABLE: &str = "MESTO_METRICS_TOKEN";
 /// The most nodes that one cluster may have: each write waits for a majority of them.
 pub const MAX_NODES: usize = 9;
 
-/// Keys that were renamed, as (released name, current name). Each has a `serde(alias)` on its field.
+/// Keys that were renamed, as (released name, current name). Each has a `serde(alias)` on its
+/// field.
 const RENAMED_KEYS: [(&str, &str); 4] = [
     ("sign_in.max_letters_per_account", "sign_in.max_emails_per_account"),
     ("sign_in.max_letters_per_address", "sign_in.max_emails_per_address"),
@@ -119,7 +123,8 @@ pub struct Config {
     pub log: LogSettings,
     #[serde(default)]
     pub backup: BackupSettings,
-    /// Mistakes that the first release accepted: a node starts with a warning, and `mesto check-config` fails.
+    /// Mistakes that the first release accepted: a node starts with a warning, and `mesto
+    /// check-config` fails.
     #[serde(skip)]
     pub tolerated: Vec<ConfigProblem>,
     /// The keys that the file sets. They override those that the cluster stores.
@@ -182,7 +187,8 @@ impl Config {
         Ok((config, text))
     }
 
-    /// Parses and validates a text. Errors refer to it as `name`, and relative paths start from `directory`.
+    /// Parses and validates a text. Errors refer to it as `name`, and relative paths start from
+    /// `directory`.
     pub fn parse(text: &str, name: &str, directory: &Path) -> Result<Self, ConfigError> {
         let syntax = |key: String, message: String| ConfigError::Syntax {
             path: name.to_owned(),
@@ -220,8 +226,8 @@ impl Config {
         Ok(config)
     }
 
-    /// The node with this id, if the file names it. If the environment sets `MESTO_DATA_DIR`, use [`Config::data_dir`] for its
-    /// directory.
+    /// The node with this id, if the file names it. If the environment sets `MESTO_DATA_DIR`, use
+    /// [`Config::data_dir`] for its directory.
     pub fn node(&self, id: u64) -> Option<&NodeSettings> {
         self.nodes.iter().find(|node| node.id == id)
     }

@@ -1,4 +1,5 @@
-//! Paths in the configuration: relative ones start at the file's directory, and `~` is the home directory.
+//! Paths in the configuration: relative ones start at the file's directory, and `~` is the home
+//! directory.
 
 use std::{
     env,
@@ -30,7 +31,8 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
     for (key, path) in nodes.chain(others) {
         let literal = directory.join(&*path);
         let expanded = in_home(path);
-        // For a path that cannot be expanded, checking the first folder is enough, because the rest may belong to another node.
+        // For a path that cannot be expanded, checking the first folder is enough, because the rest
+        // may belong to another node.
         let was_used = match (&expanded, path.iter().next()) {
             (None, Some(first)) => directory.join(first).exists(),
             _ => literal.exists(),
@@ -39,7 +41,8 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
         if !is_shell_syntax(path) {
             *path = literal;
         } else if was_used {
-            // The first release took such paths literally. A node must find its data and its secret again.
+            // The first release took such paths literally. A node must find its data and its secret
+            // again.
             let message = format!(
                 "a folder of that literal name exists, so the path means {}; move its content and write the full path",
                 literal.display()
@@ -59,7 +62,8 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
     problems
 }
 
-/// Expands `~` in a path from the environment or from `--dir=~/…`, where service managers and shells leave it. A path that exists as it is written stays.
+/// Expands `~` in a path from the environment or from `--dir=~/…`, where service managers and
+/// shells leave it. A path that exists as it is written stays.
 pub fn expand_home(path: PathBuf) -> PathBuf {
     match in_home(&path) {
         Some(expanded) if !path.exists() => expanded,

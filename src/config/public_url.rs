@@ -1,14 +1,14 @@
 //! The check of `mail.public_url`: a scheme, a host and a port, and nothing else.
 //!
-//! The pages work only at the root of a host, where their links and `__Host-` cookies point. The first release accepted any URL, so
-//! a node still starts with one.
+//! The pages work only at the root of a host, where their links and `__Host-` cookies point. The
+//! first release accepted any URL, so a node still starts with one.
 
 use url::Url;
 
 use super::{Config, ConfigProblem};
 
-/// Records the URL's problems, and removes the parts that would break links or reveal a secret in every email. A path stays,
-/// because the operator may redirect it.
+/// Records the URL's problems, and removes the parts that would break links or reveal a secret in
+/// every email. A path stays, because the operator may redirect it.
 pub(super) fn check(config: &mut Config) {
     let Some(text) = &mut config.mail.public_url else {
         return;

@@ -1,7 +1,8 @@
 //! A secret that can be rotated, and its files.
 //!
-//! The configured file holds the value in use. During a rotation, `FILE.rotating` lists the values that are accepted besides, one
-//! on each line. Each change replaces one file, so a node can stop at any moment, and nodes on one machine can share the files.
+//! The configured file holds the value in use. During a rotation, `FILE.rotating` lists the values
+//! that are accepted besides, one on each line. Each change replaces one file, so a node can stop
+//! at any moment, and nodes on one machine can share the files.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -49,7 +50,8 @@ impl Config {
         })
     }
 
-    /// Whether this machine has a node of a cluster whose other members have their own secret files.
+    /// Whether this machine has a node of a cluster whose other members have their own secret
+    /// files.
     pub fn has_members_elsewhere(&self) -> bool {
         if let [own] = &self.nodes[..] {
             // `mesto init` gives the id 1, so a node with another id has joined.
@@ -94,7 +96,8 @@ impl RotatingSecret {
             None => (Secret::load(variable, path)?, Secret::read_list(variable, &list_path(path))?),
         };
 
-        // A rotation always lists the value in use. This one was replaced by hand, perhaps because the listed ones have leaked.
+        // A rotation always lists the value in use. This one was replaced by hand, perhaps because
+        // the listed ones have leaked.
         if accepted.iter().all(|value| value.expose() != in_use.expose()) {
             accepted.clear();
         }

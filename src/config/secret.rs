@@ -1,8 +1,9 @@
 //! Loading secrets from files or the environment, and redacting them in output.
 //!
-//! A secret lives in a file that only its owner may read, or in the environment. A file that others can read is refused. The one
-//! exception is mode 0440, with which Kubernetes and systemd hand a secret to a service. Nothing here prints a secret;
-//! [`Secret::expose`] is the only way to its characters.
+//! A secret lives in a file that only its owner may read, or in the environment. A file that others
+//! can read is refused. The one exception is mode 0440, with which Kubernetes and systemd hand a
+//! secret to a service. Nothing here prints a secret; [`Secret::expose`] is the only way to its
+//! characters.
 
 use std::env;
 use std::fmt;
@@ -185,8 +186,8 @@ pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
     Ok(true)
 }
 
-/// Writes a file that only its owner can read: whole and durably, or not at all. A symbolic link is followed, and several
-/// processes may write the same file at once.
+/// Writes a file that only its owner can read: whole and durably, or not at all. A symbolic link is
+/// followed, and several processes may write the same file at once.
 pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
     let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
     let partial = target.with_added_extension("partial");
@@ -201,7 +202,8 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
         options.write(true).create_new(true).mode(0o600);
         let mut file = options.open(&partial)?;
         if let Ok(old) = fs::metadata(&target) {
-            // If root replaces the file, its owner must still be able to read it. Nobody else may give a file away.
+            // If root replaces the file, its owner must still be able to read it. Nobody else may
+            // give a file away.
             let _ = fchown(&file, Some(old.uid()), Some(old.gid()));
         }
 

@@ -101,8 +101,9 @@ impl Config {
         values
     }
 
-    /// Returns this configuration with other `[mail]`, `[backup]` and `[webhooks]` values, and the problems with those values.
-    /// A key that this build does not know is ignored, because a later build may have stored it.
+    /// Returns this configuration with other `[mail]`, `[backup]` and `[webhooks]` values, and the
+    /// problems with those values. A key that this build does not know is ignored, because a later
+    /// build may have stored it.
     pub fn with_values(&self, values: &Values) -> (Self, Vec<ConfigProblem>) {
         // Each value is parsed by itself, so that one bad value does not spoil the others.
         let known = default_values();
@@ -171,7 +172,8 @@ impl Config {
     }
 }
 
-/// Converts text to the type of `default`. It may be written as in a TOML file, or without quotes and brackets.
+/// Converts text to the type of `default`. It may be written as in a TOML file, or without quotes
+/// and brackets.
 fn convert(key: &str, text: &str, default: &Value) -> Result<Value, String> {
     if text.contains(char::is_control) {
         return Err("must be on one line".to_owned());

@@ -1,4 +1,5 @@
-//! The tables of `cluster.toml` and their defaults. `[mail]`, `[backup]` and `[tls]` have files of their own.
+//! The tables of `cluster.toml` and their defaults. `[mail]`, `[backup]` and `[tls]` have files of
+//! their own.
 
 use std::path::PathBuf;
 
@@ -60,7 +61,8 @@ pub struct SecuritySettings {
     pub secret_file: PathBuf,
     /// The file with the token that operators' commands are authenticated with; mode 0600.
     pub operator_token_file: PathBuf,
-    /// The file with the token that `/metrics` asks for; mode 0600. Without one, `/metrics` is open.
+    /// The file with the token that `/metrics` asks for; mode 0600. Without one, `/metrics` is
+    /// open.
     pub metrics_token_file: Option<PathBuf>,
     /// The file with the data keys; mode 0600. Defaults to `data.key` beside `secret_file`.
     pub data_key_file: Option<PathBuf>,
@@ -76,7 +78,8 @@ pub struct RaftSettings {
     pub election_min_ms: u64,
     /// The maximum election timeout. Each timeout is random between the minimum and this value.
     pub election_max_ms: u64,
-    /// How long a leader that has lost its majority is silent before it tries to reach the others again.
+    /// How long a leader that has lost its majority is silent before it tries to reach the others
+    /// again.
     pub quorum_loss_probe_ms: u64,
     /// How far a node's clock may be from the voters' median before the node stops serving.
     pub max_clock_skew_ms: u64,
@@ -88,9 +91,11 @@ pub struct RaftSettings {
     pub max_append_entries: u64,
     /// The most bytes of entries in one append to a peer.
     pub max_append_kb: u64,
-    /// A snapshot is taken, and the log purged, each time this many entries have been applied since the last snapshot.
+    /// A snapshot is taken, and the log purged, each time this many entries have been applied since
+    /// the last snapshot.
     pub snapshot_every_entries: u64,
-    /// The number of entries before a snapshot that stay in the log, for followers that lag slightly.
+    /// The number of entries before a snapshot that stay in the log, for followers that lag
+    /// slightly.
     pub keep_log_entries: u64,
     /// The most proposals that wait in the leader at one time; more are refused as overload.
     pub max_inflight_proposals: usize,
@@ -104,7 +109,8 @@ pub struct StorageSettings {
     pub cache_mb: u64,
     /// Memory for recent log records, kept for followers and for apply.
     pub log_cache_mb: u64,
-    /// The free space below which a node reports `disk_low`; by default it depends on the size of the disk.
+    /// The free space below which a node reports `disk_low`; by default it depends on the size of
+    /// the disk.
     pub low_disk_mb: Option<u64>,
 }
 
@@ -162,13 +168,15 @@ pub struct HttpSettings {
 pub struct SignInSettings {
     /// Failed sign-ins that one account may have within the window, before it must wait.
     pub max_failures_per_account: u32,
-    /// Failed sign-ins and refused registrations that one client address may have within the window, before it must wait.
+    /// Failed sign-ins and refused registrations that one client address may have within the
+    /// window, before it must wait.
     pub max_failures_per_address: u32,
     /// The window in which failures are counted.
     pub failure_window_s: u64,
     /// How many passwords are hashed at one time; 0 for as many as there are cores.
     pub hash_workers: usize,
-    /// The number of further requests that may wait for a turn. Beyond that, requests get a 503 immediately.
+    /// The number of further requests that may wait for a turn. Beyond that, requests get a 503
+    /// immediately.
     pub hash_queue: usize,
     /// How long they may wait for it.
     pub hash_wait_ms: u64,

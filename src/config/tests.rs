@@ -79,7 +79,8 @@ fn every_default_is_written_and_explained_in_the_committed_file() {
     let names = shown.split([' ', ',']).filter_map(|word| word.strip_suffix(':'));
     for name in names {
         assert!(
-            // A key that the first release refuses is commented out, so that a node can go back to it with this file.
+            // A key that the first release refuses is commented out, so that a node can go back to
+            // it with this file.
             ["\n", "\n# "].iter().any(|start| text.contains(&format!("{start}{name} = "))),
             "{name} is missing in cluster.toml"
         );

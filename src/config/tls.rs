@@ -127,7 +127,8 @@ fn is_directory(text: &str) -> bool {
 }
 
 impl Config {
-    /// The base of links to the pages: `mail.public_url`, or else the best guess from `[tls]` and a node's address.
+    /// The base of links to the pages: `mail.public_url`, or else the best guess from `[tls]` and a
+    /// node's address.
     pub fn public_url(&self, node: &Address) -> String {
         if let Some(url) = &self.mail.public_url {
             return url.clone();

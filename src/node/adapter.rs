@@ -1,7 +1,8 @@
 //! Adapters from the storage engine to the domain's store traits.
 //!
-//! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to commit after it, so nothing
-//! that was decided on a failed read ever becomes state. A decision or a read that hits a failure stops at that point.
+//! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to
+//! commit after it, so nothing that was decided on a failed read ever becomes state. A decision or
+//! a read that hits a failure stops at that point.
 
 use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -74,7 +75,8 @@ fn order(order: Order) -> mesto_storage::Order {
 struct Writing<'a>(&'a mut Transaction);
 
 impl Writing<'_> {
-    /// After a failure a transaction reads nothing. The domain would take that for a state that cannot be, and panic.
+    /// After a failure a transaction reads nothing. The domain would take that for a state that
+    /// cannot be, and panic.
     fn checked<T>(&self, read: T) -> T {
         or_unwind(self.0.error().map_or(Ok(read), Err))
     }
@@ -108,8 +110,8 @@ impl StoreMut for Writing<'_> {
     }
 }
 
-/// A view whose reader need not handle failures: a read that meets damage unwinds with the [`StorageError`] to the owner of the
-/// view. That is not a panic, so no panic hook reports it.
+/// A view whose reader need not handle failures: a read that meets damage unwinds with the
+/// [`StorageError`] to the owner of the view. That is not a panic, so no panic hook reports it.
 pub(super) struct FallibleView<'a, 'v>(pub(super) &'a StateView<'v>);
 
 fn or_unwind<T>(read: Result<T, StorageError>) -> T {

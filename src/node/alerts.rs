@@ -37,7 +37,8 @@ pub(super) async fn publish_report(
     }
 }
 
-/// Every node that can send watches for problems. They take turns in the order of their ids, so the next one sends if the first cannot.
+/// Every node that can send watches for problems. They take turns in the order of their ids, so the
+/// next one sends if the first cannot.
 pub(super) async fn email_alerts(
     service: Arc<Service>,
     settings: Arc<LiveSettings>,
@@ -57,7 +58,8 @@ pub(super) async fn email_alerts(
             alerts.merge(&report.alerts);
         }
 
-        // The senders are the nodes with a mail server or, if there is none, those that write files.
+        // The senders are the nodes with a mail server or, if there is none, those that write
+        // files.
         let has_server = reports.values().any(|report| report.mail == MailRoute::Smtp);
         let route = if has_server { MailRoute::Smtp } else { MailRoute::File };
         let mut senders = reports.iter().filter(|(_, report)| report.mail == route);

@@ -1,7 +1,9 @@
-//! `auto_join` in a running node that is empty: it waits to be part of a new cluster, or ends so that its process can join one.
+//! `auto_join` in a running node that is empty: it waits to be part of a new cluster, or ends so
+//! that its process can join one.
 //!
-//! Only the first listed node bootstraps, and a bootstrap needs an answer from every listed node that it is empty. A machine that
-//! remembers a cluster, or has another node's data, runs no empty node, and so prevents the bootstrap too.
+//! Only the first listed node bootstraps, and a bootstrap needs an answer from every listed node
+//! that it is empty. A machine that remembers a cluster, or has another node's data, runs no empty
+//! node, and so prevents the bootstrap too.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -119,7 +121,8 @@ impl<'a> AutoJoin<'a> {
         answers.iter().any(Option::is_some)
     }
 
-    /// Also finishes a bootstrap that a crash has interrupted. Returns whether it has made the cluster, or why it cannot yet.
+    /// Also finishes a bootstrap that a crash has interrupted. Returns whether it has made the
+    /// cluster, or why it cannot yet.
     async fn bootstrap(&self, node: &Node, is_empty: bool) -> Result<bool, String> {
         if is_empty {
             tokio::task::block_in_place(|| self.check_archive())?;

@@ -33,10 +33,12 @@ impl Backup {
         drill: Arc<Drill>,
         stop: watch::Receiver<bool>,
     ) {
-        // A cluster that gives way would leave a folder that a later restore might take for the real one.
+        // A cluster that gives way would leave a folder that a later restore might take for the
+        // real one.
         let is_in_place = || !drill.is_starting() && !drill.gives_way();
         let wanted = || {
-            // The shipper keeps files in the data directory. It ships the remaining entries when it stops.
+            // The shipper keeps files in the data directory. It ships the remaining entries when it
+            // stops.
             if self.node.has_lost_directory() {
                 return None;
             }
@@ -86,7 +88,8 @@ impl Backup {
     }
 }
 
-/// Whether the running voters have different backup settings, or one of them has not reported its own yet.
+/// Whether the running voters have different backup settings, or one of them has not reported its
+/// own yet.
 fn voters_may_differ(service: &Service) -> bool {
     let view = service.replica().cluster();
     let reports = service.node_reports();

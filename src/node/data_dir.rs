@@ -9,8 +9,8 @@ use mesto_storage::{DataDir, StorageError};
 const SEAL_INTERVAL: Duration = Duration::from_secs(5);
 const PATH_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Seals the data again and again, so that a start after a crash can tell a damaged tail from none. A failure raises an alarm
-/// until a seal succeeds.
+/// Seals the data again and again, so that a start after a crash can tell a damaged tail from none.
+/// A failure raises an alarm until a seal succeeds.
 pub(super) async fn keep_sealed(data: Arc<DataDir>, node: Node) {
     loop {
         tokio::time::sleep(SEAL_INTERVAL).await;
@@ -38,7 +38,8 @@ fn cause_without_path(error: &anyhow::Error) -> String {
     }
 }
 
-/// Keeps looking for the store's files, so that an idle node notices their loss too. See [`Node::has_lost_directory`].
+/// Keeps looking for the store's files, so that an idle node notices their loss too. See
+/// [`Node::has_lost_directory`].
 pub(super) fn watch_for_loss(data: &Arc<DataDir>) -> std::io::Result<()> {
     let data = Arc::downgrade(data);
     let watch = move || {

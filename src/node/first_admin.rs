@@ -1,6 +1,8 @@
-//! The one-use link that makes the first administrator, printed at the first start after `mesto init`.
+//! The one-use link that makes the first administrator, printed at the first start after `mesto
+//! init`.
 //!
-//! The link is an ordinary invitation. It goes to standard error and not to the log, which must hold no token.
+//! The link is an ordinary invitation. It goes to standard error and not to the log, which must
+//! hold no token.
 
 use std::io::Write as _;
 use std::sync::Arc;
@@ -17,7 +19,8 @@ use mesto_service::{
 const ATTEMPTS: u32 = 60;
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 
-/// Prints the link, unless the cluster has an account, as one that was restored does. `site` is the address of the pages.
+/// Prints the link, unless the cluster has an account, as one that was restored does. `site` is the
+/// address of the pages.
 pub(super) async fn print_link(service: Arc<Service>, site: String) {
     for attempt in 1..=ATTEMPTS {
         match invite(&service).await {

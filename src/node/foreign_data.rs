@@ -1,4 +1,5 @@
-//! Finds another node's data beside this node's directory, which is the sign of a volume that is bound to the wrong machine.
+//! Finds another node's data beside this node's directory, which is the sign of a volume that is
+//! bound to the wrong machine.
 
 use std::fs::{File, TryLockError};
 use std::path::Path;
@@ -21,7 +22,8 @@ pub fn foreign_data_owner(config: &Config, own: &NodeSettings) -> Option<u64> {
             return false;
         }
 
-        // A store without a member list is freshly restored, or empty. Two empty ones must not wait for each other.
+        // A store without a member list is freshly restored, or empty. Two empty ones must not wait
+        // for each other.
         let counts = !has_run_here || read_own_member_list(&sibling).is_some();
         counts && !is_in_use(&sibling)
     };

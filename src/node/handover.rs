@@ -1,7 +1,8 @@
 //! Hands leadership over when the leader cannot reach the mail server or the backup archive.
 //!
-//! Only the leader sends booking emails and ships the log, so its own resolver, firewall or mount can stop both. It cannot tell that
-//! from an outage at the other end. A hand-over takes some milliseconds, so it lets the next voter try.
+//! Only the leader sends booking emails and ships the log, so its own resolver, firewall or mount
+//! can stop both. It cannot tell that from an outage at the other end. A hand-over takes some
+//! milliseconds, so it lets the next voter try.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,7 +19,8 @@ use crate::archive::BackupMetrics;
 
 /// How long a failure must last under one leader.
 const FAILURE_TIME: Duration = Duration::from_secs(20);
-/// The least time between two hand-overs of one node, while the other leaders fail too. In a real outage each voter tries once, and then the leader stays.
+/// The least time between two hand-overs of one node, while the other leaders fail too. In a real
+/// outage each voter tries once, and then the leader stays.
 const REPEAT_PAUSE: Duration = Duration::from_secs(60 * 60);
 
 /// Hands over to the next voter whenever mail or backup has failed under this leader for
@@ -50,7 +52,8 @@ pub(super) async fn watch(node: Node, service: Arc<Service>, backup: BackupMetri
     }
 }
 
-/// Waits until the leaders have reported no failure for longer than it takes to notice one, and at most for [`REPEAT_PAUSE`].
+/// Waits until the leaders have reported no failure for longer than it takes to notice one, and at
+/// most for [`REPEAT_PAUSE`].
 async fn pause_after_handover(leader_fails: impl Fn() -> bool) {
     let began = Instant::now();
     let mut failed_at = began;
@@ -70,7 +73,8 @@ fn leader_fails(service: &Service) -> bool {
     report.is_none_or(|report| report.problems.iter().any(is_failure))
 }
 
-/// Whether emails wait because this node cannot reach the mail server. A server that refuses the login or the emails would refuse them from any node.
+/// Whether emails wait because this node cannot reach the mail server. A server that refuses the
+/// login or the emails would refuse them from any node.
 fn is_mail_unreachable(service: &Service) -> bool {
     let Ok(status) = service.read_local(|view| service.mail_status(view)) else {
         return false;

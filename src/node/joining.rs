@@ -1,4 +1,5 @@
-//! A running node's part in `mesto init` and `mesto join`: the first bootstrap, the setup of newcomers, and the list of members.
+//! A running node's part in `mesto init` and `mesto join`: the first bootstrap, the setup of
+//! newcomers, and the list of members.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -19,8 +20,9 @@ use crate::config::{
 /// How often the membership is compared with the file.
 const MEMBERS_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Bootstraps a cluster of this node alone at the first start after `mesto init`, unless a restore has made one meanwhile, or another
-/// cluster runs at this machine's addresses. Returns whether this is such a first start, and the node has a cluster.
+/// Bootstraps a cluster of this node alone at the first start after `mesto init`, unless a restore
+/// has made one meanwhile, or another cluster runs at this machine's addresses. Returns whether
+/// this is such a first start, and the node has a cluster.
 pub(super) async fn bootstrap_once(
     node: &Node,
     settings: &NodeSettings,
@@ -61,7 +63,8 @@ fn remove_marker(marker: &Path) -> anyhow::Result<()> {
     removed.with_context(|| format!("cannot remove {}", marker.display()))
 }
 
-/// Gives the [`Setup`] of a newcomer: the settings that this node runs with, and the tokens of that moment.
+/// Gives the [`Setup`] of a newcomer: the settings that this node runs with, and the tokens of that
+/// moment.
 pub(super) fn setup(
     config: &Config,
     text: &str,
@@ -95,7 +98,8 @@ pub(super) fn setup(
     })
 }
 
-/// Keeps the lists of members up to date: the one in the data directory `folder`, and the one beside it.
+/// Keeps the lists of members up to date: the one in the data directory `folder`, and the one
+/// beside it.
 pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: PathBuf) {
     let mut noted = None;
     let mut has_warned = false;
@@ -121,7 +125,8 @@ pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: Pat
     }
 }
 
-/// Writes the member list beside the data directory. The folder may be read-only, so a failure is only logged, and not tried again.
+/// Writes the member list beside the data directory. The folder may be read-only, so a failure is
+/// only logged, and not tried again.
 fn write_outside_copy(settings: &NodeSettings, list: &MemberList) {
     if let Err(error) = tokio::task::block_in_place(|| settings.write_member_list(list)) {
         let error = format!("{error:#}");

@@ -11,14 +11,16 @@ use tokio::time::timeout;
 
 use crate::config::Address;
 
-/// How many connections may wait to be accepted; Linux allows as many unless `net.core.somaxconn` says otherwise. When a node
-/// dies, all its clients connect to the other nodes at once. With the usual backlog of 128, the excess clients would wait a
-/// second or more for TCP to retry.
+/// How many connections may wait to be accepted; Linux allows as many unless `net.core.somaxconn`
+/// says otherwise. When a node dies, all its clients connect to the other nodes at once. With the
+/// usual backlog of 128, the excess clients would wait a second or more for TCP to retry.
 const BACKLOG: u32 = 4_096;
-/// How long a node waits for the resolver before it tries the address that its name had at the last start.
+/// How long a node waits for the resolver before it tries the address that its name had at the last
+/// start.
 const LOOKUP_TIME: Duration = Duration::from_secs(10);
 
-/// Listens where the name leads now. The address from the last start is used only if the resolver fails or hangs.
+/// Listens where the name leads now. The address from the last start is used only if the resolver
+/// fails or hangs.
 pub(super) async fn listen(address: &Address) -> anyhow::Result<TcpListener> {
     let address = address.to_string();
 

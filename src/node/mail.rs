@@ -1,7 +1,8 @@
 //! A node's mail transports, which follow its live settings.
 //!
-//! While another member has a mail server, a node without one neither writes emails to files nor drops them. It forwards those with a
-//! token, and as a leader with booking emails to send, it hands over. Until that succeeds the emails wait, as in any outage.
+//! While another member has a mail server, a node without one neither writes emails to files nor
+//! drops them. It forwards those with a token, and as a leader with booking emails to send, it
+//! hands over. Until that succeeds the emails wait, as in any outage.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -154,7 +155,8 @@ impl Mail {
         supervise(wanted, run, stop).await;
     }
 
-    /// Passes emails on to a member with a mail server while this node has none, and takes those of the others.
+    /// Passes emails on to a member with a mail server while this node has none, and takes those of
+    /// the others.
     pub(super) async fn pass_on(self: Arc<Self>, node: Node, service: Arc<Service>) {
         let receiver = Arc::downgrade(&service);
         let settings = Arc::downgrade(&self.settings);
@@ -185,7 +187,8 @@ impl Mail {
         }
     }
 
-    /// Sends the queued emails to the member `sender`. The first one that it does not take goes back into the queue.
+    /// Sends the queued emails to the member `sender`. The first one that it does not take goes
+    /// back into the queue.
     async fn forward_queue(&self, node: &Node, sender: u64) {
         while let Some(email) = self.queue.take() {
             if !node.send_message(sender, email.to_forward().into()).await {

@@ -4,8 +4,9 @@
 //! http ─► service ─► Replica ─► mesto_raft::Node ─► … ─► BookingApp ─► booking::apply
 //! ```
 //!
-//! Here, and only here, the three meet: [`BookingApp`] lets consensus apply booking's commands, [`ClusterReplica`] gives
-//! the service layer the node that it needs, and [`serve`] starts and stops a process.
+//! Here, and only here, the three meet: [`BookingApp`] lets consensus apply booking's commands,
+//! [`ClusterReplica`] gives the service layer the node that it needs, and [`serve`] starts and
+//! stops a process.
 
 mod adapter;
 mod alerts;

@@ -1,6 +1,8 @@
-//! A node's notes that outlive a restart but are not replicated: `notes.json` in its data directory.
+//! A node's notes that outlive a restart but are not replicated: `notes.json` in its data
+//! directory.
 //!
-//! The file is a cache. Without it, a node may repeat an alert, or write a few emails to files before it has heard from the others.
+//! The file is a cache. Without it, a node may repeat an alert, or write a few emails to files
+//! before it has heard from the others.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -18,7 +20,8 @@ const FILE: &str = "notes.json";
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Notes {
-    /// The other members that had a mail server when they last responded, each with whether its own file configured it.
+    /// The other members that had a mail server when they last responded, each with whether its own
+    /// file configured it.
     pub(super) mail_servers: BTreeMap<u64, bool>,
     /// The counters of [`Alerts`](mesto_service::doctor::alerts::Alerts).
     pub(super) alerts: BTreeMap<String, u32>,

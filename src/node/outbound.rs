@@ -1,4 +1,5 @@
-//! Starts and stops everything by which a node reaches the outside: mail, alerts, webhooks and continuous backup.
+//! Starts and stops everything by which a node reaches the outside: mail, alerts, webhooks and
+//! continuous backup.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -39,7 +40,8 @@ pub(super) struct Outbound {
 }
 
 impl Outbound {
-    /// Starts continuous backup, which keeps the log from being compacted, so it is called as soon as the node runs.
+    /// Starts continuous backup, which keeps the log from being compacted, so it is called as soon
+    /// as the node runs.
     pub(super) fn start(
         config: &Config,
         own: &NodeSettings,
@@ -127,7 +129,8 @@ impl Outbound {
         ];
     }
 
-    /// Stops mail and webhooks. Only this node knows what it has sent, so it must record that before it hands over.
+    /// Stops mail and webhooks. Only this node knows what it has sent, so it must record that
+    /// before it hands over.
     pub(super) async fn stop_sending(&mut self) {
         self.watchers.iter().for_each(JoinHandle::abort);
         self.stop_senders.send_replace(true);
@@ -151,7 +154,8 @@ impl Outbound {
     }
 }
 
-/// Returns the function that completes a node's report with what its settings cannot tell. `address` is the node's HTTP address.
+/// Returns the function that completes a node's report with what its settings cannot tell.
+/// `address` is the node's HTTP address.
 fn report_details(
     backup: &Backup,
     notes: Arc<NotesFile>,
@@ -182,7 +186,8 @@ fn report_details(
     }
 }
 
-/// The detail of the advice `repaired`, for a week after a self-repair or a replacement by `auto_join`.
+/// The detail of the advice `repaired`, for a week after a self-repair or a replacement by
+/// `auto_join`.
 fn describe_repair(replacement: &Replacement, address: &str) -> Option<String> {
     const WEEK_MS: u64 = 7 * 86_400_000;
     let at_ms = replacement.repaired_at_ms.or(replacement.replaced_at_ms)?;

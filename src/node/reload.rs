@@ -1,7 +1,8 @@
 //! Reloads the configuration on SIGHUP.
 //!
-//! `log.level`, the operator token, the metrics token and the certificate take effect at once. Every other change is logged as one that needs a restart. A reload
-//! applies everything or nothing: if a file is bad, the node keeps its running configuration.
+//! `log.level`, the operator token, the metrics token and the certificate take effect at once.
+//! Every other change is logged as one that needs a restart. A reload applies everything or
+//! nothing: if a file is bad, the node keeps its running configuration.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -14,7 +15,8 @@ use super::rotation::{Secrets, Which};
 use super::systemd;
 use crate::config::{Config, ConfigError, Secret, changed_keys};
 
-/// The log target of this module. The log filter always lets it through, so that a reload to `warn` is confirmed too.
+/// The log target of this module. The log filter always lets it through, so that a reload to `warn`
+/// is confirmed too.
 pub const RELOAD_LOG_TARGET: &str = module_path!();
 
 const LOG_LEVEL: &str = "log.level";
@@ -140,8 +142,8 @@ impl ChangedKeys {
     }
 }
 
-/// The error on one line. A TOML error quotes the faulty line as `12 | text`; that is left out, because it may be a secret
-/// that was put into the file by mistake.
+/// The error on one line. A TOML error quotes the faulty line as `12 | text`; that is left out,
+/// because it may be a secret that was put into the file by mistake.
 pub(crate) fn describe_config_error(error: &anyhow::Error) -> String {
     let is_syntax = matches!(error.downcast_ref(), Some(ConfigError::Syntax { .. }));
     let is_quote = |line: &str| {

@@ -40,7 +40,8 @@ pub struct ClusterReplica {
 }
 
 impl ClusterReplica {
-    /// The replica of `node`; `initial_members` are the nodes that [`Control::initialize`] begins a cluster with.
+    /// The replica of `node`; `initial_members` are the nodes that [`Control::initialize`] begins a
+    /// cluster with.
     pub fn new(node: Node, initial_members: BTreeMap<u64, Address>) -> Self {
         Self { node, initial_members, https: None, data_keys: None, rotations: None }
     }

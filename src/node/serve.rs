@@ -1,8 +1,9 @@
 //! Node start-up and graceful shutdown.
 //!
-//! Shutdown has a fixed order. First the node hands over leadership while everything else keeps running. Then it stops
-//! accepting connections and finishes the requests in flight. Last, it stops listening to peers and stops consensus. A client
-//! that is asked to retry finds the new leader immediately.
+//! Shutdown has a fixed order. First the node hands over leadership while everything else keeps
+//! running. Then it stops accepting connections and finishes the requests in flight. Last, it stops
+//! listening to peers and stops consensus. A client that is asked to retry finds the new leader
+//! immediately.
 
 mod consensus;
 mod local_node;
@@ -46,11 +47,12 @@ pub struct ConsensusFailed(String);
 
 /// Runs node `id` of `config` until it is told to stop, or fails.
 ///
-/// Consensus and peers run on a runtime of their own: a client that asks for much makes other clients wait, but never a
-/// heartbeat.
+/// Consensus and peers run on a runtime of their own: a client that asks for much makes other
+/// clients wait, but never a heartbeat.
 ///
 /// # Errors
-/// Returns the error that prevented the start or ended the node. A store that can no longer be written is fatal.
+/// Returns the error that prevented the start or ended the node. A store that can no longer be
+/// written is fatal.
 pub async fn serve(
     config: Config,
     id: u64,
@@ -79,7 +81,8 @@ pub async fn serve(
     let mut outbound = local.start_outbound(&replica, http_settings.metrics_token.clone())?;
     watch_for_loss(&local.data).context("cannot start a thread")?;
 
-    // Bind both ports. Signals are caught before anybody can see that this node is up: one that comes earlier ends it on the spot, or is lost.
+    // Bind both ports. Signals are caught before anybody can see that this node is up: one that
+    // comes earlier ends it on the spot, or is lost.
     progress.step("looking up this node's addresses");
     let peer_listener = PeerServer::listen(consensus, &local.settings).await?;
     let stop_requested = stop_signal()?;
@@ -227,7 +230,8 @@ async fn wait_for_end(
     }
 }
 
-/// Stops the parts of the node in order. A node that has `ended` with an error skips the handover and the last backup.
+/// Stops the parts of the node in order. A node that has `ended` with an error skips the handover
+/// and the last backup.
 async fn shut_down(
     local: &LocalNode,
     ended: &anyhow::Result<()>,
@@ -243,8 +247,8 @@ async fn shut_down(
 
     // Hand over while both servers still run.
     if ended.is_ok() {
-        // A failed node may continue after a self-repair, and systemd would kill a process that has announced that it is
-        // stopping.
+        // A failed node may continue after a self-repair, and systemd would kill a process that has
+        // announced that it is stopping.
         systemd::stopping();
         outbound.stop_sending().await;
         node.step_down().await;
@@ -261,7 +265,8 @@ async fn shut_down(
     }
     drop(outbound);
 
-    // Stop the peer server before consensus, or incoming messages would have no receiver and be logged as failures.
+    // Stop the peer server before consensus, or incoming messages would have no receiver and be
+    // logged as failures.
     peers.stop().await;
     if tokio::time::timeout(STOP_TIMEOUT, node.stop()).await.is_err() {
         tracing::warn!("consensus did not stop in time");
@@ -272,8 +277,8 @@ async fn shut_down(
     Ok(())
 }
 
-/// Ends the process after a timeout, even if work is still blocked on a hung disk. Acknowledged writes are on other disks too,
-/// and a restart of the node must remain possible.
+/// Ends the process after a timeout, even if work is still blocked on a hung disk. Acknowledged
+/// writes are on other disks too, and a restart of the node must remain possible.
 fn exit_after_timeout() {
     let end = || {
         std::thread::sleep(END_TIMEOUT);
@@ -284,7 +289,8 @@ fn exit_after_timeout() {
     let _ = std::thread::Builder::new().name("end".to_owned()).spawn(end);
 }
 
-/// Listens from now on for signals that ask this process to stop, and ends with the name of the first.
+/// Listens from now on for signals that ask this process to stop, and ends with the name of the
+/// first.
 pub(crate) fn stop_signal() -> anyhow::Result<impl Future<Output = &'static str>> {
     let mut terminate = signal(SignalKind::terminate()).context("cannot listen for SIGTERM")?;
     let mut interrupt = signal(SignalKind::interrupt()).context("cannot listen for SIGINT")?;

@@ -6,10 +6,12 @@ use tokio::sync::watch;
 
 /// How often the settings are compared with those that a task runs with.
 pub(super) const CHECK_INTERVAL: Duration = Duration::from_millis(250);
-/// How long a task may take to finish its work. It may be waiting for the very server that was replaced.
+/// How long a task may take to finish its work. It may be waiting for the very server that was
+/// replaced.
 const FINISH_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// Runs a task whenever `wanted` has settings for it, until `stop` is set. The task must end when its own receiver is set.
+/// Runs a task whenever `wanted` has settings for it, until `stop` is set. The task must end when
+/// its own receiver is set.
 pub(super) async fn supervise<S, F>(
     wanted: impl Fn() -> Option<S>,
     run: impl Fn(S, watch::Receiver<bool>) -> F,

@@ -1,7 +1,8 @@
 //! Notifications to systemd (`Type=notify`). Without `NOTIFY_SOCKET` they do nothing.
 //!
-//! A node reports `READY` as soon as it listens, not when it can serve a booking. That takes a majority, so `systemctl start` on
-//! the first machine would wait for the second, time out and kill the node. The status line says whether the node can serve.
+//! A node reports `READY` as soon as it listens, not when it can serve a booking. That takes a
+//! majority, so `systemctl start` on the first machine would wait for the second, time out and kill
+//! the node. The status line says whether the node can serve.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Signs of life from a process whose node does not serve yet: during a long start, and while it waits to join or to repair itself.
+//! Signs of life from a process whose node does not serve yet: during a long start, and while it
+//! waits to join or to repair itself.
 
 use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -17,7 +18,8 @@ use crate::config::{Config, NodeSettings};
 /// How long a start may be silent.
 const REPORT_INTERVAL: Duration = Duration::from_secs(2);
 
-/// Logs what a start is doing, for as long as it takes. It has a thread of its own, because the steps block. Dropping it ends that.
+/// Logs what a start is doing, for as long as it takes. It has a thread of its own, because the
+/// steps block. Dropping it ends that.
 pub(super) struct StartProgress(mpsc::Sender<&'static str>);
 
 impl StartProgress {
@@ -53,8 +55,8 @@ impl StartProgress {
     }
 }
 
-/// Runs `work`. Meanwhile `/livez` succeeds, so that no supervisor kills the process, and other requests get 503 with the latest
-/// `cause`. `mesto doctor` shows that as a finding of this `kind`.
+/// Runs `work`. Meanwhile `/livez` succeeds, so that no supervisor kills the process, and other
+/// requests get 503 with the latest `cause`. `mesto doctor` shows that as a finding of this `kind`.
 pub async fn answer_probes<T>(
     config: &Config,
     node: &NodeSettings,

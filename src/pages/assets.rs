@@ -1,9 +1,10 @@
 //! Static assets, compiled in: styles, scripts, fonts and images.
 //!
-//! Each is compressed once, and served under a name that holds a hash of its bytes, so that a browser may keep it for a year
-//! and a new version has a new URL. The few with a fixed URL (the manifest, the service worker, icons) are revalidated by their
-//! `ETag`. A reference from one asset to another is rewritten to the hashed name, so an asset must be listed after those that
-//! it names.
+//! Each is compressed once, and served under a name that holds a hash of its bytes, so that a
+//! browser may keep it for a year and a new version has a new URL. The few with a fixed URL (the
+//! manifest, the service worker, icons) are revalidated by their `ETag`. A reference from one asset
+//! to another is rewritten to the hashed name, so an asset must be listed after those that it
+//! names.
 
 use std::{
     collections::BTreeMap,
@@ -120,7 +121,8 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
 });
 
 impl Assets {
-    /// Returns an asset's bytes as they are served: with the hashed addresses of the assets that it names, and minified if it is one of our styles.
+    /// Returns an asset's bytes as they are served: with the hashed addresses of the assets that it
+    /// names, and minified if it is one of our styles.
     fn link_assets(&self, name: &str, kind: &str, source: &'static [u8]) -> Bytes {
         if matches!(kind, FONT | PNG) {
             return Bytes::from_static(source);
@@ -173,7 +175,8 @@ fn minify(style: &str) -> String {
         .replace(", ", ",")
 }
 
-/// Returns an asset's URL. The asset must be in `SOURCES`; a test requests every asset that pages name.
+/// Returns an asset's URL. The asset must be in `SOURCES`; a test requests every asset that pages
+/// name.
 ///
 /// # Panics
 /// Panics if the asset does not exist.

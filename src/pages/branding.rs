@@ -22,7 +22,8 @@ use crate::{
     shared::{calls::read, context::PageContext},
 };
 
-/// The URL of the logo. It is read from the node's own state, so that a page has it without a quorum.
+/// The URL of the logo. It is read from the node's own state, so that a page has it without a
+/// quorum.
 pub(crate) fn logo_url(logo: ImageId) -> String {
     mesto_api::branding::wire::logo_url(logo) + "&consistency=local"
 }
@@ -87,7 +88,8 @@ pub(crate) async fn hall_image(
         read(|consistency| service.hall_image(viewer, consistency, (&space, &hall))).await?;
 
     let mut response = image_response(image.indexed, &ImageVersion(query.v), &headers);
-    // Pages vary by cookie, which would make the browser load the picture again with every new access token.
+    // Pages vary by cookie, which would make the browser load the picture again with every new
+    // access token.
     let vary = HeaderValue::from_static("Accept-Encoding");
     response.headers_mut().insert(header::VARY, vary);
     Ok(response)

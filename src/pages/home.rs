@@ -1,4 +1,5 @@
-//! The home page: an introduction for anonymous visitors; upcoming bookings and suggested desks for members.
+//! The home page: an introduction for anonymous visitors; upcoming bookings and suggested desks for
+//! members.
 
 mod first_run;
 mod offer;

@@ -1,15 +1,18 @@
 //! The web pages: server-rendered HTML over the service layer, served by every node.
 //!
-//! HTML is built by functions that the compiler checks (maud), so a page cannot refer to missing data and values are always
-//! escaped. The pages decide nothing: they parse a form with the API's request types, call the service layer and show the
-//! result. Reading, booking and cancelling work without scripts. Small scripts of our own keep the plan live and resend a form
-//! when its response is lost.
+//! HTML is built by functions that the compiler checks (maud), so a page cannot refer to missing
+//! data and values are always escaped. The pages decide nothing: they parse a form with the API's
+//! request types, call the service layer and show the result. Reading, booking and cancelling work
+//! without scripts. Small scripts of our own keep the plan live and resend a form when its response
+//! is lost.
 //!
 //! A request passes the API's middleware and then [`shared::session`], which gives its handler a
 //! [`PageContext`](shared::context::PageContext). The handler calls the service and returns a
-//! [`Page`](shared::layout::Page), or a problem that [`shared::errors`] renders. `routes.rs` lists the handlers.
+//! [`Page`](shared::layout::Page), or a problem that [`shared::errors`] renders. `routes.rs` lists
+//! the handlers.
 //!
-//! Deliberately absent: booking rules, access to the state that bypasses the service, and scripts that booking depends on.
+//! Deliberately absent: booking rules, access to the state that bypasses the service, and scripts
+//! that booking depends on.
 
 mod accounts;
 mod admin;

@@ -128,7 +128,8 @@ pub(crate) async fn photo(
         &ImageVersion(crate::shared::links::parameter(&query.unwrap_or_default(), "v")),
         &headers,
     );
-    // Pages vary by cookie, which would make the browser load the photo again with every new access token.
+    // Pages vary by cookie, which would make the browser load the photo again with every new access
+    // token.
     response.headers_mut().insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
     Ok(response)
 }

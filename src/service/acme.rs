@@ -5,7 +5,8 @@ use mesto_booking::{Actor, Command, acme::AcmeRecord, format::Since};
 use crate::{Context, Failure, Service, Write};
 
 impl Service {
-    /// Stores a record, with its private key wrapped if the cluster has a data key. Waits until this node's own state has it.
+    /// Stores a record, with its private key wrapped if the cluster has a data key. Waits until
+    /// this node's own state has it.
     #[crate::boxed]
     pub async fn put_acme_record(&self, record: AcmeRecord) -> Result<(), Failure> {
         let write = Write::unkeyed(&Context::new("acme"));

@@ -1,9 +1,10 @@
 //! Entries of the availability cache, and when they become invalid.
 //!
-//! Availability is read far more often than it changes. A cached response is valid while nothing that it was computed from has
-//! changed, which the state can tell ([`Store::changed_at`](mesto_booking::Store::changed_at)), and while no slot that it
-//! offers has started or ended. This is checked in the same read view in which it would be recomputed, so a cached response is as fresh
-//! as a new one.
+//! Availability is read far more often than it changes. A cached response is valid while nothing
+//! that it was computed from has changed, which the state can tell
+//! ([`Store::changed_at`](mesto_booking::Store::changed_at)), and while no slot that it offers has
+//! started or ended. This is checked in the same read view in which it would be recomputed, so a
+//! cached response is as fresh as a new one.
 
 use std::sync::Arc;
 

@@ -6,7 +6,8 @@ use mesto_booking::{
     ids::{ApiTokenId, KeyId, SessionId, SpaceId, UserId},
 };
 
-/// A signed-in user, as one state had it: this node's when the request came in, or the one that a read sees.
+/// A signed-in user, as one state had it: this node's when the request came in, or the one that a
+/// read sees.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Caller {
     pub user: UserId,
@@ -14,7 +15,8 @@ pub struct Caller {
     pub role: Role,
     /// The key that signed their access token; `None` for an API token.
     pub signed_by: Option<KeyId>,
-    /// Whether they [must still verify their address](mesto_booking::accounts::unproven::is_stranger).
+    /// Whether they [must still verify their
+    /// address](mesto_booking::accounts::unproven::is_stranger).
     pub is_stranger: bool,
 }
 
@@ -108,7 +110,8 @@ impl Admin {
 /// The viewer of a read, which determines whether private spaces are visible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Viewer {
-    /// Nobody is signed in. `None` converts to this, so a read that names nobody sees no private space.
+    /// Nobody is signed in. `None` converts to this, so a read that names nobody sees no private
+    /// space.
     Stranger,
     User(Caller),
     /// The operator, or the node itself while it prepares a command.

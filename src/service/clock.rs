@@ -1,11 +1,13 @@
 //! The clock abstraction, and the only file that reads the wall clock.
 //!
-//! All code that needs the time takes a [`Clock`], so that tests and the simulator decide the time. The wall clock never
-//! decides about a booking: the leader stamps each log entry, and the replicated time that follows from the stamps never runs
-//! backwards. This clock only dates tokens, windows of failed sign-ins and log lines.
+//! All code that needs the time takes a [`Clock`], so that tests and the simulator decide the time.
+//! The wall clock never decides about a booking: the leader stamps each log entry, and the
+//! replicated time that follows from the stamps never runs backwards. This clock only dates tokens,
+//! windows of failed sign-ins and log lines.
 //!
-//! A test cannot hand a [`Clock`] to another process. So in a build with debug assertions, `MESTO_TEST_CLOCKS` may name a folder whose
-//! files `wall` and `monotonic` hold the milliseconds to add to [`SystemClock`] and to [`monotonic`]. A release build ignores it.
+//! A test cannot hand a [`Clock`] to another process. So in a build with debug assertions,
+//! `MESTO_TEST_CLOCKS` may name a folder whose files `wall` and `monotonic` hold the milliseconds
+//! to add to [`SystemClock`] and to [`monotonic`]. A release build ignores it.
 
 use std::{
     env, fmt, fs,
@@ -30,8 +32,8 @@ pub struct SystemClock;
 impl Clock for SystemClock {
     #[expect(clippy::disallowed_methods, reason = "this is the wall clock")]
     fn now_ms(&self) -> u64 {
-        // A clock that is set before 1970 reads as 1970: tokens are then refused as not yet valid, which is a clearer failure
-        // than a panic.
+        // A clock that is set before 1970 reads as 1970: tokens are then refused as not yet valid,
+        // which is a clearer failure than a panic.
         SystemTime::now()
             .duration_since(UNIX_EPOCH)
             .map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
@@ -39,7 +41,8 @@ impl Clock for SystemClock {
     }
 }
 
-/// The monotonic clock, for threads whose long pauses a test must be able to skip. Async code uses tokio's clock.
+/// The monotonic clock, for threads whose long pauses a test must be able to skip. Async code uses
+/// tokio's clock.
 #[must_use]
 pub fn monotonic() -> Instant {
     Instant::now() + Duration::from_millis(test_offset_ms("monotonic").unsigned_abs())

@@ -1,7 +1,8 @@
-//! Natural order of names (collation): 1, 2, 10, with letter case and accents as a dictionary treats them.
+//! Natural order of names (collation): 1, 2, 10, with letter case and accents as a dictionary
+//! treats them.
 //!
-//! The pages and their downloads use it. API responses keep their released order. The collation data may change between builds, so
-//! nothing that is stored or decided may depend on it.
+//! The pages and their downloads use it. API responses keep their released order. The collation
+//! data may change between builds, so nothing that is stored or decided may depend on it.
 
 use std::{cmp::Ordering, sync::LazyLock};
 
@@ -26,7 +27,8 @@ pub fn compare(one: &str, other: &str) -> Ordering {
 
 /// Sorts items by name. Those with equal names keep their order.
 pub fn sort_by_name<T>(items: &mut [T], name: impl Fn(&T) -> &str) {
-    // A sort by a cached key is compiled once for each type of key, and a sort by a comparison once for each caller.
+    // A sort by a cached key is compiled once for each type of key, and a sort by a comparison once
+    // for each caller.
     items.sort_by_cached_key(|item| sort_key(name(item)));
 }
 
@@ -55,7 +57,8 @@ const FLOORS: [&str; 7] = [
     "fifth fünfter fünfte fünftes quinta quinto cinquième пятый",
 ];
 
-/// Halls in order of name, after those that are named as floors: "Ground floor" comes before "First floor".
+/// Halls in order of name, after those that are named as floors: "Ground floor" comes before "First
+/// floor".
 pub fn sorted_by_floor<T>(halls: impl IntoIterator<Item = T>, name: impl Fn(&T) -> &str) -> Vec<T> {
     let mut halls = sorted_by_name(halls, &name);
     halls.sort_by_cached_key(|hall| {

@@ -1,4 +1,5 @@
-//! The data keys that a node holds, and wrapping and unwrapping of stored keys with ChaCha20-Poly1305.
+//! The data keys that a node holds, and wrapping and unwrapping of stored keys with
+//! ChaCha20-Poly1305.
 
 use std::fmt;
 

@@ -1,7 +1,9 @@
-//! The source of randomness for tokens, salts, keys, and the dedup keys of commands that came without one.
+//! The source of randomness for tokens, salts, keys, and the dedup keys of commands that came
+//! without one.
 //!
-//! Randomness is generated before a command is proposed, never while one is applied. In production it comes from a
-//! cryptographic generator that the operating system seeds; a test or the simulator gives a reproducible source.
+//! Randomness is generated before a command is proposed, never while one is applied. In production
+//! it comes from a cryptographic generator that the operating system seeds; a test or the simulator
+//! gives a reproducible source.
 
 use std::fmt;
 

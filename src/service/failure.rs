@@ -16,7 +16,8 @@ use crate::{
     text::Expected,
 };
 
-/// The reason why a use case failed. The meaning of each variant for a client is defined in one place, beside its HTTP code.
+/// The reason why a use case failed. The meaning of each variant for a client is defined in one
+/// place, beside its HTTP code.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Failure {
     /// The state machine refused the command.
@@ -31,7 +32,8 @@ pub enum Failure {
     Fields(Vec<FieldError>),
     /// A form's answers are missing or invalid.
     Questions(Box<OpenQuestions>),
-    /// A form would book overage without having said so. These are the allowances that it would use.
+    /// A form would book overage without having said so. These are the allowances that it would
+    /// use.
     Overage(Vec<AllowanceUse>),
     /// A form's edit would affect bookings, and its user has not seen them.
     Affects(Box<crate::bookings::review::AffectedBookings>),
@@ -84,7 +86,8 @@ pub struct Refused {
     pub is_anothers: bool,
     /// For a taken desk: the user's own booking, if that is what occupies it.
     pub own: Option<BookingId>,
-    /// For a taken desk: others of the same hall that could be booked at that time, by id and label.
+    /// For a taken desk: others of the same hall that could be booked at that time, by id and
+    /// label.
     pub alternatives: Vec<(String, String)>,
     /// For a group or series: each booking that is refused.
     pub parts: Vec<RefusedPart>,
@@ -99,17 +102,20 @@ pub struct RefusedPart {
     pub number: u16,
     pub refusal: Refusal,
     pub desk: DeskId,
-    /// The part's interval and the time zone to show it in; `None` if that can no longer be computed.
+    /// The part's interval and the time zone to show it in; `None` if that can no longer be
+    /// computed.
     pub when: Option<(Interval, TimeZoneName)>,
     /// For a taken desk: the user's own booking, if that is what occupies it.
     pub own: Option<BookingId>,
     /// Whether it was asked for the caller.
     pub is_callers: bool,
-    /// Whether the part is for another user. The caller learns only that this user's bookings conflict.
+    /// Whether the part is for another user. The caller learns only that this user's bookings
+    /// conflict.
     pub is_anothers: bool,
     /// Whether the caller may not know the limits of the part's user.
     pub hides_limits: bool,
-    /// Others of the same hall that could be booked at that time and were not asked for, by id and label.
+    /// Others of the same hall that could be booked at that time and were not asked for, by id and
+    /// label.
     pub alternatives: Vec<(String, String)>,
 }
 
@@ -150,9 +156,9 @@ impl Failure {
         Self::Fields(vec![FieldError::new(pointer, code, detail)])
     }
 
-    /// Marks the failure as having occurred after an effect. Call it wherever a use case can still fail after one of its
-    /// commands was decided, because every other variant promises that nothing happened, unless it states that the outcome is
-    /// unknown.
+    /// Marks the failure as having occurred after an effect. Call it wherever a use case can still
+    /// fail after one of its commands was decided, because every other variant promises that
+    /// nothing happened, unless it states that the outcome is unknown.
     #[must_use]
     pub fn after(self) -> Self {
         match self {
@@ -176,7 +182,8 @@ impl Failure {
         }
     }
 
-    /// Whether this node refused by itself, because of the request or its own state, before anything was proposed.
+    /// Whether this node refused by itself, because of the request or its own state, before
+    /// anything was proposed.
     pub(super) fn is_local(&self) -> bool {
         matches!(
             self,

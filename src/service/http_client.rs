@@ -7,7 +7,8 @@ use rustls::{ClientConfig, RootCertStore, crypto::ring};
 
 /// TLS that trusts the system's certificates.
 pub(crate) fn tls() -> ClientConfig {
-    // reqwest's own verifier fails without certificates. A node must start then, and only TLS connections fail.
+    // reqwest's own verifier fails without certificates. A node must start then, and only TLS
+    // connections fail.
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
     ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
@@ -17,7 +18,8 @@ pub(crate) fn tls() -> ClientConfig {
         .with_no_client_auth()
 }
 
-/// A client without redirects and without proxies from the environment, which would lead to unchecked addresses.
+/// A client without redirects and without proxies from the environment, which would lead to
+/// unchecked addresses.
 #[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
 pub(crate) fn builder(tls: ClientConfig) -> ClientBuilder {
     Client::builder()

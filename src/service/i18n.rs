@@ -1,7 +1,7 @@
 //! i18n: the Fluent messages of one language, for emails and for pages.
 //!
-//! `build.rs` makes one [`Texts`] of each folder of translations. A language is parsed when it is first used, and a message that
-//! it lacks is taken from English.
+//! `build.rs` makes one [`Texts`] of each folder of translations. A language is parsed when it is
+//! first used, and a message that it lacks is taken from English.
 
 use std::{fmt, sync::OnceLock};
 
@@ -35,7 +35,8 @@ impl Texts {
             bundle.set_use_isolating(false);
 
             for (_, source) in self.files {
-                // Tests report broken and repeated messages. Here they must not take the others with them.
+                // Tests report broken and repeated messages. Here they must not take the others
+                // with them.
                 let resource = FluentResource::try_new((*source).to_owned());
                 bundle.add_resource_overriding(resource.unwrap_or_else(|(rest, _)| rest));
             }

@@ -112,7 +112,8 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
     shown
 }
 
-/// The details of an account event. It belongs to no space, so subscribers to a space never receive it.
+/// The details of an account event. It belongs to no space, so subscribers to a space never receive
+/// it.
 fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
     match event {
         AccountEvent::PlanSaved { plan } | AccountEvent::PlanDeleted { plan } => {
@@ -162,7 +163,8 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
     }
 }
 
-/// A moment in a zone's local time, with its offset. A zone that the compiled-in data does not know reads as UTC.
+/// A moment in a zone's local time, with its offset. A zone that the compiled-in data does not know
+/// reads as UTC.
 #[must_use]
 pub fn show_instant(at: Instant, zone: &TimeZoneName) -> String {
     let zone = TimeZone::get(zone.as_str()).unwrap_or(TimeZone::UTC);
@@ -177,7 +179,8 @@ pub fn show_utc(at: Instant) -> String {
     timestamp(at).to_string()
 }
 
-/// Converts an instant for jiff. Its calendar ends a day before that of instants, so a later moment becomes its last whole second.
+/// Converts an instant for jiff. Its calendar ends a day before that of instants, so a later moment
+/// becomes its last whole second.
 pub(crate) fn timestamp(at: Instant) -> Timestamp {
     let last_ms = Timestamp::MAX.as_second() * 1_000;
     let ms = i64::try_from(at.as_ms()).map_or(last_ms, |ms| ms.min(last_ms));

@@ -1,11 +1,13 @@
-//! The service layer: the use cases under the API and the pages. It authenticates, parses, resolves times, proposes and reads.
+//! The service layer: the use cases under the API and the pages. It authenticates, parses, resolves
+//! times, proposes and reads.
 //!
-//! It never decides about a booking: only `apply` does. Each use case is a method of [`Service`] that takes parsed values and
-//! returns a typed outcome or a [`Failure`]; it knows neither HTTP nor wire types. Any read can fail because the requested
-//! consistency is not available, and any write because it could not be decided; the methods list only their other errors.
+//! It never decides about a booking: only `apply` does. Each use case is a method of [`Service`]
+//! that takes parsed values and returns a typed outcome or a [`Failure`]; it knows neither HTTP nor
+//! wire types. Any read can fail because the requested consistency is not available, and any write
+//! because it could not be decided; the methods list only their other errors.
 //!
-//! A public `async fn` is marked `#[crate::boxed]`, which makes it return a boxed future. Its body is then compiled here, once.
-//! Otherwise it is compiled in every package that awaits it.
+//! A public `async fn` is marked `#[crate::boxed]`, which makes it return a boxed future. Its body
+//! is then compiled here, once. Otherwise it is compiled in every package that awaits it.
 
 pub mod accounts;
 mod acme;
@@ -98,7 +100,8 @@ pub struct ServiceParts {
     pub operator_token: Option<String>,
     pub data_keys: Arc<DataKeys>,
     pub mail_queue: Arc<MailQueue>,
-    /// Networks that webhooks may call beside the public Internet, unless a [`Configurator`] names them.
+    /// Networks that webhooks may call beside the public Internet, unless a [`Configurator`] names
+    /// them.
     pub callable_networks: Vec<IpNetwork>,
 }
 
@@ -261,7 +264,8 @@ impl Service {
         known.iter().any(|digest| bool::from(digest.ct_eq(&shown)))
     }
 
-    /// Replaces the operator's token; the old one stops working at once. During a rotation there are several.
+    /// Replaces the operator's token; the old one stops working at once. During a rotation there
+    /// are several.
     pub fn set_operator_tokens<'a>(&self, tokens: impl IntoIterator<Item = &'a str>) {
         *self.operator_tokens.write() = tokens.into_iter().map(token_digest).collect();
     }

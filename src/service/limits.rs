@@ -1,12 +1,13 @@
 //! Every limit of the service and of HTTP, with its unit last in its name.
 //!
-//! [`Limits`] holds what an operator may set; the constants below it are part of the contract with clients and are the
-//! same everywhere. Limits of the domain itself (how many desks a hall has, how long a name may be) live with the
-//! domain; those of the log and the peers live in their packages.
+//! [`Limits`] holds what an operator may set; the constants below it are part of the contract with
+//! clients and are the same everywhere. Limits of the domain itself (how many desks a hall has, how
+//! long a name may be) live with the domain; those of the log and the peers live in their packages.
 
 use serde::{Deserialize, Serialize};
 
-/// The limits that an operator may set. Every field has a default that suits a coworking of some hundred members.
+/// The limits that an operator may set. Every field has a default that suits a coworking of some
+/// hundred members.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
@@ -40,7 +41,8 @@ pub struct Limits {
     pub password_wait_ms: u64,
     /// Failed sign-ins of one account within the window before it is refused.
     pub failed_sign_ins_per_account: u32,
-    /// Failed sign-ins, and refused registrations, from one address within the window before it is refused.
+    /// Failed sign-ins, and refused registrations, from one address within the window before it is
+    /// refused.
     pub failed_sign_ins_per_address: u32,
     /// The window in which failed sign-ins, and emails, are counted.
     pub failed_sign_ins_window_ms: u64,
@@ -60,9 +62,11 @@ pub struct Limits {
     pub event_keep_alive_ms: u64,
 }
 
-/// The number of bookings that are examined, plus the rest of their day, to find those at times when a space is closed.
+/// The number of bookings that are examined, plus the rest of their day, to find those at times
+/// when a space is closed.
 pub const OUTSIDE_HOURS_SCAN_MAX: usize = 10_000;
-/// How often the leader checks for due timers, in milliseconds. Without other writes, timers fire about this late.
+/// How often the leader checks for due timers, in milliseconds. Without other writes, timers fire
+/// about this late.
 pub const TIMER_POLL_MS: u64 = 250;
 /// How many people one manager can invite to their team in a day, through one node.
 pub const TEAM_INVITATIONS_PER_DAY: u32 = 100;
@@ -100,7 +104,8 @@ impl Default for Limits {
     }
 }
 
-/// The number of bytes of an oversized body that are still read, so that its sender receives the refusal.
+/// The number of bytes of an oversized body that are still read, so that its sender receives the
+/// refusal.
 pub const DISCARDED_BYTES: usize = 32 << 20;
 /// The longest time for which an oversized body is still read.
 pub const DISCARDING_MS: u64 = 5_000;
@@ -112,11 +117,13 @@ pub const HEADERS_MAX: usize = 64;
 pub const URI_BYTES: usize = 4 * 1024;
 /// The maximum number of requests that wait for an index, in addition to those in flight.
 pub const INDEX_WAITS_MAX: usize = 256;
-/// How many log entries ahead an index may be that is waited for: more than a node applies in the time.
+/// How many log entries ahead an index may be that is waited for: more than a node applies in the
+/// time.
 pub const INDEX_AHEAD_MAX: u64 = 100_000;
 /// Backups that a node hands out at once.
 pub const BACKUPS_MAX: usize = 2;
-/// How long a requested snapshot may take, in seconds. A snapshot of ten million bookings takes about a minute.
+/// How long a requested snapshot may take, in seconds. A snapshot of ten million bookings takes
+/// about a minute.
 pub const SNAPSHOT_S: u64 = 600;
 /// Files that a node receives and works on at once.
 pub const UPLOADS_MAX: usize = 4;
@@ -132,7 +139,8 @@ pub const REQUEST_ID_BYTES: usize = 128;
 pub const IDEMPOTENCY_KEY_BYTES: usize = 255;
 /// The longest access token that is looked at, in bytes.
 pub const TOKEN_BYTES: usize = 2 * 1024;
-/// Access tokens whose signature is remembered as right; each takes a kilobyte at the most, mostly half of that.
+/// Access tokens whose signature is remembered as right; each takes a kilobyte at the most, mostly
+/// half of that.
 pub const KNOWN_TOKENS: usize = 10_000;
 /// The size of the availability cache, in bytes.
 pub const AVAILABILITY_CACHE_BYTES: u64 = 16 * 1024 * 1024;
@@ -161,11 +169,13 @@ pub const RECOVERY_CODES: usize = 10;
 pub const SLOW_BODY_MS: u64 = 250;
 /// One in this many of the requests in flight may be waiting for a slow body.
 pub const SLOW_BODIES_PART: usize = 4;
-/// Wrong passwords that one account may have from all addresses together, for each that it may have from one.
+/// Wrong passwords that one account may have from all addresses together, for each that it may have
+/// from one.
 pub const FAILURES_FROM_ANYWHERE: u32 = 10;
 /// Passwords of one account that may be checked, or wait for it, at once.
 pub const PASSWORDS_OF_ONE_ACCOUNT: usize = 4;
-/// The costly writes to single bookings that one account may have in progress. A series or a group runs alone.
+/// The costly writes to single bookings that one account may have in progress. A series or a group
+/// runs alone.
 pub const SMALL_WRITES_PER_ACCOUNT: u32 = 4;
 /// The costly requests in one queue of an account, including those in progress.
 pub const QUEUED_PER_ACCOUNT: usize = 256;
@@ -199,8 +209,8 @@ pub const SCHEDULE_RETRIES: usize = 4;
 pub const RATE_LIMITER_ENTRIES: usize = 16 * 1024;
 /// Records of the ledger that are looked at for events at once.
 pub const EVENT_PAGE_ITEMS: usize = 256;
-/// How many log entries behind the newest one a stream of events may resume. Beyond that, reading the events is more work than
-/// reading the whole state again.
+/// How many log entries behind the newest one a stream of events may resume. Beyond that, reading
+/// the events is more work than reading the whole state again.
 pub const EVENT_RESUME_ENTRIES: u64 = 5_000;
 /// Events that a slow reader of a stream may be behind before it is sent back to the state.
 pub const EVENT_BACKLOG_ITEMS: usize = 1_024;

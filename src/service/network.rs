@@ -5,7 +5,8 @@ use std::{net::IpAddr, str::FromStr};
 use ipnet::IpNet;
 use serde::{Deserialize, Serialize};
 
-/// An [`IpNet`] that may be written as a bare address, has no host bits, and also contains its IPv4-mapped addresses.
+/// An [`IpNet`] that may be written as a bare address, has no host bits, and also contains its
+/// IPv4-mapped addresses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct IpNetwork(IpNet);

@@ -1,8 +1,10 @@
-//! Rate limiting: counts failed sign-ins and requested emails within a window, by account and by IP address.
+//! Rate limiting: counts failed sign-ins and requested emails within a window, by account and by IP
+//! address.
 //!
-//! Each node counts for itself, in memory: an attacker who spreads guesses over all nodes gets that many times the
-//! limit, which changes nothing about its order of magnitude and keeps failed guesses out of the replicated log. The
-//! table is bounded; when it is full, the entry whose window began first makes room.
+//! Each node counts for itself, in memory: an attacker who spreads guesses over all nodes gets that
+//! many times the limit, which changes nothing about its order of magnitude and keeps failed
+//! guesses out of the replicated log. The table is bounded; when it is full, the entry whose window
+//! began first makes room.
 //!
 //! Keys are hashes, so that neither emails nor addresses sit in this table.
 
@@ -35,7 +37,8 @@ struct Counter {
 }
 
 impl RateLimiter {
-    /// Allows `limit` failures of one key within `window_ms`, and remembers up to `entries_max` keys.
+    /// Allows `limit` failures of one key within `window_ms`, and remembers up to `entries_max`
+    /// keys.
     #[must_use]
     pub fn new(limit: u32, window_ms: u64, entries_max: usize) -> Self {
         Self { limit, window_ms, entries_max: entries_max.max(1), table: Mutex::default() }
@@ -93,8 +96,8 @@ impl RateLimiter {
         }
     }
 
-    /// Whether a counter's window is still running. A clock that was set back leaves windows that begin in the future; they count
-    /// as over.
+    /// Whether a counter's window is still running. A clock that was set back leaves windows that
+    /// begin in the future; they count as over.
     fn is_open(&self, counter: Counter, now_ms: u64) -> bool {
         now_ms >= counter.since_ms && now_ms - counter.since_ms < self.window_ms
     }

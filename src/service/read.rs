@@ -1,17 +1,18 @@
 //! Reads of the replicated state, and their consistency levels.
 //!
-//! Reads are linearizable by default: first a barrier, then one view of the local state. The caller's session, account and role
-//! are read again in that view, so that a closed session or a revoked role cannot read. A write may still be accepted from a
-//! session that was closed on another node less than one replication delay ago. A revoked role has no such window, because the
-//! state machine checks roles itself. The exception is administrators' cluster operations, which do not go through the state
-//! machine.
+//! Reads are linearizable by default: first a barrier, then one view of the local state. The
+//! caller's session, account and role are read again in that view, so that a closed session or a
+//! revoked role cannot read. A write may still be accepted from a session that was closed on
+//! another node less than one replication delay ago. A revoked role has no such window, because the
+//! state machine checks roles itself. The exception is administrators' cluster operations, which do
+//! not go through the state machine.
 //!
-//! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they do not exist, and so does a read
-//! for a caller who must still verify their address. Only a cache can bypass that store, so each one asks [`ReadView::is_stranger`]
-//! before it returns an entry.
+//! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they
+//! do not exist, and so does a read for a caller who must still verify their address. Only a cache
+//! can bypass that store, so each one asks [`ReadView::is_stranger`] before it returns an entry.
 //!
-//! For display, the time is the later of the replicated time and [`Service::now_ms`], so a slot that has started by either is not
-//! offered. Decisions use only the replicated time.
+//! For display, the time is the later of the replicated time and [`Service::now_ms`], so a slot
+//! that has started by either is not offered. Decisions use only the replicated time.
 
 use std::time::Duration;
 
@@ -112,10 +113,12 @@ impl ReadView<'_> {
 }
 
 impl Service {
-    /// Reads the state once, at the given consistency. The caller is authenticated again in the same view.
+    /// Reads the state once, at the given consistency. The caller is authenticated again in the
+    /// same view.
     ///
     /// # Errors
-    /// Fails if the state is not available at that consistency, or the session is closed, or its user suspended, by now.
+    /// Fails if the state is not available at that consistency, or the session is closed, or its
+    /// user suspended, by now.
     pub async fn read<T>(
         &self,
         viewer: impl Into<Viewer>,
@@ -127,8 +130,8 @@ impl Service {
         call_once(reader, |reader| self.view_as(viewer, consistency, reader))
     }
 
-    /// As [`Self::read`], but hides no space, so `reader` must show only the caller's own data. A member who must still verify
-    /// their address can still see and cancel their bookings.
+    /// As [`Self::read`], but hides no space, so `reader` must show only the caller's own data. A
+    /// member who must still verify their address can still see and cancel their bookings.
     pub(crate) async fn read_own<T>(
         &self,
         caller: &Caller,
@@ -185,7 +188,8 @@ impl Service {
         self.read(admin, consistency, read_if_admin).await?.found_or(Failure::Forbidden)
     }
 
-    /// A read about a space, by id or slug, that requires the caller to manage it in the state that it reads.
+    /// A read about a space, by id or slug, that requires the caller to manage it in the state that
+    /// it reads.
     pub(crate) async fn read_as_staff<T>(
         &self,
         staff: &Staff,
@@ -204,7 +208,8 @@ impl Service {
         self.read(staff, consistency, read_if_manager).await?.transpose()
     }
 
-    /// Reads this node's state at once, without a read barrier. It hides nothing, so it must not serve strangers.
+    /// Reads this node's state at once, without a read barrier. It hides nothing, so it must not
+    /// serve strangers.
     pub fn read_local<T>(
         &self,
         reader: impl FnOnce(&ReadView<'_>) -> T,
@@ -265,7 +270,8 @@ impl Service {
     }
 }
 
-/// A reader without its type. There are hundreds of readers, and the code that prepares their views is compiled once for all.
+/// A reader without its type. There are hundreds of readers, and the code that prepares their views
+/// is compiled once for all.
 type DynReader<'a> = &'a mut dyn FnMut(&ReadView<'_>) -> Result<(), Failure>;
 
 /// Adapts `reader` to a [`DynReader`], passes that to `with_view`, and returns what it has read.
@@ -273,7 +279,8 @@ fn call_once<T>(
     reader: impl FnOnce(&ReadView<'_>) -> T,
     with_view: impl FnOnce(DynReader<'_>) -> Result<(), Failure>,
 ) -> Result<Indexed<T>, Failure> {
-    // A `DynReader` is `FnMut` and returns no value, so `reader` and its result each sit in an `Option`.
+    // A `DynReader` is `FnMut` and returns no value, so `reader` and its result each sit in an
+    // `Option`.
     let mut reader = Some(reader);
     let mut indexed = None;
     with_view(&mut |view| {

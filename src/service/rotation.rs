@@ -1,4 +1,5 @@
-//! Key rotation for operators: the signing key, the secret of desk codes, the webhook key and the data key.
+//! Key rotation for operators: the signing key, the secret of desk codes, the webhook key and the
+//! data key.
 //!
 //! A retry under the same `Idempotency-Key` rotates nothing again.
 
@@ -34,7 +35,8 @@ pub struct RotatedDataKey {
 }
 
 impl Service {
-    /// Makes a new key sign access tokens. Older tokens stay valid until they expire, unless `revoke` is set.
+    /// Makes a new key sign access tokens. Older tokens stay valid until they expire, unless
+    /// `revoke` is set.
     #[crate::boxed]
     pub async fn rotate_signing_key(
         &self,
@@ -75,8 +77,8 @@ impl Service {
         Ok(Indexed { value: webhooks, index })
     }
 
-    /// Gives every member a new data key, activates it with a new signing key, and wraps all stored keys with it. A retry finishes
-    /// an interrupted rotation, and so does a new one.
+    /// Gives every member a new data key, activates it with a new signing key, and wraps all stored
+    /// keys with it. A retry finishes an interrupted rotation, and so does a new one.
     #[crate::boxed]
     pub async fn rotate_data_key(
         &self,
@@ -118,7 +120,8 @@ impl Service {
         Ok(command.into())
     }
 
-    /// Wraps every stored key with the data key that is active at `index`, one bounded entry at a time.
+    /// Wraps every stored key with the data key that is active at `index`, one bounded entry at a
+    /// time.
     async fn rewrap_all(
         &self,
         context: &Context,
@@ -156,7 +159,8 @@ impl Service {
         }
     }
 
-    /// Proposes a command that holds a key. `command` wraps that key with the data key that it is given.
+    /// Proposes a command that holds a key. `command` wraps that key with the data key that it is
+    /// given.
     pub(crate) async fn propose_wrapped(
         &self,
         actor: Actor,
@@ -185,8 +189,8 @@ impl Service {
         Ok(self.read(Viewer::System, Consistency::Linearizable, find).await?.value)
     }
 
-    /// Waits, at most as long as a read may take, until every node that is up has applied `index`. A node authenticates a write by
-    /// its own state.
+    /// Waits, at most as long as a read may take, until every node that is up has applied `index`.
+    /// A node authenticates a write by its own state.
     async fn await_other_nodes(&self, index: u64) {
         let deadline = Instant::now() + self.read_deadline();
         let is_any_behind = || {

@@ -1,7 +1,8 @@
 //! One-time secrets: shown once, and again only to a retry with the same `Idempotency-Key`.
 //!
-//! A secret is shown but never stored, so a retry could not read it back, and the retry may reach another node than the one
-//! that generated it. With an idempotency key, the secret is therefore derived by a keyed hash from three inputs:
+//! A secret is shown but never stored, so a retry could not read it back, and the retry may reach
+//! another node than the one that generated it. With an idempotency key, the secret is therefore
+//! derived by a keyed hash from three inputs:
 //!
 //! ```text
 //! a key that signs access tokens    in the state: nobody outside of the cluster has it
@@ -9,8 +10,9 @@
 //! the Idempotency-Key itself        with the client alone: the state has a hash of it
 //! ```
 //!
-//! Concurrent attempts all get the secret derived from the one seed that was decided. The seed expires with the stored reply,
-//! so reusing a key after that gives a different secret. A secret that was revoked, used or has expired never comes back.
+//! Concurrent attempts all get the secret derived from the one seed that was decided. The seed
+//! expires with the stored reply, so reusing a key after that gives a different secret. A secret
+//! that was revoked, used or has expired never comes back.
 //!
 //! Without a key there can be no retry, so the secret is random.
 
@@ -60,8 +62,9 @@ impl Write {
 }
 
 impl Service {
-    /// Generates a secret, proposes the command that `command` builds from it, and returns the decided secret, which is another
-    /// attempt's if that came first. `label` separates the secrets of different calls.
+    /// Generates a secret, proposes the command that `command` builds from it, and returns the
+    /// decided secret, which is another attempt's if that came first. `label` separates the secrets
+    /// of different calls.
     ///
     /// If `command` fails, a retry still gets the first reply: see [`Service::replay_or`].
     pub(super) async fn propose_with_secret<const N: usize>(

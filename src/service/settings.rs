@@ -1,4 +1,5 @@
-//! Cluster-wide settings: registration policy, email verification, language, common passwords and retention.
+//! Cluster-wide settings: registration policy, email verification, language, common passwords and
+//! retention.
 
 use mesto_booking::{
     accounts::access::AccessCommand,
@@ -64,7 +65,8 @@ impl Service {
         query::settings_in_force(view.store, self.replica.format())
     }
 
-    /// Refuses a newly chosen password that is common, if the settings say so. `pointer` names its field.
+    /// Refuses a newly chosen password that is common, if the settings say so. `pointer` names its
+    /// field.
     pub(crate) async fn check_new_password(
         &self,
         pointer: &str,
@@ -125,8 +127,8 @@ impl Service {
         outcome!(proposed, Settings)
     }
 
-    /// Returns the change of a switch to put into the command. A switch is off before its format, so switching it off is left out
-    /// then: a form that shows every setting can still be saved.
+    /// Returns the change of a switch to put into the command. A switch is off before its format,
+    /// so switching it off is left out then: a form that shows every setting can still be saved.
     async fn switch_to_send(
         &self,
         gate: Gate,

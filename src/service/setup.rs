@@ -1,4 +1,5 @@
-//! First-run setup: how far a cluster is set up. It is derived from the state, so nothing is stored and nothing can be out of date.
+//! First-run setup: how far a cluster is set up. It is derived from the state, so nothing is stored
+//! and nothing can be out of date.
 
 use mesto_booking::{
     accounts::account::RoleKind,
@@ -9,7 +10,8 @@ use mesto_booking::{
 use crate::{Admin, Consistency, Failure, Indexed, Service};
 
 impl Service {
-    /// Whether it is certain that the cluster has no administrator. Anyone may learn that: only an invitation makes one.
+    /// Whether it is certain that the cluster has no administrator. Anyone may learn that: only an
+    /// invitation makes one.
     pub fn lacks_administrator(&self) -> Result<bool, Failure> {
         let admins = UserFilter { role: Some(RoleKind::Admin), ..UserFilter::default() };
         let found = self.read_local(|view| query::users_filtered(view.store, &admins, None, 1))?;

@@ -1,8 +1,10 @@
-//! The leader's timer loop: fires due timers while nobody writes, and continues the work that edits and upgrades leave behind.
+//! The leader's timer loop: fires due timers while nobody writes, and continues the work that edits
+//! and upgrades leave behind.
 //!
-//! Due timers fire in the next log entry, whatever its command. To ensure that there is such an entry, the leader checks a few
-//! times a second whether a timer is due, and if so proposes an empty command. The proposal has no effect if the leader has no
-//! quorum or has been replaced; the next leader then continues. Followers only check whether they lead.
+//! Due timers fire in the next log entry, whatever its command. To ensure that there is such an
+//! entry, the leader checks a few times a second whether a timer is due, and if so proposes an
+//! empty command. The proposal has no effect if the leader has no quorum or has been replaced; the
+//! next leader then continues. Followers only check whether they lead.
 
 use std::{sync::Arc, time::Duration};
 
@@ -13,7 +15,8 @@ use crate::{
     limits::{CATCH_UP_TRIES, TIMER_POLL_MS},
 };
 
-/// How many steps are taken in a row, so that a request gets its response and the leader gets back to its timers.
+/// How many steps are taken in a row, so that a request gets its response and the leader gets back
+/// to its timers.
 const STEPS_IN_A_ROW: usize = 16;
 
 impl Service {
@@ -32,11 +35,12 @@ impl Service {
         }
     }
 
-    /// Proposes an empty command if a timer is due by this node's clock. Repeats while timers are due by the log's own stamps,
-    /// which happens when more are due than one entry fires. After a failure, the next poll continues.
+    /// Proposes an empty command if a timer is due by this node's clock. Repeats while timers are
+    /// due by the log's own stamps, which happens when more are due than one entry fires. After a
+    /// failure, the next poll continues.
     ///
-    /// Only the first check uses this node's clock. If another node leads by now and its clock is behind, the command fires
-    /// nothing, and neither would hundreds more.
+    /// Only the first check uses this node's clock. If another node leads by now and its clock is
+    /// behind, the command fires nothing, and neither would hundreds more.
     #[crate::boxed]
     pub async fn fire_due_timers(&self) {
         let mut is_due = self.is_due_by(|view| view.now);
@@ -62,7 +66,8 @@ impl Service {
         }
     }
 
-    /// Proposes the next steps of some background work. After a failure, the leader's next poll continues.
+    /// Proposes the next steps of some background work. After a failure, the leader's next poll
+    /// continues.
     pub(crate) async fn take_steps(
         &self,
         work: &str,

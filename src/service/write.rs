@@ -2,23 +2,27 @@
 //!
 //! A write takes these steps, from the outside in:
 //!
-//! 1. [`Service::propose_by_schedule`] prepares a command that depends on a schedule, and again if that schedule was stale.
-//!    Other commands start at the next step.
+//! 1. [`Service::propose_by_schedule`] prepares a command that depends on a schedule, and again if
+//!    that schedule was stale. Other commands start at the next step.
 //! 2. [`Service::propose`] puts the command into an [`Envelope`], with its actor and its dedup key.
-//! 3. [`Service::send`] encodes the envelope, checks its size and format, and lets a costly command wait for its account's turn.
+//! 3. [`Service::send`] encodes the envelope, checks its size and format, and lets a costly command
+//!    wait for its account's turn.
 //! 4. [`decide`] hands the bytes to the replica, and decodes the reply of the state machine.
 //!
 //! # Retries
 //!
-//! Every envelope carries a dedup key: the client's `Idempotency-Key`, bound to its user, or else a key that this node
-//! generates for its own retries. The state machine applies a command once for each key, and gives every repeat the first reply.
+//! Every envelope carries a dedup key: the client's `Idempotency-Key`, bound to its user, or else a
+//! key that this node generates for its own retries. The state machine applies a command once for
+//! each key, and gives every repeat the first reply.
 //!
-//! The fingerprint covers the method, path and body of the client's request, and the state machine refuses the same key with
-//! another fingerprint. A fingerprint never contains a plain password, because a fast hash of it in the replicated state would
-//! be worth stealing; it contains the Argon2 hash instead.
+//! The fingerprint covers the method, path and body of the client's request, and the state machine
+//! refuses the same key with another fingerprint. A fingerprint never contains a plain password,
+//! because a fast hash of it in the replicated state would be worth stealing; it contains the
+//! Argon2 hash instead.
 //!
-//! A retry must get the first reply even if the command can no longer be built, for example because the booking has moved. So a
-//! use case that computes its command from the state calls [`Service::replay_or`] before it fails by itself.
+//! A retry must get the first reply even if the command can no longer be built, for example because
+//! the booking has moved. So a use case that computes its command from the state calls
+//! [`Service::replay_or`] before it fails by itself.
 
 use std::{fmt, sync::Arc, time::Duration};
 
@@ -86,8 +90,8 @@ impl Write {
         }
     }
 
-    /// The dedup key under which `actor` makes this write. A client's key is bound to the actor, so two users never share one.
-    /// Without a client's key, each call returns a new random key.
+    /// The dedup key under which `actor` makes this write. A client's key is bound to the actor, so
+    /// two users never share one. Without a client's key, each call returns a new random key.
     pub(super) fn dedup(&self, service: &Service, actor: Actor) -> DedupKey {
         let Some(key) = &self.key else {
             return service.node_key();
@@ -137,8 +141,8 @@ pub(super) struct Scheduled<T> {
 }
 
 impl Service {
-    /// Prepares a command from this node's schedule and proposes it. If the schedule was stale, catches up and tries again, a
-    /// bounded number of times.
+    /// Prepares a command from this node's schedule and proposes it. If the schedule was stale,
+    /// catches up and tries again, a bounded number of times.
     ///
     /// `prepare` returns the command, and any value that the caller needs afterwards.
     pub(super) async fn propose_by_schedule<T, F>(
@@ -262,8 +266,8 @@ impl Service {
     }
 }
 
-/// Proposes an encoded envelope, and again while the state machine is catching up on due timers. It owns its arguments, so that
-/// it can outlive its request.
+/// Proposes an encoded envelope, and again while the state machine is catching up on due timers. It
+/// owns its arguments, so that it can outlive its request.
 async fn decide(
     replica: Arc<dyn Replica>,
     envelope: Bytes,
@@ -285,7 +289,8 @@ async fn decide(
         })?;
 
         match reply.result {
-            // Each attempt fires some of the due timers, so there is no reason to wait before the next.
+            // Each attempt fires some of the due timers, so there is no reason to wait before the
+            // next.
             Err(Refusal::CatchingUp) if tries < CATCH_UP_TRIES && Instant::now() < deadline => {}
             // A transient refusal is not stored under the key, so the request may be tried again.
             Err(refusal) if refusal.is_transient() => {
@@ -307,7 +312,8 @@ pub(super) fn into_proposed(reply: Reply) -> Result<Proposed, Failure> {
 
 // Replays: a retry that cannot be proposed reads its first reply from the state.
 impl Service {
-    /// Proposes a command that was built from the state. If it could not be built, see [`Self::replay_or`].
+    /// Proposes a command that was built from the state. If it could not be built, see
+    /// [`Self::replay_or`].
     pub(super) async fn propose_or_replay(
         &self,
         actor: Actor,
@@ -320,8 +326,8 @@ impl Service {
         }
     }
 
-    /// Handles a write that fails before it is proposed. Returns the outcome that is stored under its idempotency key, or
-    /// `failure` if there is none.
+    /// Handles a write that fails before it is proposed. Returns the outcome that is stored under
+    /// its idempotency key, or `failure` if there is none.
     pub(super) async fn replay_or(
         &self,
         actor: Actor,
@@ -337,8 +343,8 @@ impl Service {
         into_proposed(self.stored_reply_or(dedup, write.fingerprint, failure).await?)
     }
 
-    /// Returns the stored reply of a dedup key. Returns `failure` if there is none, or if the failure is not a
-    /// [local](Failure::is_local) one.
+    /// Returns the stored reply of a dedup key. Returns `failure` if there is none, or if the
+    /// failure is not a [local](Failure::is_local) one.
     pub(super) async fn stored_reply_or(
         &self,
         dedup: DedupKey,
@@ -352,21 +358,22 @@ impl Service {
         self.stored_reply(dedup, fingerprint).await?.ok_or(failure)
     }
 
-    /// Returns the reply that is stored under a client's key, if any. The read is linearizable, because the first request may
-    /// have gone to another node.
+    /// Returns the reply that is stored under a client's key, if any. The read is linearizable,
+    /// because the first request may have gone to another node.
     pub(super) async fn stored_reply(
         &self,
         dedup: DedupKey,
         fingerprint: Fingerprint,
     ) -> Result<Option<Reply>, Failure> {
-        // Use the replicated time, as `apply` does. By this node's clock the reply may already have expired.
+        // Use the replicated time, as `apply` does. By this node's clock the reply may already have
+        // expired.
         let look_up =
             |view: &ReadView<'_>| query::stored_reply(view.store, dedup, fingerprint, view.stamp());
         Ok(self.read(None, Consistency::Linearizable, look_up).await?.value)
     }
 
-    /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact retry gets the outcome; any
-    /// other request is unauthenticated.
+    /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact
+    /// retry gets the outcome; any other request is unauthenticated.
     pub(super) async fn replay_after_sign_out(
         &self,
         user: UserId,

@@ -14,12 +14,14 @@ use rustls::{
 
 use super::{Fields, HTTP_ALPN, OPERATOR_ALPN, operator_key};
 
-/// The certificates and names that are trusted in addition to the system's authorities and the name that was connected to.
+/// The certificates and names that are trusted in addition to the system's authorities and the name
+/// that was connected to.
 #[derive(Default)]
 pub(crate) struct Trust {
     /// Private authorities, or self-signed certificates of servers.
     pub(crate) authorities: Vec<CertificateDer<'static>>,
-    /// Other names that a certificate may have. Nodes are often reached by IP address, while it names the site.
+    /// Other names that a certificate may have. Nodes are often reached by IP address, while it
+    /// names the site.
     pub(crate) names: Vec<String>,
     /// The certificate that the configuration gives to the nodes. It needs no authority.
     pub(crate) own: Option<CertificateDer<'static>>,
@@ -31,7 +33,8 @@ impl Trust {
     pub(crate) fn client_config(self) -> anyhow::Result<ClientConfig> {
         let provider = super::provider();
         let mut authorities = self.authorities;
-        // A system without a store is no error: the other grounds may suffice, and if not, the handshake says so.
+        // A system without a store is no error: the other grounds may suffice, and if not, the
+        // handshake says so.
         authorities.extend(rustls_native_certs::load_native_certs().certs);
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(authorities.iter().cloned());
@@ -95,7 +98,8 @@ impl ServerCertVerifier for Verifier {
         }
 
         if self.authorities.iter().any(is_presented) {
-            // `openssl req -x509` marks a self-signed certificate as an authority, which the check below refuses for a server.
+            // `openssl req -x509` marks a self-signed certificate as an authority, which the check
+            // below refuses for a server.
             check_dates(presented, now)?;
         } else {
             verify_server_cert_signed_by_trust_anchor(

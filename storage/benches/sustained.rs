@@ -1,5 +1,5 @@
-//! Sustained write cost of the state, flushes and compaction included: processor time for each booking of eight entries, over a
-//! million existing ones.
+//! Sustained write cost of the state, flushes and compaction included: processor time for each
+//! booking of eight entries, over a million existing ones.
 //!
 //! `cargo bench -p mesto-storage --bench sustained`; `MESTO_BENCH_EXISTING` and
 //! `MESTO_BENCH_BOOKINGS` choose other numbers. Wall times depend on what else the machine does;

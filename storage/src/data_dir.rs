@@ -1,4 +1,5 @@
-//! A node's data directory: its layout, its lock, and the marker file that detects a damaged or swapped store.
+//! A node's data directory: its layout, its lock, and the marker file that detects a damaged or
+//! swapped store.
 //!
 //! ```text
 //! DIR/lock           held for as long as the directory is open
@@ -17,14 +18,15 @@
 //! same id, or the open is refused. The reverse, a database with content but without a marker,
 //! is refused as well.
 //!
-//! A damaged sled directory can also open *cut off*: sled takes the first page that it cannot read for the end of the
-//! data. So the store is *sealed* now and then and when it is closed: a count in the database is raised and flushed,
-//! and only then written into the marker. The database keeps the order of writes; if its count is behind the marker's,
-//! something that was durable before the last seal is missing, and the open is refused. Writes after the last seal (of
-//! a process that was killed) are not covered.
+//! A damaged sled directory can also open *cut off*: sled takes the first page that it cannot read
+//! for the end of the data. So the store is *sealed* now and then and when it is closed: a count in
+//! the database is raised and flushed, and only then written into the marker. The database keeps
+//! the order of writes; if its count is behind the marker's, something that was durable before the
+//! last seal is missing, and the open is refused. Writes after the last seal (of a process that was
+//! killed) are not covered.
 //!
-//! A directory that is filled from elsewhere, from a backup for instance, is of no use until that is
-//! done. So `mesto.unfinished` is created in it before any data, and no node opens it while that
+//! A directory that is filled from elsewhere, from a backup for instance, is of no use until that
+//! is done. So `mesto.unfinished` is created in it before any data, and no node opens it while that
 //! file is there.
 //!
 //! Not here: whether the storage belongs to the right node and cluster; the callers store
@@ -59,8 +61,8 @@ const SEAL_KEY: &[u8] = b"storage.seal";
 pub struct DataDirOptions {
     /// The size of sled's page cache.
     pub cache_bytes: u64,
-    /// The size of the log's segments, in bytes. For tests, in which segments are to end soon; segments of several
-    /// sizes may stand side by side.
+    /// The size of the log's segments, in bytes. For tests, in which segments are to end soon;
+    /// segments of several sizes may stand side by side.
     #[doc(hidden)]
     pub segment_bytes: u32,
 }
@@ -86,8 +88,8 @@ impl DataDir {
     /// Opens the store in `path`, or creates one if there is none.
     ///
     /// # Errors
-    /// `Locked` while another process has it open; `Refused` when it is unfinished, the database does not match its marker, or
-    /// flushes do not reach the disk; `Corruption` or `Io`.
+    /// `Locked` while another process has it open; `Refused` when it is unfinished, the database
+    /// does not match its marker, or flushes do not reach the disk; `Corruption` or `Io`.
     pub fn open(path: &Path, options: &DataDirOptions) -> Result<DataDir, StorageError> {
         make_directory(path)?;
         let lock = lock(path)?;
@@ -113,8 +115,9 @@ impl DataDir {
         Some(marker.storage_id)
     }
 
-    /// Looks for the files of the log and the state, and returns the first that was ever found gone from its path. From then on
-    /// [`Engine::is_lost`] holds, and the store leaves whatever is at this directory's path alone.
+    /// Looks for the files of the log and the state, and returns the first that was ever found gone
+    /// from its path. From then on [`Engine::is_lost`] holds, and the store leaves whatever is at
+    /// this directory's path alone.
     #[must_use]
     pub fn find_lost_file(&self) -> Option<PathBuf> {
         self.engine.find_lost_file()
@@ -128,8 +131,8 @@ impl DataDir {
         if path.exists() { refuse_unless_empty(path) } else { Ok(()) }
     }
 
-    /// Makes a new store in `path`, which must be empty or not exist, to be filled from elsewhere. No node opens it before
-    /// [`DataDir::finish`]; what a crash leaves of it stays unfinished.
+    /// Makes a new store in `path`, which must be empty or not exist, to be filled from elsewhere.
+    /// No node opens it before [`DataDir::finish`]; what a crash leaves of it stays unfinished.
     ///
     /// # Errors
     /// `Refused` when something is there; `Locked`; `Io`.
@@ -148,7 +151,8 @@ impl DataDir {
         DataDir::open_locked(path, options, lock)
     }
 
-    /// Completes what [`DataDir::begin`] began: makes everything durable and seals it. From then on a node may open the directory.
+    /// Completes what [`DataDir::begin`] began: makes everything durable and seals it. From then on
+    /// a node may open the directory.
     ///
     /// # Errors
     /// `Io` or `Poisoned`; the directory stays unfinished then.
@@ -270,7 +274,8 @@ pub(crate) fn snapshots_path(path: &Path) -> PathBuf {
 
 /// Opens the database, and checks it against its marker.
 ///
-/// A spare database that a rewrite has left is removed only after the check, unless the disk is too full to open the real one.
+/// A spare database that a rewrite has left is removed only after the check, unless the disk is too
+/// full to open the real one.
 pub(crate) fn open_database(
     path: &Path,
     options: &DataDirOptions,
@@ -295,7 +300,8 @@ pub(crate) fn open_database(
     Ok(engine)
 }
 
-/// Removes the database that a rewrite has left beside the real one. The rename that exchanged them must be durable first.
+/// Removes the database that a rewrite has left beside the real one. The rename that exchanged them
+/// must be durable first.
 pub(crate) fn remove_spare(path: &Path) -> Result<(), StorageError> {
     let spare = path.join(SPARE_DATABASE);
     if spare.exists() {
@@ -306,7 +312,8 @@ pub(crate) fn remove_spare(path: &Path) -> Result<(), StorageError> {
     Ok(())
 }
 
-/// Writes the storage id and the count of seals of `marker` into a new database, so that the marker fits it.
+/// Writes the storage id and the count of seals of `marker` into a new database, so that the marker
+/// fits it.
 pub(crate) fn stamp(engine: &DiskEngine, marker: Marker) -> Result<(), StorageError> {
     engine.stamp(ID_KEY, &frame(ID_KEY, &marker.storage_id.to_be_bytes())?)?;
     engine.stamp(SEAL_KEY, &frame(SEAL_KEY, &marker.seals.to_be_bytes())?)
@@ -318,7 +325,8 @@ pub(crate) fn is_unfinished(path: &Path) -> bool {
     path.join(UNFINISHED_FILE).try_exists().unwrap_or(true)
 }
 
-/// Refuses a directory with anything but the lock file, and the `lost+found` that a new file system has.
+/// Refuses a directory with anything but the lock file, and the `lost+found` that a new file system
+/// has.
 fn refuse_unless_empty(path: &Path) -> Result<(), StorageError> {
     let failed = |error| StorageError::file("list", path, error);
     for entry in fs::read_dir(path).map_err(failed)? {
@@ -353,7 +361,8 @@ pub(crate) fn lock(path: &Path) -> Result<File, StorageError> {
     }
 }
 
-/// Checks that the database has the marker's storage id, and is complete up to the marker's last seal.
+/// Checks that the database has the marker's storage id, and is complete up to the marker's last
+/// seal.
 ///
 /// # Errors
 /// `Refused` if not; `Corruption`, `Io`.
@@ -441,7 +450,8 @@ fn initialise(path: &Path, engine: &DiskEngine) -> Result<Marker, StorageError> 
     Ok(marker)
 }
 
-/// Syncs everything in `directory` and below, since sled never syncs its `conf`, nor the names of its files.
+/// Syncs everything in `directory` and below, since sled never syncs its `conf`, nor the names of
+/// its files.
 pub(crate) fn sync_directories(directory: &Path) -> Result<(), StorageError> {
     let failed = |error| StorageError::file("sync the files in", directory, error);
     for entry in fs::read_dir(directory).map_err(failed)? {
@@ -455,7 +465,8 @@ pub(crate) fn sync_directories(directory: &Path) -> Result<(), StorageError> {
     sync_directory(directory)
 }
 
-/// Creates the directory with access for its owner only, because its contents give access to every account.
+/// Creates the directory with access for its owner only, because its contents give access to every
+/// account.
 fn make_directory(path: &Path) -> Result<(), StorageError> {
     DirBuilder::new()
         .recursive(true)

@@ -29,8 +29,8 @@ pub(crate) struct DiskEngine {
     state: SledEngine,
     /// The number of writes to the state so far.
     state_writes: AtomicU64,
-    /// How many of them are durable. Held while the state is flushed, since a caller that finds nothing left to flush
-    /// must wait for the flush that is under way.
+    /// How many of them are durable. Held while the state is flushed, since a caller that finds
+    /// nothing left to flush must wait for the flush that is under way.
     state_durable: Mutex<u64>,
     failure: RwLock<Option<StorageError>>,
     flushes: AtomicU64,
@@ -70,7 +70,8 @@ impl DiskEngine {
         }
     }
 
-    /// Looks for the files of both stores. Returns the first that was ever found gone from its path.
+    /// Looks for the files of both stores. Returns the first that was ever found gone from its
+    /// path.
     pub(crate) fn find_lost_file(&self) -> Option<PathBuf> {
         self.journal.detect_loss();
         if let Some(file) = self.state.find_lost_file() {
@@ -85,7 +86,8 @@ impl DiskEngine {
         self.write_state(|state| state.insert(Tree::Meta, key, meta_value.clone()))
     }
 
-    /// Returns the two values that [`DiskEngine::stamp`] wrote: the one in the journal and the one beside the state.
+    /// Returns the two values that [`DiskEngine::stamp`] wrote: the one in the journal and the one
+    /// beside the state.
     pub(crate) fn stamped(&self, key: &[u8]) -> Result<[Option<Vec<u8>>; 2], StorageError> {
         Ok([self.get(Tree::Meta, key)?, self.state.get(Tree::Meta, key)?])
     }
@@ -268,7 +270,8 @@ mod tests {
         assert!(poisoned(engine.flush()));
     }
 
-    /// A caller whose writes are all covered by a flush in progress must wait for that flush to finish.
+    /// A caller whose writes are all covered by a flush in progress must wait for that flush to
+    /// finish.
     #[test]
     fn a_flush_waits_for_the_one_that_is_under_way() {
         let root = tempfile::tempdir().expect("a temporary directory");

@@ -13,8 +13,8 @@
 
 use crate::StorageError;
 
-/// The largest value, in bytes. With larger ones, sled would sooner or later put a page into a file of its
-/// own, which is never synced.
+/// The largest value, in bytes. With larger ones, sled would sooner or later put a page into a file
+/// of its own, which is never synced.
 pub const MAX_VALUE_BYTES: usize = 7 * 1024;
 
 /// The largest key, in bytes.
@@ -112,8 +112,8 @@ pub trait Engine: Send + Sync + 'static {
     /// Returns the value of `key`, if it has one.
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError>;
 
-    /// Returns at most `limit` entries whose keys lie in `[from, to)`, in `order`. An empty `to` means no
-    /// upper bound.
+    /// Returns at most `limit` entries whose keys lie in `[from, to)`, in `order`. An empty `to`
+    /// means no upper bound.
     fn scan(
         &self,
         tree: Tree,
@@ -149,8 +149,9 @@ pub trait Engine: Send + Sync + 'static {
     /// Returns whether any caller's write or flush has failed. The failure is permanent.
     fn is_failed(&self) -> bool;
 
-    /// Returns whether a file was found gone from its path, so that a restart would not find what is written. The engine keeps
-    /// working on its open files. Ask after a flush, which looks for the file that it syncs. It never blocks, and is permanent.
+    /// Returns whether a file was found gone from its path, so that a restart would not find what
+    /// is written. The engine keeps working on its open files. Ask after a flush, which looks for
+    /// the file that it syncs. It never blocks, and is permanent.
     fn is_lost(&self) -> bool {
         false
     }
@@ -158,8 +159,8 @@ pub trait Engine: Send + Sync + 'static {
     fn stats(&self) -> EngineStats;
 }
 
-/// A wrapper around an engine, for tests that inject faults. It overrides the calls that it changes, and all others reach the
-/// engine below.
+/// A wrapper around an engine, for tests that inject faults. It overrides the calls that it
+/// changes, and all others reach the engine below.
 pub trait EngineLayer: Send + Sync + 'static {
     fn below(&self) -> &dyn Engine;
 

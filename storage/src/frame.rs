@@ -1,4 +1,5 @@
-//! The checksum frame around each metadata value (vote, purge mark, storage id, the state's head) and each piece of a table.
+//! The checksum frame around each metadata value (vote, purge mark, storage id, the state's head)
+//! and each piece of a table.
 //!
 //! ```text
 //! 0      version, 1

@@ -1,8 +1,8 @@
 //! Fuzz targets for every decoder of stored bytes. Nothing else uses this.
 //!
-//! Most decoders begin with a checksum, which random bytes never have. So there are two ways in: the bytes as they are,
-//! and the bytes as the body of something sealed as this package seals it, which is what a decoder meets when a fault
-//! happened before the checksum was made.
+//! Most decoders begin with a checksum, which random bytes never have. So there are two ways in:
+//! the bytes as they are, and the bytes as the body of something sealed as this package seals it,
+//! which is what a decoder meets when a fault happened before the checksum was made.
 
 use std::sync::Arc;
 
@@ -13,8 +13,8 @@ use crate::snapshot;
 use crate::util::same;
 use crate::{Record, SnapshotReader, StorageError, Tree, journal, log, state};
 
-/// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
-/// promise was broken.
+/// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given.
+/// `Err` says which promise was broken.
 pub type Target = fn(&[u8]) -> Result<(), String>;
 
 /// Every decoder of this package, by name.

@@ -1,4 +1,5 @@
-//! The marker file of a data directory, which says which database belongs there and how often it was sealed.
+//! The marker file of a data directory, which says which database belongs there and how often it
+//! was sealed.
 //!
 //! `data_dir.rs` explains how it reveals a damaged or swapped store.
 
@@ -12,8 +13,8 @@ use crate::util::sync_directory;
 pub(crate) const MARKER_FILE: &str = "mesto.marker";
 /// The beginning of the marker's first line, which [`FORMAT`] completes.
 const MARKER_TITLE: &str = "mesto storage ";
-/// The number of the format in which everything in a data directory is stored, its layout included. The bytes of the callers
-/// have a number of their own, which they check themselves.
+/// The number of the format in which everything in a data directory is stored, its layout included.
+/// The bytes of the callers have a number of their own, which they check themselves.
 const FORMAT: u32 = 2;
 
 /// The content of the marker file.
@@ -33,7 +34,8 @@ pub(crate) fn read_marker(path: &Path) -> Result<Option<Marker>, StorageError> {
         Err(error) => return Err(StorageError::file("read", &marker, error)),
     };
 
-    // The format is checked first, so that a directory of another format is not reported as damaged.
+    // The format is checked first, so that a directory of another format is not reported as
+    // damaged.
     let text = std::str::from_utf8(&bytes).ok();
     if let Some(other) = text.and_then(stored_format)
         && other != FORMAT
@@ -79,7 +81,8 @@ fn parse_marker(text: &str) -> Option<Marker> {
     (text == marker_text(marker)).then_some(marker)
 }
 
-/// Encodes a marker: the title, the id, the count of seals, and a checksum of these, each on a line.
+/// Encodes a marker: the title, the id, the count of seals, and a checksum of these, each on a
+/// line.
 fn marker_text(marker: Marker) -> String {
     let Marker { storage_id, seals } = marker;
     let body = format!("{MARKER_TITLE}{FORMAT}\n{storage_id:032x}\nsealed {seals}\n");

@@ -1,4 +1,5 @@
-//! An in-memory disk with fault injection, for tests and simulation: it can lose, tear and fail writes.
+//! An in-memory disk with fault injection, for tests and simulation: it can lose, tear and fail
+//! writes.
 //!
 //! It keeps the live content, and an undo log of the writes since the last flush: one for the log
 //! and the metadata, and one for the state. A power cut undoes a random suffix of each, which is
@@ -78,7 +79,8 @@ impl TailLoss {
 #[derive(Default)]
 struct Disk {
     trees: [BTreeMap<Vec<u8>, Vec<u8>>; 3],
-    /// The inserts and removals since the last flush, for each of the two orders of writes ([`order_of`]).
+    /// The inserts and removals since the last flush, for each of the two orders of writes
+    /// ([`order_of`]).
     undo_logs: [Vec<Undo>; 2],
     files: BTreeMap<String, Arc<Vec<u8>>>,
     /// Counts cuts and crashes. A handle works only in the life in which it was given out.
@@ -109,8 +111,8 @@ impl MemoryDisk {
 
     /// Returns the engine on this disk. It fails after the next cut or crash; call this again then.
     ///
-    /// The first call after a crash opens the database, which makes everything in it durable, as the flush of the real engine's open
-    /// does.
+    /// The first call after a crash opens the database, which makes everything in it durable, as
+    /// the flush of the real engine's open does.
     #[must_use]
     pub fn engine(&self) -> Arc<dyn Engine> {
         let mut disk = self.inner.lock();
@@ -127,8 +129,8 @@ impl MemoryDisk {
         Arc::new(Handle { inner: Arc::clone(&self.inner), life: self.inner.lock().life })
     }
 
-    /// Cuts the power. Flushed writes survive, and so does a prefix of the later ones, which `seed` chooses separately
-    /// for each of the two write orders. Returns the loss.
+    /// Cuts the power. Flushed writes survive, and so does a prefix of the later ones, which `seed`
+    /// chooses separately for each of the two write orders. Returns the loss.
     pub fn power_cut(&self, seed: u64) -> PowerLoss {
         let mut disk = self.inner.lock();
         let [log, state] = [0, 1].map(|order| disk.lose_tail(order, seed));

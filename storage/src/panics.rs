@@ -1,8 +1,9 @@
 //! Turns sled's panics into errors.
 //!
-//! On some damaged files sled panics instead of returning an error. Where that can happen the call goes through
-//! [`catching`], and the panic becomes a text for an error. The application may call [`panic_is_caught`] in its panic
-//! hook, so that an operator is told of damage once and in words, and is not shown a backtrace as well.
+//! On some damaged files sled panics instead of returning an error. Where that can happen the call
+//! goes through [`catching`], and the panic becomes a text for an error. The application may call
+//! [`panic_is_caught`] in its panic hook, so that an operator is told of damage once and in words,
+//! and is not shown a backtrace as well.
 //!
 //! It also panics if the last sync fails while it is dropped, which would end a process whose disk
 //! has failed with a panic instead of its error. [`CatchOnDrop`] drops it through `catching`, too.
@@ -21,8 +22,8 @@ pub fn panic_is_caught() -> bool {
     CATCHING.get()
 }
 
-/// Runs `work`, which may panic on damaged files, and returns a panic's message as the error. Data that `work` left
-/// half updated must not be used afterwards.
+/// Runs `work`, which may panic on damaged files, and returns a panic's message as the error. Data
+/// that `work` left half updated must not be used afterwards.
 pub(crate) fn catching<T>(work: impl FnOnce() -> T) -> Result<T, String> {
     let outer = CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(work));

@@ -1,6 +1,7 @@
 //! Detects a lost data directory: open files that are no longer at their paths.
 //!
-//! A file stays writable after it is deleted, moved, unmounted or covered by a mount, but the next start does not find it.
+//! A file stays writable after it is deleted, moved, unmounted or covered by a mount, but the next
+//! start does not find it.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind};
@@ -9,7 +10,8 @@ use std::path::{Path, PathBuf};
 
 use crate::StorageError;
 
-/// Whether `path` is known not to lead to `file`. Other errors, such as a lack of permission, prove no loss.
+/// Whether `path` is known not to lead to `file`. Other errors, such as a lack of permission, prove
+/// no loss.
 pub(crate) fn is_gone(file: &File, path: &Path) -> bool {
     let inode = |metadata: fs::Metadata| (metadata.dev(), metadata.ino());
     match fs::metadata(path).map(inode) {
@@ -21,7 +23,8 @@ pub(crate) fn is_gone(file: &File, path: &Path) -> bool {
     }
 }
 
-/// Makes a path absolute if this process can use it so. A relative one would not notice a mount over the working directory.
+/// Makes a path absolute if this process can use it so. A relative one would not notice a mount
+/// over the working directory.
 pub(crate) fn from_root(path: &Path) -> PathBuf {
     match std::path::absolute(path) {
         Ok(absolute) if absolute.try_exists().is_ok() => absolute,

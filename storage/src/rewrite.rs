@@ -1,8 +1,9 @@
-//! Offline compaction: rewrites the store of a stopped node into new files, which hold nothing that was deleted.
+//! Offline compaction: rewrites the store of a stopped node into new files, which hold nothing that
+//! was deleted.
 //!
-//! The new database is built beside the old one, with the same storage id and count of seals, so the marker fits both. It is reopened and
-//! checked, and then one atomic rename exchanges the two. After a crash at any moment `db` is one of them, whole, and the next open
-//! removes the other.
+//! The new database is built beside the old one, with the same storage id and count of seals, so
+//! the marker fits both. It is reopened and checked, and then one atomic rename exchanges the two.
+//! After a crash at any moment `db` is one of them, whole, and the next open removes the other.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -39,12 +40,13 @@ pub struct RewritePlan {
     pub compresses: bool,
 }
 
-/// Rewrites the data directory `path`, and removes its snapshot files. The state, the metadata and the log records after the applied
-/// index stay. Returns the report on the new store.
+/// Rewrites the data directory `path`, and removes its snapshot files. The state, the metadata and
+/// the log records after the applied index stay. Returns the report on the new store.
 ///
 /// # Errors
-/// `Locked` while a node runs on it; `Refused` if it is no data directory or belongs to another user; `Corruption`; `Io`, for example on
-/// a full disk; or the error of `plan`. No error loses data.
+/// `Locked` while a node runs on it; `Refused` if it is no data directory or belongs to another
+/// user; `Corruption`; `Io`, for example on a full disk; or the error of `plan`. No error loses
+/// data.
 pub fn rewrite<E: From<StorageError>>(
     path: &Path,
     plan: impl FnOnce(&Log, &State) -> Result<RewritePlan, E>,
@@ -68,7 +70,8 @@ pub fn rewrite<E: From<StorageError>>(
     let old = Arc::new(opened.map_err(StorageError::corruption)??);
     let snapshots = DirSnapshots::open(&snapshots_path(path))?;
 
-    // The spare database is removed in any case. It is the old one after a success, and the unfinished new one otherwise.
+    // The spare database is removed in any case. It is the old one after a success, and the
+    // unfinished new one otherwise.
     let replaced = catching(|| replace_database(path, marker, &old, &snapshots, plan))
         .map_err(StorageError::corruption);
     let removed = remove_spare(path);
@@ -93,7 +96,8 @@ fn replace_database<E: From<StorageError>>(
     let (log, _log_writer) = Log::open(old.clone(), LogOptions::default())?;
     let (state, _state_writer) = State::open(old.clone(), &log, StateOptions::default())?;
 
-    // Only a snapshot that is being installed may be ahead of the log. The purge would hide any other cause.
+    // Only a snapshot that is being installed may be ahead of the log. The purge would hide any
+    // other cause.
     let last = log.last().map(|record| record.index).max(log.purged_index());
     if last.unwrap_or(0) < state.applied().index && snapshots.list()?.is_empty() {
         return Err(StorageError::corruption("the log ends before the state").into());
@@ -116,7 +120,8 @@ fn replace_database<E: From<StorageError>>(
     Ok(report)
 }
 
-/// Refuses to run as another user than the database's owner, such as root: the node could not write to the new files.
+/// Refuses to run as another user than the database's owner, such as root: the node could not write
+/// to the new files.
 fn check_owner(database: &Path) -> Result<(), StorageError> {
     let metadata =
         fs::metadata(database).map_err(|error| StorageError::file("open", database, error))?;
@@ -131,8 +136,8 @@ fn check_owner(database: &Path) -> Result<(), StorageError> {
     )))
 }
 
-/// Refuses a database with a link or a mount point in it. The exchange would leave the old data behind a link, and a mount would later
-/// cover the new files.
+/// Refuses a database with a link or a mount point in it. The exchange would leave the old data
+/// behind a link, and a mount would later cover the new files.
 fn check_movable(path: &Path, part: &Path) -> Result<(), StorageError> {
     let failed = |error| StorageError::file("inspect", part, error);
     let metadata = fs::symlink_metadata(part).map_err(failed)?;
@@ -154,7 +159,8 @@ fn check_movable(path: &Path, part: &Path) -> Result<(), StorageError> {
     entries.try_for_each(|entry| check_movable(path, &entry.map_err(failed)?.path()))
 }
 
-/// Returns whether `path` is a mount point. Unlike a comparison of devices, this also finds a bind mount within one file system.
+/// Returns whether `path` is a mount point. Unlike a comparison of devices, this also finds a bind
+/// mount within one file system.
 #[cfg(target_os = "linux")]
 fn is_mount_point(path: &Path) -> bool {
     use rustix::fs::{AtFlags, StatxAttributes, StatxFlags, statx};
@@ -171,7 +177,8 @@ fn open(database: &Path) -> Result<Arc<DiskEngine>, StorageError> {
     DiskEngine::open(database, CACHE_BYTES, SEGMENT_BYTES).map(Arc::new)
 }
 
-/// Copies the state and the records that it lacks. `disk` stops the copy before it fills a disk that others may be using.
+/// Copies the state and the records that it lacks. `disk` stops the copy before it fills a disk
+/// that others may be using.
 fn copy(
     log: &Log,
     state: &State,
@@ -222,7 +229,8 @@ fn write(writer: &mut LogWriter, change: impl FnOnce(Done)) -> Result<(), Storag
     result.try_recv().unwrap_or(Err(StorageError::Closed))
 }
 
-/// Reads the whole new database. Opening it also makes sled write its checkpoint, which shortens the node's next start.
+/// Reads the whole new database. Opening it also makes sled write its checkpoint, which shortens
+/// the node's next start.
 fn check(database: &Path, marker: Marker) -> Result<VerifyReport, StorageError> {
     let mut report = VerifyReport::default();
     verify::check_contents(&open(database)?, Some(marker), &mut report, &mut |_, _| {});

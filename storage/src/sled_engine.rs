@@ -274,8 +274,8 @@ fn remove_generating(path: &Path) -> Result<(), StorageError> {
     Ok(())
 }
 
-/// Runs a call that may read a page, and turns its panic into an error. sled asserts that pages fit together, which those of a
-/// damaged file may not.
+/// Runs a call that may read a page, and turns its panic into an error. sled asserts that pages fit
+/// together, which those of a damaged file may not.
 fn guarded<T>(call: impl FnOnce() -> sled::Result<T>) -> sled::Result<T> {
     catching(call).unwrap_or_else(|panic| Err(sled::Error::Io(std::io::Error::other(panic))))
 }
@@ -324,7 +324,8 @@ mod tests {
         assert_eq!(left, names[..3]);
     }
 
-    /// sled does not read data before its last checkpoint when it opens, so damage there is found later.
+    /// sled does not read data before its last checkpoint when it opens, so damage there is found
+    /// later.
     #[test]
     fn reading_a_corrupt_page_returns_an_error() {
         use std::os::unix::fs::FileExt as _;

@@ -1,7 +1,7 @@
 //! Storage for snapshot files: the traits, and their implementation on a directory.
 //!
-//! A file is written aside, synced, renamed to its name, and the directory synced: after a power cut it is there whole
-//! or not at all. Temporary files that a crash left are removed at open.
+//! A file is written aside, synced, renamed to its name, and the directory synced: after a power
+//! cut it is there whole or not at all. Temporary files that a crash left are removed at open.
 
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -14,13 +14,13 @@ use crate::util::sync_directory;
 
 const TEMP_SUFFIX: &str = ".aside";
 const MAX_NAME_BYTES: usize = 128;
-/// A file is synced whenever this many bytes were added to it. One sync of a large file at its end would hold up the syncs of
-/// other files on the disk, and so every write of the cluster.
+/// A file is synced whenever this many bytes were added to it. One sync of a large file at its end
+/// would hold up the syncs of other files on the disk, and so every write of the cluster.
 const SYNC_EVERY_BYTES: usize = 2 * 1024 * 1024;
 
-/// The space that large files must leave free on their disk. The log and the state grow meanwhile, by some mebibytes at
-/// a time, and a full disk is fatal to them but not to a snapshot. A small snapshot is written whenever it fits twice,
-/// because the log that it covers can then be purged.
+/// The space that large files must leave free on their disk. The log and the state grow meanwhile,
+/// by some mebibytes at a time, and a full disk is fatal to them but not to a snapshot. A small
+/// snapshot is written whenever it fits twice, because the log that it covers can then be purged.
 const RESERVE_BYTES: u64 = 64 * 1024 * 1024;
 
 /// A place for whole, immutable files. Names consist of letters, digits, `-`, `_` and `.`.
@@ -40,8 +40,9 @@ pub trait SnapshotFiles: Send + Sync + 'static {
     /// Returns the names of all committed files, sorted.
     fn list(&self) -> Result<Vec<String>, StorageError>;
 
-    /// Checks that a large write may go on after `written_bytes` bytes, of one file or of the state that a file is imported into.
-    /// It fails as a full disk would, but while there is still room for the log and the state.
+    /// Checks that a large write may go on after `written_bytes` bytes, of one file or of the state
+    /// that a file is imported into. It fails as a full disk would, but while there is still room
+    /// for the log and the state.
     ///
     /// # Errors
     /// `Io`, of the kind `StorageFull`.
@@ -134,7 +135,8 @@ impl DirSnapshots {
 
 impl SnapshotFiles for DirSnapshots {
     fn check_room(&self, written_bytes: u64) -> Result<(), StorageError> {
-        // If the file system reports no size, the write goes on and fails when the disk is really full.
+        // If the file system reports no size, the write goes on and fails when the disk is really
+        // full.
         let Ok(room) = rustix::fs::statvfs(&self.directory) else {
             return Ok(());
         };

@@ -4,13 +4,14 @@
 //! database beside it (`DIR/verify.aside`, removed afterwards), and needs as much free space as
 //! the database takes. The directory is locked meanwhile: a running node is refused.
 //!
-//! The check covers the marker against the database, every log record's checksum and continuity, every entry of the
-//! state against its digest, every snapshot file, that the log reaches as far as the state, unless that was installed
-//! as a snapshot, and that it begins no later than where the state ends.
+//! The check covers the marker against the database, every log record's checksum and continuity,
+//! every entry of the state against its digest, every snapshot file, that the log reaches as far as
+//! the state, unless that was installed as a snapshot, and that it begins no later than where the
+//! state ends.
 //!
-//! The check cannot detect the complete loss of log records written after the last seal. A node that stops cleanly
-//! seals last of all, but nothing on disk shows whether a node was killed, so the report always says how far its
-//! guarantee reaches.
+//! The check cannot detect the complete loss of log records written after the last seal. A node
+//! that stops cleanly seals last of all, but nothing on disk shows whether a node was killed, so
+//! the report always says how far its guarantee reaches.
 //!
 //! Sled may panic on damaged files. Such a panic is damage, too, and is reported as such.
 
@@ -107,8 +108,8 @@ pub fn verify(path: &Path) -> Result<VerifyReport, StorageError> {
     verify_with(path, &mut |_, _| {})
 }
 
-/// Like [`verify`], and passes each entry of the state to `visit` in key order, for a caller that can interpret them.
-/// If the state is damaged, `visit` may see only some entries, or none.
+/// Like [`verify`], and passes each entry of the state to `visit` in key order, for a caller that
+/// can interpret them. If the state is damaged, `visit` may see only some entries, or none.
 pub fn verify_with(
     path: &Path,
     visit: &mut dyn FnMut(&[u8], &[u8]),
@@ -152,7 +153,8 @@ pub fn verify_with(
     Ok(report)
 }
 
-/// The copy of the database. It is removed however the check ends, because it may be what has filled the disk.
+/// The copy of the database. It is removed however the check ends, because it may be what has
+/// filled the disk.
 struct TempCopy(PathBuf);
 
 impl Drop for TempCopy {
@@ -211,7 +213,8 @@ pub(crate) fn check_contents(
     check_state(engine, report, visit);
 }
 
-/// Checks that the log and the state fit together. If there is other damage, their indexes prove nothing, and this is skipped.
+/// Checks that the log and the state fit together. If there is other damage, their indexes prove
+/// nothing, and this is skipped.
 fn check_reach(report: &mut VerifyReport) {
     let applied = report.applied_index;
 

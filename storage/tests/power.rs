@@ -7,9 +7,9 @@
 //! disk copy is put into a directory of its own and opened there, as after a real cut, and the next
 //! life goes on from it.
 //!
-//! A shadow belongs to a file and not to its name: the journal's segments are renamed when they begin and when their
-//! turn is over, and are used again with the data of an earlier use still in them. Segments are so small here that this
-//! happens all the time.
+//! A shadow belongs to a file and not to its name: the journal's segments are renamed when they
+//! begin and when their turn is over, and are used again with the data of an earlier use still in
+//! them. Segments are so small here that this happens all the time.
 //!
 //! Syncs that sled makes in other ways (every half second, and while it recovers) are not seen,
 //! so they count as not made: the test is stricter than the disk. Its small files (`conf`,
@@ -90,8 +90,8 @@ fn read(path: &Path) -> Option<(u64, Vec<u8>)> {
     Some((inode, bytes))
 }
 
-/// Whether the store syncs this file itself, each time that it matters. (The number of a file that is gone may be given to
-/// another; of the others none is in the shadow.)
+/// Whether the store syncs this file itself, each time that it matters. (The number of a file that
+/// is gone may be given to another; of the others none is in the shadow.)
 fn is_recorded(path: &Path) -> bool {
     path.ends_with("db/state/db")
         || path.parent().is_some_and(|folder| folder.ends_with("db/journal"))
@@ -122,8 +122,8 @@ fn cut(
     let recorder = recorder.lock();
     let mut promised = told.lock().clone();
     copy(&recorder, &recorder.root, disk_copy, rng);
-    // Acknowledgements count up to the start of the cut. Requests to purge or truncate count up to its end, because
-    // the writer may still write them while the files are copied.
+    // Acknowledgements count up to the start of the cut. Requests to purge or truncate count up to
+    // its end, because the writer may still write them while the files are copied.
     let after = told.lock();
     let still_promised =
         |index: &u64, epoch: &mut u64| after.acknowledged.get(index) == Some(epoch);
@@ -200,10 +200,12 @@ fn bytes_of(index: u64, epoch: u64) -> Vec<u8> {
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
-/// Returns the change that entry `index` makes to the state: a key, and its new value or `None` to delete it.
+/// Returns the change that entry `index` makes to the state: a key, and its new value or `None` to
+/// delete it.
 fn effect(index: u64) -> (Vec<u8>, Option<Vec<u8>>) {
     let key = format!("desk/{}", index.wrapping_mul(0x9e37_79b9) % 400).into_bytes();
-    // Some are so long that blocks have several pieces, and pages of the database are as large as they get.
+    // Some are so long that blocks have several pieces, and pages of the database are as large as
+    // they get.
     let words = if index.is_multiple_of(11) { 880 } else { 12 };
     let value = (!index.is_multiple_of(7)).then(|| index.to_le_bytes().repeat(words));
     (key, value)

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
 use crate::nodes::Cluster;
 
-/// The desks and slots of one epoch. A slot is named by the hour that it starts at, counted from 1970.
+/// The desks and slots of one epoch. A slot is named by the hour that it starts at, counted
+/// from 1970.
 #[derive(Clone, Debug)]
 pub(crate) struct Grid {
     pub(crate) desks: Vec<Id>,
@@ -42,7 +43,8 @@ pub(crate) struct Request<'a> {
     /// The idempotency key as it is sent.
     pub(crate) key: Option<&'a str>,
     pub(crate) min_index: Option<u64>,
-    /// Whether the answer may be any state of the node; the same as the action says, but in a planted bug.
+    /// Whether the answer may be any state of the node; the same as the action says, but in a
+    /// planted bug.
     pub(crate) local: bool,
     pub(crate) timeout: Duration,
 }

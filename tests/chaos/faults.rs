@@ -1,8 +1,9 @@
 //! The faults and their schedule.
 //!
-//! A fault is injected, held for a while that the seed decides, and healed; then the cluster has a bounded time to
-//! serve on all members again. This module asserts the properties that must hold meanwhile: a node without a quorum
-//! neither acknowledges writes nor answers linearizable reads, a node whose disk fails stops, a wiped disk is refused.
+//! A fault is injected, held for a while that the seed decides, and healed; then the cluster has a
+//! bounded time to serve on all members again. This module asserts the properties that must hold
+//! meanwhile: a node without a quorum neither acknowledges writes nor answers linearizable reads, a
+//! node whose disk fails stops, a wiped disk is refused.
 
 mod disk;
 mod links;
@@ -135,7 +136,8 @@ impl Fault {
         }
     }
 
-    /// How often it comes, beside the others: those whose time without service is of most interest come more often.
+    /// How often it comes, beside the others: those whose time without service is of most interest
+    /// come more often.
     fn weight(self) -> usize {
         match self {
             Self::KillLeader | Self::PauseLeader | Self::IsolateLeader | Self::StopLeader => 3,

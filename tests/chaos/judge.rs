@@ -1,8 +1,9 @@
 //! Checks the history of an epoch, and checks that errors planted in it are found.
 //!
-//! The checker says whether the history is linearizable; since the last reads are part of it, that includes that nothing
-//! acknowledged is lost. A simpler look, which shares no code with the checker, says the same of the plainest case:
-//! bookings that were acknowledged and that nobody touched again.
+//! The checker says whether the history is linearizable; since the last reads are part of it, that
+//! includes that nothing acknowledged is lost. A simpler look, which shares no code with the
+//! checker, says the same of the plainest case: bookings that were acknowledged and that nobody
+//! touched again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -21,7 +22,8 @@ pub(crate) struct Judgement {
     /// How many acknowledged bookings that nobody touched again were found at the end.
     pub(crate) kept: usize,
     pub(crate) faults: Vec<String>,
-    /// Which planted changes were tried, and whether each was caught; none where the history is at fault itself.
+    /// Which planted changes were tried, and whether each was caught; none where the history is at
+    /// fault itself.
     pub(crate) changes: Vec<(&'static str, Option<bool>)>,
     /// Where the history is kept, if it is at fault.
     pub(crate) file: Option<PathBuf>,
@@ -72,8 +74,8 @@ fn planted(history: &History) -> Vec<(&'static str, Option<bool>)> {
     CHANGES.iter().map(|(name, change)| (*name, change(history).map(caught))).collect()
 }
 
-/// Every booking that was acknowledged, and that nobody tried to cancel or move, is in its user's last list as it was
-/// acknowledged. Gives how many.
+/// Every booking that was acknowledged, and that nobody tried to cancel or move, is in its user's
+/// last list as it was acknowledged. Gives how many.
 fn untouched(history: &History) -> Result<usize, String> {
     let mut touched: BTreeSet<&Id> = BTreeSet::new();
     let mut made: BTreeMap<&Id, (u64, &Id, &BookingView)> = BTreeMap::new();

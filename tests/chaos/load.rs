@@ -1,9 +1,10 @@
-//! The workload: clients that book, cancel, move and read through all nodes, retry with the same key, and sometimes give up.
+//! The workload: clients that book, cancel, move and read through all nodes, retry with the same
+//! key, and sometimes give up.
 //!
-//! A client does one thing after another. A failed request is retried on another node; an operation counts as failed
-//! for availability if it is not settled within two seconds, but a client goes on for longer, since knowing how it
-//! ended makes a sharper history. One in ten clients gives up after the first failure; these operations stay unknown
-//! for ever.
+//! A client does one thing after another. A failed request is retried on another node; an operation
+//! counts as failed for availability if it is not settled within two seconds, but a client goes on
+//! for longer, since knowing how it ended makes a sharper history. One in ten clients gives up
+//! after the first failure; these operations stay unknown for ever.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +22,8 @@ use crate::rng::Rng;
 
 /// How long one try may take. Longer than a node waits for a leader.
 const TRY_TIMEOUT: Duration = Duration::from_millis(2_500);
-/// How long a client waits for an answer before it asks another node: shorter, since it wants its answer soon.
+/// How long a client waits for an answer before it asks another node: shorter, since it wants its
+/// answer soon.
 const PATIENCE: Duration = Duration::from_millis(450);
 /// How long a client goes on with one operation.
 const OPERATION_LIMIT: Duration = Duration::from_secs(12);

@@ -5,17 +5,21 @@
 //! scripts/chaos --check artifacts/chaos/seed-7/history-0.txt
 //! ```
 //!
-//! A run goes through epochs of two minutes. In each, clients book on a day of its own while one fault after
-//! another is injected and healed ([`faults`]); at its end everything is healed and read once more through every
-//! node, replicas are compared, and the epoch's history is checked while the next epoch runs ([`judge`]). The seed decides
-//! the schedule of faults and what clients ask; how these meet is up to real time, so a replay is alike but not the same.
+//! A run goes through epochs of two minutes. In each, clients book on a day of its own while one
+//! fault after another is injected and healed ([`faults`]); at its end everything is healed and
+//! read once more through every node, replicas are compared, and the epoch's history is checked
+//! while the next epoch runs ([`judge`]). The seed decides the schedule of faults and what clients
+//! ask; how these meet is up to real time, so a replay is alike but not the same.
 //!
-//! A run fails if a history is not linearizable (or not checked to its end), if an acknowledged booking is lost, if a
-//! minority acknowledges or answers, if replicas differ, if a node ends or is let in when it must not, if the cluster
-//! does not recover in time, if an answer is none of the documented ones, if too little was served in time or some kind of
-//! operation hardly ever succeeded, or if a chosen fault never came. It leaves the history, the logs of the nodes and a report.
+//! A run fails if a history is not linearizable (or not checked to its end), if an acknowledged
+//! booking is lost, if a minority acknowledges or answers, if replicas differ, if a node ends or is
+//! let in when it must not, if the cluster does not recover in time, if an answer is none of the
+//! documented ones, if too little was served in time or some kind of operation hardly ever
+//! succeeded, or if a chosen fault never came. It leaves the history, the logs of the nodes and a
+//! report.
 //!
-//! As `cargo test -- --include-ignored` runs it, it takes some twenty seconds with faults that need nothing special.
+//! As `cargo test -- --include-ignored` runs it, it takes some twenty seconds with faults that need
+//! nothing special.
 
 #![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(clippy::print_stdout, clippy::print_stderr, reason = "a report is what this is for")]

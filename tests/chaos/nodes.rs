@@ -1,4 +1,5 @@
-//! The cluster of a chaos run: real nodes behind proxies, with clocks, `strace` and small disks to inject faults.
+//! The cluster of a chaos run: real nodes behind proxies, with clocks, `strace` and small disks to
+//! inject faults.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -26,8 +27,8 @@ pub(crate) struct SmallDisk {
 /// How long a cluster that is healed may take until every node serves again.
 const RECOVERY_LIMIT: Duration = Duration::from_secs(45);
 
-/// Settings that differ from the defaults: snapshots and purges come within minutes, sessions outlive the run,
-/// and reads and writes that find no leader are told so while the fault lasts.
+/// Settings that differ from the defaults: snapshots and purges come within minutes, sessions
+/// outlive the run, and reads and writes that find no leader are told so while the fault lasts.
 fn settings() -> String {
     format!(
         "[raft]\nsnapshot_every_entries = 1000\nkeep_log_entries = 200\n\
@@ -42,8 +43,8 @@ pub(crate) const WRITE_MS: u64 = 1_500;
 /// How long it tries to have a read confirmed, in milliseconds.
 const READ_MS: u64 = 1_000;
 
-/// A cluster with its fault injectors. It does not implement `DerefMut`, because each start and end of a node must also
-/// open or close the node's proxy.
+/// A cluster with its fault injectors. It does not implement `DerefMut`, because each start and end
+/// of a node must also open or close the node's proxy.
 pub(crate) struct Cluster {
     nodes: processes::Cluster,
     pub(crate) net: Net,
@@ -64,8 +65,8 @@ impl Deref for Cluster {
 }
 
 impl Cluster {
-    /// `size` nodes, started, made a cluster, serving. Their data and logs are in `folder`; one has a small
-    /// file system, where one can be mounted.
+    /// `size` nodes, started, made a cluster, serving. Their data and logs are in `folder`; one has
+    /// a small file system, where one can be mounted.
     pub(crate) async fn start(
         folder: &Path,
         size: u64,
@@ -191,8 +192,8 @@ impl Cluster {
         Ok(self.exited(id).expect("it has just ended"))
     }
 
-    /// Waits until node `id` has ended, or has applied something that is newer than this call, which a node whose log has failed
-    /// never does. Gives the exit status if it has ended.
+    /// Waits until node `id` has ended, or has applied something that is newer than this call,
+    /// which a node whose log has failed never does. Gives the exit status if it has ended.
     pub(crate) async fn ended_or_goes_on(&mut self, id: u64) -> anyhow::Result<Option<ExitStatus>> {
         let mut patience = Deadline::of(RECOVERY_LIMIT);
         let mut newest = None;

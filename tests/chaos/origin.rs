@@ -1,8 +1,9 @@
 //! Finds the node from which a connection comes.
 //!
-//! Its two addresses lead to its socket in `/proc/net/tcp`, and the socket to the process that has it open, in
-//! `/proc/PID/fd`. (Linux only.) Both are read by one thread, once for all connections that wait to be known: a storm of
-//! connections costs no more than a calm, and so does not become a storm of its own.
+//! Its two addresses lead to its socket in `/proc/net/tcp`, and the socket to the process that has
+//! it open, in `/proc/PID/fd`. (Linux only.) Both are read by one thread, once for all connections
+//! that wait to be known: a storm of connections costs no more than a calm, and so does not become
+//! a storm of its own.
 
 use std::collections::{BTreeMap, HashMap};
 use std::fs;

@@ -1,8 +1,8 @@
 //! Bugs that are planted to see whether they are found.
 //!
-//! Two are real: the clients misuse the API, and the history says that they did not, so that it shows what a cluster
-//! would do that has the bug. The others change one answer of a history that was fine. Each run ends with these: a checker
-//! that lets one pass fails the run.
+//! Two are real: the clients misuse the API, and the history says that they did not, so that it
+//! shows what a cluster would do that has the bug. The others change one answer of a history that
+//! was fine. Each run ends with these: a checker that lets one pass fails the run.
 
 use std::collections::BTreeSet;
 
@@ -88,8 +88,8 @@ fn double(history: &History) -> Option<History> {
     Some(history)
 }
 
-/// The slots of bookings that were acknowledged, and that nobody tried to cancel or move. Any other slot may be free at the end, because
-/// a request without a response can take effect at any time.
+/// The slots of bookings that were acknowledged, and that nobody tried to cancel or move. Any other
+/// slot may be free at the end, because a request without a response can take effect at any time.
 fn surely_taken(history: &History) -> BTreeSet<(Id, u64)> {
     let mut made = Vec::new();
     let mut touched = BTreeSet::new();
@@ -152,8 +152,8 @@ fn wanted(action: &Action) -> Option<(&Id, &Id, &[u64])> {
     }
 }
 
-/// Of a create that was done, no try was. It is one that no other can be taken for: who asked for the same before and got no
-/// answer may have got the booking now.
+/// Of a create that was done, no try was. It is one that no other can be taken for: who asked for
+/// the same before and got no answer may have got the booking now.
 fn applied(history: &History) -> Option<History> {
     let number = last_list(history)?;
     let mut history = history.clone();

@@ -1,7 +1,8 @@
 //! Checks that a minority serves no write and no linearizable read.
 //!
-//! Nodes without a quorum get such requests in a loop. All of them begin after the links are dead, so none may succeed. Most are
-//! given up soon, so that there are many; some wait for as long as a node may take, since it could answer wrongly only then.
+//! Nodes without a quorum get such requests in a loop. All of them begin after the links are dead,
+//! so none may succeed. Most are given up soon, so that there are many; some wait for as long as a
+//! node may take, since it could answer wrongly only then.
 
 use std::time::{Duration, Instant};
 
@@ -27,7 +28,8 @@ pub(crate) struct Probe {
 }
 
 impl Probe {
-    /// Asks `nodes` for `time`, or a little longer than they may take to answer. Gives how many requests were made.
+    /// Asks `nodes` for `time`, or a little longer than they may take to answer. Gives how many
+    /// requests were made.
     pub(crate) async fn minority(
         &self,
         cluster: &Cluster,
@@ -81,8 +83,8 @@ impl Probe {
         Ok(made)
     }
 
-    /// Checks that a healthy cluster accepts the requests that a minority must refuse. A probe that is always refused
-    /// would prove nothing.
+    /// Checks that a healthy cluster accepts the requests that a minority must refuse. A probe that
+    /// is always refused would prove nothing.
     pub(crate) async fn must_work(&self, cluster: &Cluster) -> anyhow::Result<()> {
         let node = cluster.ids()[0];
         let patience = Duration::from_secs(10);

@@ -1,13 +1,14 @@
-//! The network between the nodes: a proxy in front of each node's peer port, and a rule for each directed link.
+//! The network between the nodes: a proxy in front of each node's peer port, and a rule for each
+//! directed link.
 //!
-//! All nodes reach node *j* at one address, the proxy's, since that is what the cluster's membership says. Which node
-//! a connection comes from is asked of the kernel ([`crate::origin`]). So each link from one node to another has a rule of its
-//! own, without any help of the nodes.
+//! All nodes reach node *j* at one address, the proxy's, since that is what the cluster's
+//! membership says. Which node a connection comes from is asked of the kernel ([`crate::origin`]).
+//! So each link from one node to another has a rule of its own, without any help of the nodes.
 //!
-//! A link carries its first node's requests and the second node's responses. Either direction can be blocked, delayed
-//! or narrowed by itself. Blocked data is held and delivered when the block ends, as TCP would send it again; a cut
-//! link refuses connections and drops those it has. Loss makes connections break at random, in the middle of messages
-//! too.
+//! A link carries its first node's requests and the second node's responses. Either direction can
+//! be blocked, delayed or narrowed by itself. Blocked data is held and delivered when the block
+//! ends, as TCP would send it again; a cut link refuses connections and drops those it has. Loss
+//! makes connections break at random, in the middle of messages too.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -36,7 +37,8 @@ pub(crate) struct Flow {
     pub(crate) delay_ms: (u64, u64),
     /// The bandwidth limit, in bytes per second.
     pub(crate) bytes_per_s: Option<u64>,
-    /// Pieces of up to this size pass as if there were no fault, unless they are behind a larger one.
+    /// Pieces of up to this size pass as if there were no fault, unless they are behind a larger
+    /// one.
     pub(crate) spared_bytes: usize,
 }
 
@@ -57,7 +59,8 @@ pub(crate) struct Rule {
     pub(crate) asks: Flow,
     /// On the way back.
     pub(crate) answers: Flow,
-    /// How long a new connection carries nothing, in milliseconds: the round trip of TCP's handshake.
+    /// How long a new connection carries nothing, in milliseconds: the round trip of TCP's
+    /// handshake.
     pub(crate) connect_ms: u64,
     /// No connection is taken, and none stays.
     pub(crate) cut: bool,
@@ -147,8 +150,8 @@ impl Net {
         links.entry(link).or_insert_with(|| watch::Sender::new(Rule::default())).clone()
     }
 
-    /// Carries what comes to `port` to node `to`, which listens at `target`. A node that has no process has no open port
-    /// either, so this is for as long as it runs: see [`Net::close`].
+    /// Carries what comes to `port` to node `to`, which listens at `target`. A node that has no
+    /// process has no open port either, so this is for as long as it runs: see [`Net::close`].
     pub(crate) async fn open(&self, to: u64, port: u16, target: SocketAddr) -> std::io::Result<()> {
         let before = self.inner.open.lock().remove(&to);
         if let Some(before) = before {
@@ -276,7 +279,8 @@ impl Net {
     }
 }
 
-/// Listens on a port that was listened on until just now: the kernel may need a moment to let go of it.
+/// Listens on a port that was listened on until just now: the kernel may need a moment to let go of
+/// it.
 async fn listen(port: u16) -> std::io::Result<TcpListener> {
     let deadline = Instant::now() + Duration::from_secs(5);
     loop {
@@ -289,9 +293,9 @@ async fn listen(port: u16) -> std::io::Result<TcpListener> {
     }
 }
 
-/// Delays a connection that is opened while the link is blocked until the block ends, as the kernel's retries would. If
-/// the client gives up, nothing ever arrives. Returns the data sent meanwhile, or `None` if there is to be no
-/// connection.
+/// Delays a connection that is opened while the link is blocked until the block ends, as the
+/// kernel's retries would. If the client gives up, nothing ever arrives. Returns the data sent
+/// meanwhile, or `None` if there is to be no connection.
 async fn wait_for_way(stream: &mut TcpStream, rule: &mut watch::Receiver<Rule>) -> Option<Vec<u8>> {
     let mut early = Vec::new();
     let mut piece = vec![0; PIECE_BYTES];

@@ -1,4 +1,5 @@
-//! Records the history of an epoch for the checker, and a sample of each operation and every unexpected response for the report.
+//! Records the history of an epoch for the checker, and a sample of each operation and every
+//! unexpected response for the report.
 
 use std::time::Instant;
 

@@ -211,7 +211,8 @@ async fn whole(
     })
 }
 
-/// Planted changes for which no history had a place, so that nothing shows that the checker would find them.
+/// Planted changes for which no history had a place, so that nothing shows that the checker would
+/// find them.
 fn never_tried(options: &Options, judgements: &[Judgement]) -> BTreeSet<String> {
     let enough = |minutes| minutes >= FULL_MINUTES;
     if !options.minutes.is_some_and(enough) || judgements.iter().any(|one| !one.faults.is_empty()) {
@@ -411,7 +412,8 @@ impl World {
         Ok(())
     }
 
-    /// Cancels a booking of a day that is over for us, so that lists stay short. Not part of the history.
+    /// Cancels a booking of a day that is over for us, so that lists stay short. Not part of the
+    /// history.
     async fn give_up(&self, person: &Person, booking: &str) -> anyhow::Result<()> {
         let node = &self.cluster.endpoints()[0];
         let path = format!("/bookings/{booking}/cancel");

@@ -1,9 +1,10 @@
 //! Detects stalls of the host: a virtual machine that is paused or overloaded.
 //!
-//! A thread of its own wants to run every few milliseconds and notes when it could not. The time that clients waited
-//! meanwhile says nothing about the cluster and is left out of its figures; the report tells how long it was. Nothing
-//! is left out of the history, since a pause excuses no wrong answer. Limits of time, too, count only time in which the
-//! machine ran ([`mesto_testing::waits::Deadline`]).
+//! A thread of its own wants to run every few milliseconds and notes when it could not. The time
+//! that clients waited meanwhile says nothing about the cluster and is left out of its figures; the
+//! report tells how long it was. Nothing is left out of the history, since a pause excuses no wrong
+//! answer. Limits of time, too, count only time in which the machine ran
+//! ([`mesto_testing::waits::Deadline`]).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -75,8 +75,8 @@ impl Share {
     }
 }
 
-/// For each event the longest time that a careful client waited for one write: from its first try to the answer that
-/// settled it.
+/// For each event the longest time that a careful client waited for one write: from its first try
+/// to the answer that settled it.
 pub(crate) fn longest_waits(samples: &[Sample], events: &[Event]) -> Vec<u64> {
     let mut writes: Vec<&Sample> = samples.iter().filter(|sample| sample.kind.is_write()).collect();
     writes.sort_by_key(|sample| sample.from);

@@ -5,7 +5,8 @@ use std::process::{Command, Stdio};
 
 use mesto_testing::faketime::Faketime;
 
-/// The tools that are available. Faults that need a missing tool are skipped, and the report says so.
+/// The tools that are available. Faults that need a missing tool are skipped, and the report says
+/// so.
 #[derive(Clone, Debug)]
 pub(crate) struct Tools {
     /// libfaketime, which sets clocks.

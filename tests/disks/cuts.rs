@@ -1,8 +1,9 @@
 //! Power cuts under load, one after the other on the same cluster.
 //!
-//! Each cut freezes the processes that are to lose power (SIGSTOP, every thread in state T), so that what they have
-//! acknowledged is settled, cuts the file systems, kills the processes, mounts again, checks each disk by itself with
-//! `mesto verify`, starts the nodes and demands everything that was acknowledged.
+//! Each cut freezes the processes that are to lose power (SIGSTOP, every thread in state T), so
+//! that what they have acknowledged is settled, cuts the file systems, kills the processes, mounts
+//! again, checks each disk by itself with `mesto verify`, starts the nodes and demands everything
+//! that was acknowledged.
 
 use std::fmt;
 use std::fs;
@@ -31,12 +32,13 @@ enum Kind {
     All,
     /// One, while the others go on.
     One,
-    /// One was down. Of the two that acknowledged everything since, one loses power and the other is switched off: the
-    /// disk that lost power holds the only copy.
+    /// One was down. Of the two that acknowledged everything since, one loses power and the other
+    /// is switched off: the disk that lost power holds the only copy.
     Witness,
     /// One was down for so long that it needs a snapshot, and loses power while it catches up.
     CatchingUp,
-    /// As `Witness`, but the node with the only copy is killed, and loses power during `mesto compact`.
+    /// As `Witness`, but the node with the only copy is killed, and loses power during `mesto
+    /// compact`.
     Compacting,
 }
 
@@ -48,7 +50,8 @@ enum Moment {
     Snapshot,
 }
 
-/// Marks an error as harm that a cut did to the nodes or their data, as opposed to a failure that prevented the check.
+/// Marks an error as harm that a cut did to the nodes or their data, as opposed to a failure that
+/// prevented the check.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Finding;
 
@@ -239,7 +242,8 @@ impl Fixture<'_> {
         Ok(())
     }
 
-    /// Times the compaction of a copy of the node's data, and cuts the power at a random point of the real one.
+    /// Times the compaction of a copy of the node's data, and cuts the power at a random point of
+    /// the real one.
     async fn cut_while_compacting(&mut self, id: u64) -> anyhow::Result<()> {
         self.nodes.kill(id);
         let compact = || self.nodes.mesto(&["compact", "--node", &id.to_string()]);

@@ -1,16 +1,18 @@
 //! Damage to the files of a stopped node, and how the node handles it.
 //!
-//! Each trial damages one file: bits are flipped, a block is zeroed or filled with noise or with another block of the
-//! file, the end is cut off, something is appended, the file is gone. Then the node is started. It may
+//! Each trial damages one file: bits are flipped, a block is zeroed or filled with noise or with
+//! another block of the file, the end is cut off, something is appended, the file is gone. Then the
+//! node is started. It may
 //!
 //! - refuse, with a message and an exit code, and without a word of a panic;
-//! - serve, because the damage does no harm: then it catches up to the very digest of the others, answers everything
-//!   that was acknowledged from its own state, does so under new load too, and its directory is found sound afterwards;
+//! - serve, because the damage does no harm: then it catches up to the very digest of the others,
+//!   answers everything that was acknowledged from its own state, does so under new load too, and
+//!   its directory is found sound afterwards;
 //! - stop later with a message, when it comes upon the damage, or its scrub does.
 //!
-//! The node must not respond wrongly, panic, hang, or keep serving from data that `mesto verify` reports as damaged. A
-//! node with a bad disk is replaced by a new node with a new id, as docs/operating/nodes.md describes, and the cluster
-//! is then complete again.
+//! The node must not respond wrongly, panic, hang, or keep serving from data that `mesto verify`
+//! reports as damaged. A node with a bad disk is replaced by a new node with a new id, as
+//! docs/operating/nodes.md describes, and the cluster is then complete again.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -64,8 +66,8 @@ enum Outcome {
     Refused(String),
     Harmless,
     StoppedLater(String),
-    /// The node never becomes ready. docs/operating/troubleshooting.md names this limit: a killed node has not sealed
-    /// its last writes, so a damaged end looks like one that was never written.
+    /// The node never becomes ready. docs/operating/troubleshooting.md names this limit: a killed
+    /// node has not sealed its last writes, so a damaged end looks like one that was never written.
     StaysBehind,
 }
 
@@ -78,7 +80,8 @@ struct Coverage {
     replaced: usize,
 }
 
-/// Damages files `count` times, or the `only` one of a data directory, on as many clusters as that takes.
+/// Damages files `count` times, or the `only` one of a data directory, on as many clusters as that
+/// takes.
 ///
 /// # Errors
 /// The first thing that did not hold.
@@ -273,15 +276,16 @@ impl<'a> Fixture<'a> {
         }
     }
 
-    /// The node has served correctly for a second, which may be less than its scrub takes. If its directory is damaged,
-    /// it must detect that by itself, without any request.
+    /// The node has served correctly for a second, which may be less than its scrub takes. If its
+    /// directory is damaged, it must detect that by itself, without any request.
     async fn look_again(&mut self) -> anyhow::Result<Outcome> {
         let (sound, said) = verify(&self.nodes, self.victim)?;
         no_panic(&said)?;
         if sound {
             return Ok(Outcome::Harmless);
         }
-        // Only sled takes in damage without a word, and may show it some starts later. All else is checked whole at each start.
+        // Only sled takes in damage without a word, and may show it some starts later. All else is
+        // checked whole at each start.
         ensure!(self.is_sled_damaged, "it served, and is damaged afterwards:\n{said}");
         let logged = self.nodes.logged(self.victim).len();
         self.nodes.spawn(self.victim);
@@ -338,8 +342,8 @@ impl<'a> Fixture<'a> {
         Ok(Some(why.to_owned()))
     }
 
-    /// Replaces the victim with a new node under a new id, as docs/operating/nodes.md tells operators to do for a dead
-    /// machine.
+    /// Replaces the victim with a new node under a new id, as docs/operating/nodes.md tells
+    /// operators to do for a dead machine.
     async fn replace(&mut self, coverage: &mut Coverage) -> anyhow::Result<()> {
         let old = self.victim;
         if self.nodes.runs(old) {
@@ -372,8 +376,8 @@ fn no_panic(said: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Damages a file. A harm that changes nothing, like a block of zeros that is zeroed, is none, so it is done again
-/// elsewhere; where it never can be, as in a file of one block, a bit is flipped.
+/// Damages a file. A harm that changes nothing, like a block of zeros that is zeroed, is none, so
+/// it is done again elsewhere; where it never can be, as in a file of one block, a bit is flipped.
 fn apply(damage: Damage, bytes: &mut Vec<u8>, rng: &mut Rng) {
     if damage == Damage::Delete {
         return;
@@ -425,7 +429,8 @@ fn apply_once(damage: Damage, bytes: &mut Vec<u8>, rng: &mut Rng) {
     }
 }
 
-/// One block of a file that is not empty; mostly one that holds something, since files are filled with zeros ahead.
+/// One block of a file that is not empty; mostly one that holds something, since files are filled
+/// with zeros ahead.
 fn block<'b>(bytes: &'b mut [u8], rng: &mut Rng) -> &'b mut [u8] {
     let used = |(_, block): &(usize, &[u8])| block.iter().any(|byte| *byte != 0);
     let mut blocks: Vec<usize> = (0..bytes.len().div_ceil(BLOCK_BYTES)).collect();

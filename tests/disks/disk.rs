@@ -1,11 +1,11 @@
 //! A file system that can lose power: ext4 on a loop device, one for each node.
 //!
-//! The cut is the ioctl `FS_IOC_SHUTDOWN` with `NOLOGFLUSH`: from that moment nothing more reaches the device, neither
-//! dirty pages nor the journal's open transaction. After unmounting, mounting replays the journal, as a machine does
-//! that was switched on again.
+//! The cut is the ioctl `FS_IOC_SHUTDOWN` with `NOLOGFLUSH`: from that moment nothing more reaches
+//! the device, neither dirty pages nor the journal's open transaction. After unmounting, mounting
+//! replays the journal, as a machine does that was switched on again.
 //!
-//! All of this needs root and loop devices. The ioctl itself is made by perl, which every Debian has, because a call of
-//! our own would be unsafe code.
+//! All of this needs root and loop devices. The ioctl itself is made by perl, which every Debian
+//! has, because a call of our own would be unsafe code.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -15,7 +15,8 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 
 const IMAGE_BYTES: u64 = 4 << 30;
-/// Unmounting is refused while the kernel is not yet done with the files of a process that was just killed.
+/// Unmounting is refused while the kernel is not yet done with the files of a process that was just
+/// killed.
 const UNMOUNT_PATIENCE: Duration = Duration::from_secs(10);
 /// `FS_IOC_SHUTDOWN` and `FS_SHUTDOWN_FLAGS_NOLOGFLUSH`.
 const CUT: &str = r#"open(my $root, "<", $ARGV[0]) or die "open: $!";
@@ -68,12 +69,14 @@ impl Disk {
         &self.mount
     }
 
-    /// Cuts the power: nothing written from now on, and nothing that was not synced, is there afterwards.
+    /// Cuts the power: nothing written from now on, and nothing that was not synced, is there
+    /// afterwards.
     pub(crate) fn cut(&self) -> anyhow::Result<()> {
         run(Command::new("perl").args(["-e", CUT]).arg(&self.mount))
     }
 
-    /// Switches the machine on again: the journal is replayed. No process may have a file open there.
+    /// Switches the machine on again: the journal is replayed. No process may have a file open
+    /// there.
     pub(crate) fn repower(&self) -> anyhow::Result<()> {
         self.unmount()?;
         self.mount()

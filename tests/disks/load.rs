@@ -32,7 +32,8 @@ const SETTLE_PATIENCE: Duration = Duration::from_secs(20);
 enum Outcome {
     Done(String),
     Refused,
-    /// The outcome is unknown, or a retry may succeed. The flag says whether the request may have taken effect.
+    /// The outcome is unknown, or a retry may succeed. The flag says whether the request may have
+    /// taken effect.
     Open(bool),
 }
 
@@ -107,8 +108,8 @@ impl People {
         Ok(())
     }
 
-    /// Demands that the running nodes know everything that was acknowledged, no more than was asked for, and nothing
-    /// twice; and that what was answered is answered in the same way again.
+    /// Demands that the running nodes know everything that was acknowledged, no more than was asked
+    /// for, and nothing twice; and that what was answered is answered in the same way again.
     pub(crate) async fn check(&mut self, nodes: &Cluster) -> anyhow::Result<()> {
         let nodes = nodes.endpoints();
         let mut everyone = Vec::new();
@@ -151,8 +152,8 @@ fn bookings_of(page: &Value) -> Option<Bookings> {
     page["items"].as_array()?.iter().map(read).collect()
 }
 
-/// Builds the error for an unexpected response. A node that cannot serve returns 500 or above, so a lower status is a
-/// wrong answer.
+/// Builds the error for an unexpected response. A node that cannot serve returns 500 or above, so a
+/// lower status is a wrong answer.
 fn unexpected(path: &str, status: u16, answer: &Value) -> anyhow::Error {
     let what = format!("{path} was answered {status}: {answer}");
     match status {
@@ -161,7 +162,8 @@ fn unexpected(path: &str, status: u16, answer: &Value) -> anyhow::Error {
     }
 }
 
-/// To be called before anything else is asked: a damaged node is forgiven that it stops, but not what it said before.
+/// To be called before anything else is asked: a damaged node is forgiven that it stops, but not
+/// what it said before.
 fn fail_if_any(found: &[String]) -> anyhow::Result<()> {
     let shown = &found[..found.len().min(10)];
     ensure!(
@@ -334,7 +336,8 @@ impl Person {
     }
 }
 
-/// Sends a request, and returns the status and the body. A body that breaks off is an error, as a failed connection is.
+/// Sends a request, and returns the status and the body. A body that breaks off is an error, as a
+/// failed connection is.
 async fn send(request: RequestBuilder) -> reqwest::Result<(u16, Value)> {
     let response = request.timeout(REQUEST_TIMEOUT).send().await?;
     Ok((response.status().as_u16(), response.json().await?))

@@ -1,10 +1,10 @@
 //! Power cut and file damage tests on real nodes and real disks. `scripts/power-cuts` runs them.
 //!
-//! The seed does not control the operating system's scheduling, so a replay has the same plan but not the same timing.
-//! A plan that failed once is worth several replays.
+//! The seed does not control the operating system's scheduling, so a replay has the same plan but
+//! not the same timing. A plan that failed once is worth several replays.
 //!
-//! Without arguments, as `cargo test` calls it, only the checks check themselves: the rest needs a release build, and
-//! the cuts need root.
+//! Without arguments, as `cargo test` calls it, only the checks check themselves: the rest needs a
+//! release build, and the cuts need root.
 
 #![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(clippy::print_stdout, reason = "what a run does is shown where it is run")]

@@ -1,8 +1,9 @@
 //! The model of each user's acknowledged bookings, and its comparison with the cluster.
 //!
-//! A person sends one request at a time, so their acknowledged bookings are known exactly: a booking that got 201
-//! exists until its cancellation gets 200. A request that got no response, or "unknown", may have taken effect wholly
-//! or not at all. A request that only ever got "not applied" has not taken effect.
+//! A person sends one request at a time, so their acknowledged bookings are known exactly: a
+//! booking that got 201 exists until its cancellation gets 200. A request that got no response, or
+//! "unknown", may have taken effect wholly or not at all. A request that only ever got "not
+//! applied" has not taken effect.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +49,8 @@ pub(crate) type Bookings = BTreeMap<String, Booking>;
 pub(crate) struct Account {
     pub(crate) acknowledged: Bookings,
     pub(crate) open: Vec<Request>,
-    /// Some requests that were answered, with the booking that each gave: asked again they must give the same.
+    /// Some requests that were answered, with the booking that each gave: asked again they must
+    /// give the same.
     pub(crate) answered: Vec<(Request, String)>,
 }
 
@@ -104,7 +106,8 @@ impl Account {
     }
 }
 
-/// Finds double bookings: one desk booked by two people, or two desks by one person, at the same time.
+/// Finds double bookings: one desk booked by two people, or two desks by one person, at the same
+/// time.
 pub(crate) fn doubles<'a>(everyone: impl IntoIterator<Item = &'a Bookings>) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut found = Vec::new();
@@ -162,7 +165,8 @@ pub(crate) fn self_test() {
     phantom.insert("new".to_owned(), booking("d", 2, Status::Active));
     expect(&account, &phantom, "nobody asked for new");
 
-    // An unknown request explains one booking, and one that was certainly not applied explains none.
+    // An unknown request explains one booking, and one that was certainly not applied explains
+    // none.
     account.open = vec![asked(Operation::Book(cell("d", 2)), false)];
     expect(&account, &phantom, "nobody asked for new");
     account.open = vec![asked(Operation::Book(cell("d", 2)), true)];

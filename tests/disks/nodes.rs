@@ -27,7 +27,8 @@ pub(crate) fn verify(nodes: &Cluster, id: u64) -> anyhow::Result<(bool, String)>
     Ok((output.status.success(), said))
 }
 
-/// Sends SIGSTOP, and waits until every thread has stopped. A request that has no response by then will get none.
+/// Sends SIGSTOP, and waits until every thread has stopped. A request that has no response by then
+/// will get none.
 pub(crate) fn freeze(nodes: &Cluster, id: u64) -> anyhow::Result<()> {
     nodes.pause(id, true);
     let tasks = format!("/proc/{}/task", nodes.pid(id));

@@ -1,4 +1,5 @@
-//! The fuzz target for request bodies: every body with checks beyond its JSON shape, and a valid example of each.
+//! The fuzz target for request bodies: every body with checks beyond its JSON shape, and a valid
+//! example of each.
 
 use mesto_api::{
     accounts::wire::{account, admin as user_admin, credentials, settings},

@@ -1,7 +1,8 @@
-//! The entry point for libFuzzer. One binary serves all targets, because each instrumented binary is slow to link.
+//! The entry point for libFuzzer. One binary serves all targets, because each instrumented binary
+//! is slow to link.
 //!
-//! `MESTO_FUZZ_TARGET` names the target. With `MESTO_FUZZ_EXAMPLES`, the binary writes each target's examples into a
-//! folder below that one, and exits.
+//! `MESTO_FUZZ_TARGET` names the target. With `MESTO_FUZZ_EXAMPLES`, the binary writes each
+//! target's examples into a folder below that one, and exits.
 
 #![no_main]
 
@@ -44,7 +45,8 @@ fn write_examples(root: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A bug behind four branches. Blind mutation would need billions of inputs, so finding it shows that coverage guides the fuzzer.
+/// A bug behind four branches. Blind mutation would need billions of inputs, so finding it shows
+/// that coverage guides the fuzzer.
 fn planted(bytes: &[u8]) -> Result<(), String> {
     match bytes {
         [b'd', b'e', b's', b'k', ..] => Err("the planted bug".to_owned()),

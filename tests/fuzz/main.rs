@@ -1,7 +1,7 @@
 //! Replays the fuzz corpus without libFuzzer. `scripts/fuzz` searches for new inputs.
 //!
-//! A target takes any bytes. It must not panic or allocate without bound, and what it decodes must round-trip.
-//! `corpus/TARGET/` keeps every input that once failed.
+//! A target takes any bytes. It must not panic or allocate without bound, and what it decodes must
+//! round-trip. `corpus/TARGET/` keeps every input that once failed.
 
 mod bodies;
 mod files;

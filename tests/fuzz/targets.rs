@@ -1,4 +1,5 @@
-//! The fuzz targets and their example inputs. Those of storage and raft are in each package's `fuzzing.rs`.
+//! The fuzz targets and their example inputs. Those of storage and raft are in each package's
+//! `fuzzing.rs`.
 
 use std::path::Path;
 use std::sync::OnceLock;
@@ -165,7 +166,8 @@ fn stamp(index: u64) -> Stamp {
     }
 }
 
-/// Checks that any log entry, applied to two copies of the same state, gives the same reply and the same state.
+/// Checks that any log entry, applied to two copies of the same state, gives the same reply and the
+/// same state.
 fn apply_anything(bytes: &[u8]) -> Result<(), String> {
     let once = || {
         let mut store = world().clone();

@@ -1,13 +1,16 @@
-//! Architecture rules that can be read off the sources and manifests: which way packages and modules depend, and
-//! which file may use what. Rules that Clippy can express are in `.cargo/clippy.toml`.
+//! Architecture rules that can be read off the sources and manifests: which way packages and
+//! modules depend, and which file may use what. Rules that Clippy can express are in
+//! `.cargo/clippy.toml`.
 //!
-//! Comments may name anything; only code counts. Each kind of rule is also checked against a planted violation.
+//! Comments may name anything; only code counts. Each kind of rule is also checked against a
+//! planted violation.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Each package's folder, and the packages of ours that it depends on. The binary may use all of them.
+/// Each package's folder, and the packages of ours that it depends on. The binary may use all of
+/// them.
 const PACKAGES: &[(&str, &[&str])] = &[
     ("storage", &[]),
     ("raft", &["mesto-storage"]),
@@ -17,7 +20,8 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("src/pages", &["mesto-api", "mesto-booking", "mesto-service"]),
 ];
 
-/// All that `apply` can reach beside the standard library: no clock, randomness, threads, files or network.
+/// All that `apply` can reach beside the standard library: no clock, randomness, threads, files or
+/// network.
 const DOMAIN_DEPENDENCIES: &[&str] = &["bincode", "blake3", "serde", "smallvec", "thiserror"];
 
 /// Source folders whose top-level modules import each other in one direction only.
@@ -35,7 +39,8 @@ const RULES: &[Rule] = &[
     // Each library is used in one place.
     (&["src", "storage/src"], &["openraft"], &["src/cli/serve.rs"]),
     (EVERYWHERE, &["lettre::"], &["src/service/mail"]),
-    // Text from people is normalised and decoded in one place, and no other code handles the domain's errors about text.
+    // Text from people is normalised and decoded in one place, and no other code handles the
+    // domain's errors about text.
     (
         EVERYWHERE,
         &[
@@ -82,8 +87,8 @@ const RULES: &[Rule] = &[
     ),
 ];
 
-/// The code of a line: what stands before a comment. A string with slashes only makes the check stricter or blind for
-/// that line's rest, which no rule's word needs.
+/// The code of a line: what stands before a comment. A string with slashes only makes the check
+/// stricter or blind for that line's rest, which no rule's word needs.
 fn code(line: &str) -> &str {
     line.split("//").next().unwrap_or_default()
 }

@@ -1,4 +1,5 @@
-//! Checks that the links in the docs lead to existing files, headings and tests, and that the manual leads to every page.
+//! Checks that the links in the docs lead to existing files, headings and tests, and that the
+//! manual leads to every page.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -25,7 +26,8 @@ fn documents(root: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// Returns the targets of a text's links, each with its title, if any: `](target)` and `[name]: target "title"`.
+/// Returns the targets of a text's links, each with its title, if any: `](target)` and `[name]:
+/// target "title"`.
 fn links(text: &str) -> Vec<(String, Option<String>)> {
     let mut found = Vec::new();
     let mut is_code = false;

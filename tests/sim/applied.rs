@@ -1,7 +1,8 @@
 //! Checks that every node applies the same command with the same reply at each log index.
 //!
-//! Every node's application is wrapped. For each log index the first node to apply it writes down the command, the
-//! replicated time and the reply; every other node, and the same one after each restart, must come to the same.
+//! Every node's application is wrapped. For each log index the first node to apply it writes down
+//! the command, the replicated time and the reply; every other node, and the same one after each
+//! restart, must come to the same.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

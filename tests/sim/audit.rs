@@ -1,6 +1,7 @@
 //! Audits of the stored state: bookings are read from the bytes alone and checked by naive rules.
 //!
-//! Nothing here uses the timetables and indexes by which the domain decides; they are what is audited.
+//! Nothing here uses the timetables and indexes by which the domain decides; they are what is
+//! audited.
 
 mod charges;
 pub(crate) mod config;
@@ -442,7 +443,8 @@ impl Stored {
         self.guests.check(&self.bookings)?;
         let mut desks = BTreeSet::new();
         let mut users = BTreeSet::new();
-        // No simulated change goes to another desk, so the timetables have the approved time that it does not cover.
+        // No simulated change goes to another desk, so the timetables have the approved time that
+        // it does not cover.
         let reserved = self.active().flat_map(|booking| {
             let approved = booking.as_approved().into_iter();
             let rest = approved.flat_map(|it| it.interval.without(booking.interval)).flatten();
@@ -514,8 +516,9 @@ impl Stored {
         self.check_asked_for(history, &made)
     }
 
-    /// For each booking that nobody was told of there is a create of its own that nobody was ever told the end of, by the
-    /// same user, of the same desk and slots. (Clients move and cancel only what they were told of.)
+    /// For each booking that nobody was told of there is a create of its own that nobody was ever
+    /// told the end of, by the same user, of the same desk and slots. (Clients move and cancel only
+    /// what they were told of.)
     fn check_asked_for(&self, history: &History, made: &BTreeSet<String>) -> Result<(), String> {
         let mut open = open_creates(history);
         for booking in self.bookings.values() {

@@ -1,7 +1,7 @@
 //! Planted bugs, which show that the checks can fail.
 //!
-//! Most bugs are planted from outside, where the simulation hands a node its disk, its network, its application or its replica.
-//! The others are switches in the storage package.
+//! Most bugs are planted from outside, where the simulation hands a node its disk, its network, its
+//! application or its replica. The others are switches in the storage package.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -209,7 +209,8 @@ struct BadApp {
 impl App for BadApp {
     fn formats(&self) -> RangeInclusive<u32> {
         match self.bug {
-            // Node 1 tells the truth, so that the cluster begins at the old format and old builds can create its space.
+            // Node 1 tells the truth, so that the cluster begins at the old format and old builds
+            // can create its space.
             Bug::FormatUnchecked if self.node != 1 => mesto::node::BookingApp.formats(),
             _ => self.app.formats(),
         }
@@ -278,7 +279,8 @@ const ZONE_RULES: u8 = 0x16;
 const BLOCK_TIMETABLE: u8 = 0x25;
 const CONFIG: u8 = 0x97;
 
-/// A change of the stored settings that expects the version that is there; `None` for any other command.
+/// A change of the stored settings that expects the version that is there; `None` for any other
+/// command.
 fn with_current_config_version(transaction: &mut Transaction, command: &[u8]) -> Option<Vec<u8>> {
     let mut envelope = Envelope::decode(command).ok()?;
     let Command::ChangeConfig { change, .. } = &mut envelope.command else {
@@ -331,7 +333,8 @@ struct BadReplica {
 }
 
 impl BadReplica {
-    /// Predicts the result of a booking command on this node's state, as if it were next in the log.
+    /// Predicts the result of a booking command on this node's state, as if it were next in the
+    /// log.
     fn guess(&self, command: &[u8]) -> Option<Decided> {
         let booking = Envelope::decode(command).is_ok_and(|envelope| {
             matches!(

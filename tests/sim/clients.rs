@@ -1,6 +1,8 @@
-//! Simulated clients: they book, move, cancel, read, and sign in and out, on any node and with retries.
+//! Simulated clients: they book, move, cancel, read, and sign in and out, on any node and with
+//! retries.
 //!
-//! All clients share a few users, desks and slots, so that nearly every write competes with another.
+//! All clients share a few users, desks and slots, so that nearly every write competes with
+//! another.
 
 mod accounts;
 mod admin;
@@ -154,7 +156,8 @@ impl Client {
         *self.clients.left.lock() += 1;
     }
 
-    /// After the fault phase is over: asks everything once more until it is answered, so that what was lost shows.
+    /// After the fault phase is over: asks everything once more until it is answered, so that what
+    /// was lost shows.
     pub(crate) async fn final_reads(mut self) {
         for _ in 0..3 {
             while !self.availability(false, None).await {

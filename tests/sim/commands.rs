@@ -1,4 +1,5 @@
-//! The kinds of commands, each of which the workload must bring about: every variant of `Command` and of the enums inside it.
+//! The kinds of commands, each of which the workload must bring about: every variant of `Command`
+//! and of the enums inside it.
 
 #[path = "../../src/booking/tests/it/released/variants.rs"]
 mod variants;

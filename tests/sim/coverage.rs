@@ -1,7 +1,7 @@
 //! Counts how often each fault and event happened.
 //!
-//! A simulator that injects nothing finds nothing. Each fault and each event has a name here, and over a run of a
-//! hundred seeds or more each name must have fired: see [`Event::all`].
+//! A simulator that injects nothing finds nothing. Each fault and each event has a name here, and
+//! over a run of a hundred seeds or more each name must have fired: see [`Event::all`].
 
 use std::collections::BTreeMap;
 
@@ -190,7 +190,8 @@ events! {
 const SEEDS_FOR_RARE_EVENTS: u64 = 400;
 
 impl Event {
-    /// Whether it comes in a few of a hundred seeds only: a group of entries is seldom more than one write, and an old copy is seldom safe.
+    /// Whether it comes in a few of a hundred seeds only: a group of entries is seldom more than
+    /// one write, and an old copy is seldom safe.
     fn is_rare(self) -> bool {
         matches!(self, Self::LogTailTorn | Self::OldCopy)
     }

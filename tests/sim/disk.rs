@@ -1,8 +1,8 @@
 //! Faults of the in-memory disk: parts that cannot be read any more, and syncs that fail for good.
 //!
-//! The log verifies the data that it reads, so a flipped bit is enough there ([`MemoryDisk::corrupt_value`]). Pages of
-//! the state are verified by the underlying store, which returns an error for a damaged one; this module simulates that
-//! error.
+//! The log verifies the data that it reads, so a flipped bit is enough there
+//! ([`MemoryDisk::corrupt_value`]). Pages of the state are verified by the underlying store, which
+//! returns an error for a damaged one; this module simulates that error.
 //!
 //! [`MemoryDisk::corrupt_value`]: mesto_storage::MemoryDisk::corrupt_value
 

@@ -1,8 +1,9 @@
 //! The fault injector: it schedules faults and heals them.
 //!
-//! A fault injector draws events by the plan: an interval, a fault, its victims, how long it lasts. The one rule that it keeps
-//! is that a quorum's data is never destroyed for good: disks are damaged, wiped or replaced only while the healthy
-//! voters are a majority of every membership that may be in force. Everything else may happen to everyone at once.
+//! A fault injector draws events by the plan: an interval, a fault, its victims, how long it lasts.
+//! The one rule that it keeps is that a quorum's data is never destroyed for good: disks are
+//! damaged, wiped or replaced only while the healthy voters are a majority of every membership that
+//! may be in force. Everything else may happen to everyone at once.
 
 mod builds;
 mod disks;
@@ -29,8 +30,8 @@ use crate::world::World;
 
 /// How many nodes beside the initial nodes a run may have.
 const MORE_NODES: u64 = 4;
-/// The most that all jumps of the clocks forward may come to, in milliseconds: the slots that clients fight for must
-/// not start meanwhile.
+/// The most that all jumps of the clocks forward may come to, in milliseconds: the slots that
+/// clients fight for must not start meanwhile.
 const JUMPS_MS: u64 = 40 * 3_600_000;
 
 /// A scheduled action.
@@ -45,7 +46,8 @@ enum Later {
     /// Make this link as fast as the others again.
     SpeedUp(Host, Host),
     Start(NodeId),
-    /// Cut the node's power once this many entries are unflushed, or once this many milliseconds have passed.
+    /// Cut the node's power once this many entries are unflushed, or once this many milliseconds
+    /// have passed.
     Cut(NodeId, u64, u64),
     Resume(NodeId),
     /// Make room on the disk, and start the process again.
@@ -94,7 +96,8 @@ pub(crate) struct FaultInjector {
     next_node: NodeId,
     last_node: NodeId,
     pub(crate) jumped_ms: u64,
-    /// Nodes whose disk was replaced by an empty one under their old id, and whether they have run since.
+    /// Nodes whose disk was replaced by an empty one under their old id, and whether they have run
+    /// since.
     wiped: BTreeMap<NodeId, bool>,
     /// Nodes that stay as they are until the end of the run.
     pub(crate) abandoned: BTreeSet<NodeId>,

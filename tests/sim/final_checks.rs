@@ -1,4 +1,5 @@
-//! The checks after the fault phase: liveness of a quorum, then convergence and linearizability once all is healed.
+//! The checks after the fault phase: liveness of a quorum, then convergence and linearizability
+//! once all is healed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,8 +25,8 @@ use crate::{mail, webhooks};
 /// How long a healed quorum may take to elect, serve and converge, in simulated milliseconds.
 const LIVENESS_MS: u64 = 20_000;
 
-/// How long it may take until all emails have gone, in simulated milliseconds: a mailer that found the transport down a few
-/// times waits for minutes.
+/// How long it may take until all emails have gone, in simulated milliseconds: a mailer that found
+/// the transport down a few times waits for minutes.
 const MAIL_MS: u64 = 400_000;
 /// How long what is due may wait while all is well, in simulated milliseconds.
 const TIMELY_MS: u64 = 5_000;
@@ -43,8 +44,8 @@ const DUE_IN_TURN: usize = 8;
 const OUT_OF_BUDGET: &str = "the checker's budget";
 
 impl World {
-    /// As TigerBeetle does it: a quorum is healed, everybody else stays broken for good. A system that only waits for
-    /// one more node to come back fails here.
+    /// As TigerBeetle does it: a quorum is healed, everybody else stays broken for good. A system
+    /// that only waits for one more node to come back fails here.
     pub(crate) fn prove_liveness(&mut self) {
         let mut rng = Rng::new(self.plan.seed, "liveness");
         let (core, rest) = self.choose_core(&mut rng);
@@ -68,7 +69,8 @@ impl World {
             self.client_runtime.spawn(probe);
         }
         let left_ms = (began_ms + LIVENESS_MS).saturating_sub(self.shared.now_ms());
-        // A removal that was under way may still be decided, whether or not its operator hears of it.
+        // A removal that was under way may still be decided, whether or not its operator hears of
+        // it.
         let gone = |world: &Self, id: &NodeId| {
             world.clients.jobs.lock().gone.contains(id)
                 || (world.leader_of(&core).is_some() && !world.is_voter(*id, &core))
@@ -163,7 +165,8 @@ impl World {
             let running = self.machines[*id].running();
             running.is_some_and(|running| running.node.vitals().leads)
         };
-        // A leader that was paused or cut off believes that it leads until it hears of a later term.
+        // A leader that was paused or cut off believes that it leads until it hears of a later
+        // term.
         let term = |id: &&NodeId| {
             let running = self.machines[*id].running();
             running.map(|running| running.node.vitals().term)
@@ -171,8 +174,8 @@ impl World {
         core.iter().filter(leads).max_by_key(term).copied()
     }
 
-    /// Waits for scheduled retries. They follow replicated time, which a fast clock may have moved far beyond the
-    /// current leader's clock, so all clocks are advanced now and then.
+    /// Waits for scheduled retries. They follow replicated time, which a fast clock may have moved
+    /// far beyond the current leader's clock, so all clocks are advanced now and then.
     fn await_retries(&mut self, rounds: &mut u64) {
         self.run_until(500, |_| false);
         *rounds += 1;
@@ -234,7 +237,8 @@ impl World {
         seen.iter().all(same) && seen.iter().flatten().any(|vitals| vitals.leads)
     }
 
-    /// The voters and read-only members as the leader knows them, but for those whose disks were damaged.
+    /// The voters and read-only members as the leader knows them, but for those whose disks were
+    /// damaged.
     pub(crate) fn whole_members(&self) -> Vec<NodeId> {
         let all: Vec<NodeId> = self.machines.keys().copied().collect();
         let leader = self.leader_of(&all).and_then(|leader| self.machines[&leader].running());
@@ -248,9 +252,9 @@ impl World {
         whole.collect()
     }
 
-    /// Advances all clocks by hours, and checks each time that due timers fire soon: no-shows lose their desks, and
-    /// reminders are sent. At first the clocks move from one deadline to the next, as in a serving cluster, and then in
-    /// one jump.
+    /// Advances all clocks by hours, and checks each time that due timers fire soon: no-shows lose
+    /// their desks, and reminders are sent. At first the clocks move from one deadline to the next,
+    /// as in a serving cluster, and then in one jump.
     pub(crate) fn expect_timeliness(&mut self) {
         for _ in 0..DUE_IN_TURN {
             let due_ms = self.until_due_ms().and_then(|ms| i64::try_from(ms).ok());

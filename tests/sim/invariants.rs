@@ -35,17 +35,19 @@ struct Copy {
     compared: u64,
     /// The highest term in which it led.
     led: u64,
-    /// The highest term that it was seen in, by any process on this disk. Consensus shows a term only once it is
-    /// flushed, so a node owes it from then on.
+    /// The highest term that it was seen in, by any process on this disk. Consensus shows a term
+    /// only once it is flushed, so a node owes it from then on.
     term: u64,
-    /// A term whose leader is taken to have cut its log, and within how many looks it must show that it knows that term.
+    /// A term whose leader is taken to have cut its log, and within how many looks it must show
+    /// that it knows that term.
     alibi: Option<(u64, u32)>,
     /// The greatest index that it ever held to be committed.
     commit: u64,
-    /// Its log cannot be read any more, since its disk has failed: what it acknowledged last is not known.
+    /// Its log cannot be read any more, since its disk has failed: what it acknowledged last is not
+    /// known.
     unread: bool,
-    /// The length of the node's log when its disk was damaged or replaced. Losing entries up to there is not a
-    /// violation.
+    /// The length of the node's log when its disk was damaged or replaced. Losing entries up to
+    /// there is not a violation.
     lost_at: Option<u64>,
 }
 
@@ -59,14 +61,16 @@ pub(crate) struct Invariants {
     /// Committed entries up to here were found on a quorum.
     on_quorum: u64,
     digests: BTreeMap<u64, ([u8; 16], NodeId)>,
-    /// The groups of voters by which entries may have been committed lately, and when they were seen last.
+    /// The groups of voters by which entries may have been committed lately, and when they were
+    /// seen last.
     groups: VecDeque<(u64, Vec<BTreeSet<NodeId>>)>,
 }
 
-/// For how long a group of voters may have been the one by which an entry was committed, in milliseconds.
+/// For how long a group of voters may have been the one by which an entry was committed, in
+/// milliseconds.
 const GROUPS_MS: u64 = 2_000;
-/// Consensus shows a term only after it has done the work that the term's leader requested, which may take this many
-/// checks.
+/// Consensus shows a term only after it has done the work that the term's leader requested, which
+/// may take this many checks.
 const ALIBI_LOOKS: u32 = 100;
 
 impl Invariants {
@@ -101,7 +105,8 @@ impl Invariants {
         copy.seen = None;
     }
 
-    /// Marks the current contents of a node's disk as unreliable. Entries that it receives later are reliable.
+    /// Marks the current contents of a node's disk as unreliable. Entries that it receives later
+    /// are reliable.
     pub(crate) fn lost(&mut self, id: NodeId) {
         let copy = self.copies.entry(id).or_default();
         let last = copy.marks.last_key_value().map_or(0, |(last, _)| *last);
@@ -120,7 +125,8 @@ impl Invariants {
 
     pub(crate) fn look(&mut self, machines: &BTreeMap<NodeId, Machine>) {
         let mut leaders = Vec::new();
-        // Nodes that have just started come last, because the others' logs may explain what their own logs lack.
+        // Nodes that have just started come last, because the others' logs may explain what their
+        // own logs lack.
         let mut machines = Vec::from_iter(machines);
         machines.sort_by_key(|(id, _)| self.copies.get(id).is_none_or(|copy| copy.seen.is_none()));
         for (id, machine) in machines {
@@ -135,7 +141,8 @@ impl Invariants {
             copy.commit = copy.commit.max(vitals.commit);
             copy.last_log = copy.last_log.max(vitals.last_log);
             if !vitals.running || machine.ended().is_some() {
-                // It says nothing any more, but what it made durable before it stopped still counts.
+                // It says nothing any more, but what it made durable before it stopped still
+                // counts.
                 self.read_log(*id, &mut copy, vitals, &running);
                 self.copies.insert(*id, copy);
                 continue;
@@ -183,7 +190,8 @@ impl Invariants {
         copy.seen = Some(vitals);
     }
 
-    /// Checks the data that a process recovers from its disk at start. Returns `false` if the data cannot be inspected.
+    /// Checks the data that a process recovers from its disk at start. Returns `false` if the data
+    /// cannot be inspected.
     fn check_recovered(
         &mut self,
         id: NodeId,
@@ -210,8 +218,8 @@ impl Invariants {
         };
         let found = match running.node.log_marks(*from, to + 1) {
             Ok(found) => found,
-            // The disk is already failing. Another check decides whether that is allowed; this one waits for the next
-            // start.
+            // The disk is already failing. Another check decides whether that is allowed; this one
+            // waits for the next start.
             Err(_) => return false,
         };
         let found: BTreeMap<u64, (u64, [u8; 16])> =
@@ -244,7 +252,8 @@ impl Invariants {
         true
     }
 
-    /// The first later term that has another entry in the place of this one, unless this one was committed.
+    /// The first later term that has another entry in the place of this one, unless this one was
+    /// committed.
     fn overruled_in(&self, index: u64, mark: (u64, [u8; 16])) -> Option<u64> {
         let mut later = self.entries.range((index, mark.0 + 1)..(index + 1, 0));
         let ((_, term), _) = later.next()?;
@@ -286,8 +295,8 @@ impl Invariants {
             if applied <= self.on_quorum.max(known) {
                 continue;
             }
-            // The node may have purged the entry already. Then it must have applied the entry that a quorum has there,
-            // or the states will differ.
+            // The node may have purged the entry already. Then it must have applied the entry that
+            // a quorum has there, or the states will differ.
             let marks = match copy.marks.get(&applied) {
                 Some(own) => vec![*own],
                 None => self.marks_at(applied),

@@ -1,8 +1,10 @@
-//! A machine: a disk, a wall clock, and at most one process, which is a whole node on a runtime of its own.
+//! A machine: a disk, a wall clock, and at most one process, which is a whole node on a runtime of
+//! its own.
 //!
-//! A process runs only while it is stepped. Not stepping it pauses it, as SIGSTOP does: when it goes on, its monotonic
-//! clock has leapt, all its timers are due at once, and messages that arrived meanwhile wait in its sockets. Dropping
-//! its runtime kills it. Its clock may run faster or slower than others'.
+//! A process runs only while it is stepped. Not stepping it pauses it, as SIGSTOP does: when it
+//! goes on, its monotonic clock has leapt, all its timers are due at once, and messages that
+//! arrived meanwhile wait in its sockets. Dropping its runtime kills it. Its clock may run faster
+//! or slower than others'.
 
 mod blocking;
 mod configurator;
@@ -75,7 +77,8 @@ pub(crate) struct Site {
 /// Which binary a machine has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// One that runs the oldest format only. Its consensus is today's; `scripts/verify upgrade` has the released binary.
+    /// One that runs the oldest format only. Its consensus is today's; `scripts/verify upgrade` has
+    /// the released binary.
     Old,
     New,
 }
@@ -105,7 +108,8 @@ pub(crate) enum Role {
 
 pub(crate) struct Machine {
     pub(crate) id: NodeId,
-    /// The machine whose HTTP address it has: itself, or one that it replaces. Nothing dials that address.
+    /// The machine whose HTTP address it has: itself, or one that it replaces. Nothing dials that
+    /// address.
     pub(crate) http_of: NodeId,
     pub(crate) role: Role,
     pub(crate) build: Build,
@@ -164,7 +168,8 @@ pub(crate) fn place(id: NodeId) -> Address {
     Address { peer: format!("{}:1", name(id)), http: format!("{}:2", name(id)) }
 }
 
-/// The addresses of a machine that takes another's place. The network names machines by their ids, so only the HTTP address is shared.
+/// The addresses of a machine that takes another's place. The network names machines by their ids,
+/// so only the HTTP address is shared.
 pub(crate) fn shared_place(id: NodeId, http_of: NodeId) -> Address {
     Address { http: place(http_of).http, ..place(id) }
 }
@@ -547,7 +552,8 @@ impl ProcessContext {
             service: Arc::clone(&service),
             client: Arc::clone(&self.site.shared.receiver) as _,
         };
-        // All machines share the queue of emails, which is the members' alone. The tasks end with the process.
+        // All machines share the queue of emails, which is the members' alone. The tasks end with
+        // the process.
         if self.role == Role::Member {
             tokio::spawn(Arc::clone(&service).run_timers());
             tokio::spawn(configurator::publish_report(node.clone(), Arc::clone(&service)));

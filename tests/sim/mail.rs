@@ -1,8 +1,9 @@
 //! A simulated mail server, and the check that it got the emails that the ledger demands.
 //!
-//! One transport serves all nodes, as one mail server would. It is down at times, and at times will not take an email, as its
-//! emails' names and the count of its tries decide. At the end every record that demands an email must have had one, be
-//! recorded as failed or be overtaken by a later one, and there must be no email that no record speaks of.
+//! One transport serves all nodes, as one mail server would. It is down at times, and at times will
+//! not take an email, as its emails' names and the count of its tries decide. At the end every
+//! record that demands an email must have had one, be recorded as failed or be overtaken by a later
+//! one, and there must be no email that no record speaks of.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,8 +1,10 @@
-//! The deterministic simulator: whole clusters in one process, with simulated time, network, disks and randomness.
+//! The deterministic simulator: whole clusters in one process, with simulated time, network, disks
+//! and randomness.
 //!
-//! A seed stands for one run: a cluster of real nodes (consensus, log, state, domain, service layer and HTTP handlers,
-//! all as in production), clients that compete for a few desks, an operator, and a fault injector. The seed alone
-//! determines a run, to the byte; a seed that fails is replayed with one command.
+//! A seed stands for one run: a cluster of real nodes (consensus, log, state, domain, service layer
+//! and HTTP handlers, all as in production), clients that compete for a few desks, an operator, and
+//! a fault injector. The seed alone determines a run, to the byte; a seed that fails is replayed
+//! with one command.
 //!
 //! | module | what |
 //! |---|---|
@@ -17,12 +19,14 @@
 //! | [`coverage`], [`commands`] | whether it all really happened |
 //! | [`bugs`] | planted bugs, each of which must be caught |
 //!
-//! Everything above the store, the sockets and the clocks is the product's own code. The store under the log and the
-//! state is an in-memory implementation that loses writes, tears them, fails and fills up. Connections are datagrams of
-//! any length. So the simulation does not cover the HTTP transport between peers, the server for clients, or sled; the
-//! chaos tests and the power-cut tests do.
+//! Everything above the store, the sockets and the clocks is the product's own code. The store
+//! under the log and the state is an in-memory implementation that loses writes, tears them, fails
+//! and fills up. Connections are datagrams of any length. So the simulation does not cover the HTTP
+//! transport between peers, the server for clients, or sled; the chaos tests and the power-cut
+//! tests do.
 //!
-//! `cargo test --test sim` runs one tour and the [`liveness`] test, and with `-- --include-ignored` the quick set of CI; `scripts/simulate --help` tells the rest.
+//! `cargo test --test sim` runs one tour and the [`liveness`] test, and with `-- --include-ignored`
+//! the quick set of CI; `scripts/simulate --help` tells the rest.
 
 mod applied;
 mod audit;

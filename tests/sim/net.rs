@@ -1,16 +1,18 @@
 //! The simulated network: turmoil's links between machines, and a card in each machine.
 //!
-//! turmoil carries datagrams of eight bytes, the numbers of packets; the packets themselves wait in a table here, since
-//! everything is in one process. Latency, and with it reordering, partitions (one-way ones too), held and slow links are
-//! turmoil's. Loss, duplicates and long delays are decided here, message by message: turmoil's own loss breaks a whole
-//! link and would heal partitions that were made on purpose.
+//! turmoil carries datagrams of eight bytes, the numbers of packets; the packets themselves wait in
+//! a table here, since everything is in one process. Latency, and with it reordering, partitions
+//! (one-way ones too), held and slow links are turmoil's. Loss, duplicates and long delays are
+//! decided here, message by message: turmoil's own loss breaks a whole link and would heal
+//! partitions that were made on purpose.
 //!
 //! ```text
 //!  node's runtime ── send ──► outbox ──► card (turmoil host) ── link ──► card ──► inbox ──► other node's runtime
 //! ```
 //!
-//! A machine whose process is down refuses connections at once; one without power is silent. Real connections never
-//! deliver a message twice, but Raft may not count on that, so in some runs its messages do arrive twice.
+//! A machine whose process is down refuses connections at once; one without power is silent. Real
+//! connections never deliver a message twice, but Raft may not count on that, so in some runs its
+//! messages do arrive twice.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
@@ -87,7 +89,8 @@ pub(crate) struct Packet {
     number: u64,
 }
 
-/// A message queued on a machine's network card: the recipient, the parcel, and the delay in milliseconds.
+/// A message queued on a machine's network card: the recipient, the parcel, and the delay in
+/// milliseconds.
 type Outgoing = (Host, u64, u64);
 
 struct Port {
@@ -156,7 +159,8 @@ impl Net {
         self.table.lock().addresses.insert(host, address);
     }
 
-    /// Returns the receiver of a machine's incoming packets, for the process that runs there from now on.
+    /// Returns the receiver of a machine's incoming packets, for the process that runs there from
+    /// now on.
     pub(crate) fn listen(&self, host: Host) -> UnboundedReceiver<Packet> {
         let (inbox, arriving) = unbounded_channel();
         if let Some(port) = self.table.lock().ports.get_mut(&host) {
@@ -340,7 +344,8 @@ impl Table {
         };
         let is_inbound = to == faulty;
 
-        // Connections are not simulated. Those of heartbeats, confirmations and the log count as open, and any other call needs a new one.
+        // Connections are not simulated. Those of heartbeats, confirmations and the log count as
+        // open, and any other call needs a new one.
         let needs_connection = match payload {
             Payload::Call { lane, .. } => {
                 !matches!(lane, Lane::Heartbeat | Lane::Log | Lane::Confirmation)
@@ -366,9 +371,9 @@ impl Table {
 }
 
 impl Payload {
-    /// Returns whether the message may arrive twice. Messages that must not be repeated (a request, a forwarded
-    /// command) travel over connections that deliver at most once, and both ends may rely on that. Raft's own messages
-    /// must tolerate duplicates.
+    /// Returns whether the message may arrive twice. Messages that must not be repeated (a request,
+    /// a forwarded command) travel over connections that deliver at most once, and both ends may
+    /// rely on that. Raft's own messages must tolerate duplicates.
     fn may_double(&self) -> bool {
         match self {
             Self::Call { lane, .. } => *lane != Lane::Forward,

@@ -1,7 +1,9 @@
-//! The plan that a seed determines: the size of the cluster, the tuning, the load, and the rates of faults.
+//! The plan that a seed determines: the size of the cluster, the tuning, the load, and the rates of
+//! faults.
 //!
-//! A swarm (Groce and others, "Swarm Testing", 2012): each seed enables a random part of the faults only, with random
-//! weights, because some failures hide behind others when everything goes wrong at once.
+//! A swarm (Groce and others, "Swarm Testing", 2012): each seed enables a random part of the faults
+//! only, with random weights, because some failures hide behind others when everything goes wrong
+//! at once.
 
 use mesto_testing::liveness::{Cell, LastingFault};
 
@@ -204,7 +206,8 @@ impl Plan {
             }
         }
         let initial_nodes = *rng.weighted(&[(7, 3), (3, 5)]);
-        // Between nearly always broken and mostly whole: too much trouble hides as much as too little.
+        // Between nearly always broken and mostly whole: too much trouble hides as much as too
+        // little.
         let lasting_ms = *rng.pick(&[150, 400, 1_000, 2_500]);
         let gap_ms = lasting_ms * rng.pick(&[2, 4, 8, 16]) / 4;
         let fault_phase_ms = rng.between(6_000, 20_000);
@@ -217,7 +220,8 @@ impl Plan {
         if enabled.contains(&Fault::ClockSkew)
             || events.iter().any(|(_, fault)| *fault == Fault::ClockJump)
         {
-            // These leave all clocks apart for good, and test what a cluster does with the skew that it tolerates.
+            // These leave all clocks apart for good, and test what a cluster does with the skew
+            // that it tolerates.
             tuning.max_clock_skew_ms = 30 * 86_400_000;
         }
         let mut history = Rng::new(seed, "history");
@@ -241,8 +245,9 @@ impl Plan {
         }
     }
 
-    /// A run without faults, in which one patient client goes through every rare request once. So the quick set does not owe
-    /// these commands to the luck of its seeds, which any change of the product alters.
+    /// A run without faults, in which one patient client goes through every rare request once. So
+    /// the quick set does not owe these commands to the luck of its seeds, which any change of the
+    /// product alters.
     pub(crate) fn tour(seed: u64) -> Self {
         let plan = Self::new(seed, Some(&[]));
         Self {
@@ -272,8 +277,8 @@ impl Plan {
         plan.is_tour = false;
         plan.cell = Some(cell);
 
-        // Little happens in such a run, so longer ticks save most of its cost. They also lengthen the round trip, ten of which a
-        // large message may take.
+        // Little happens in such a run, so longer ticks save most of its cost. They also lengthen
+        // the round trip, ten of which a large message may take.
         if cell.fault != LastingFault::LargeOutSlow {
             plan.tick_us = 4_000;
         }

@@ -1,7 +1,8 @@
 //! Disaster recovery, the last step of a run: a new cluster is restored from the disk of one node.
 //!
-//! It has been through everything that the run had for it, so its stored state may be far behind its log, or a layer of it
-//! half flushed, its log purged, its state a snapshot's. The new state must be what all nodes agreed on, to the byte.
+//! It has been through everything that the run had for it, so its stored state may be far behind
+//! its log, or a layer of it half flushed, its log purged, its state a snapshot's. The new state
+//! must be what all nodes agreed on, to the byte.
 
 use std::sync::Arc;
 
@@ -66,7 +67,8 @@ impl World {
         }
     }
 
-    /// Restores a cluster from node `id`'s disk. Returns the new cluster and the contents of each of its disks.
+    /// Restores a cluster from node `id`'s disk. Returns the new cluster and the contents of each
+    /// of its disks.
     fn restore_from_disk(
         &self,
         id: NodeId,

@@ -221,7 +221,8 @@ pub(crate) fn liveness(options: &Options, cells: Vec<Cell>, seeds: Range<u64>) -
     summary.finish(began, false, &[])
 }
 
-/// The run of CI: some seeds, one of them twice, a tour, and some planted bugs. Every kind of command must be applied.
+/// The run of CI: some seeds, one of them twice, a tour, and some planted bugs. Every kind of
+/// command must be applied.
 pub(crate) fn quick(options: &Options) -> bool {
     let began = Instant::now();
     let mut summary = Summary::default();
@@ -245,8 +246,8 @@ pub(crate) fn quick(options: &Options) -> bool {
     all_bugs(options, QUICK_BUGS) && sound
 }
 
-/// Plants each bug and runs seeds until one is caught; whether all were. Each bug has a thread to itself, as most are caught by
-/// their first seed.
+/// Plants each bug and runs seeds until one is caught; whether all were. Each bug has a thread to
+/// itself, as most are caught by their first seed.
 pub(crate) fn all_bugs(options: &Options, bugs: &[Bug]) -> bool {
     say("planted bug                  caught by                     seed  what is wrong");
     let next = AtomicUsize::new(0);
@@ -268,8 +269,9 @@ pub(crate) fn all_bugs(options: &Options, bugs: &[Bug]) -> bool {
     missed.into_inner() == 0
 }
 
-/// Runs seeds with this bug until its check finds it, then runs that seed without the bug to confirm that the bug
-/// caused the failure. Returns whether the bug was caught, and the check and seed that caught it.
+/// Runs seeds with this bug until its check finds it, then runs that seed without the bug to
+/// confirm that the bug caused the failure. Returns whether the bug was caught, and the check and
+/// seed that caught it.
 fn catch_bug(options: &Options, bug: Bug) -> (bool, String) {
     let planted = Options { bug: Some(bug), twice: false, ..options.clone() };
     let caught = (1..=bug.seeds()).find_map(|seed| {

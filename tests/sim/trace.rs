@@ -1,7 +1,8 @@
-//! The trace of a run: every line is hashed, the last lines are kept, and all can be written to a file.
+//! The trace of a run: every line is hashed, the last lines are kept, and all can be written to a
+//! file.
 //!
-//! Two runs of a seed must give the same bytes. Every message, answer, fault and observation is a line, so whatever is
-//! not determined by the seed shows up in the hash sooner or later.
+//! Two runs of a seed must give the same bytes. Every message, answer, fault and observation is a
+//! line, so whatever is not determined by the seed shows up in the hash sooner or later.
 
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -46,7 +47,8 @@ impl Trace {
         })
     }
 
-    /// Adds a line. With `keep`, the line is also kept for the end of a failed run's report; messages are not kept.
+    /// Adds a line. With `keep`, the line is also kept for the end of a failed run's report;
+    /// messages are not kept.
     pub(crate) fn line(&mut self, now_us: u64, keep: bool, text: std::fmt::Arguments<'_>) {
         self.line.clear();
         let seconds = now_us / 1_000_000;

@@ -1,8 +1,9 @@
 //! A simulated webhook receiver, and the check that it got all its events in order.
 //!
-//! All nodes deliver to one receiver. At times it refuses the first two attempts at a message, depending on the
-//! message's id and attempt count. At the end, each webhook must have received every record that it subscribes to and
-//! has passed, with first deliveries in ledger order, and nothing else.
+//! All nodes deliver to one receiver. At times it refuses the first two attempts at a message,
+//! depending on the message's id and attempt count. At the end, each webhook must have received
+//! every record that it subscribes to and has passed, with first deliveries in ledger order, and
+//! nothing else.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -31,7 +32,8 @@ pub(crate) struct Receiver {
     pub(crate) calm: AtomicBool,
 }
 
-/// The URL of the webhooks that clients create, replay, switch off and remove. Deliveries to it are not checked.
+/// The URL of the webhooks that clients create, replay, switch off and remove. Deliveries to it are
+/// not checked.
 pub(crate) const TENDED_URL: &str = "https://example.com/tended";
 
 /// The most tries of one message that fail: the waits between more would outlast the run.

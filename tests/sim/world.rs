@@ -39,12 +39,12 @@ use crate::trace::{Trace, TraceId};
 const INVARIANT_TICKS: u64 = 10;
 /// How often all bookings of one node are looked at, in ticks.
 const AUDIT_TICKS: u64 = 1_500;
-/// How long each step of the opening may take, in milliseconds: messages are lost meanwhile, and each loss costs its operator the
-/// whole of a time-out.
+/// How long each step of the opening may take, in milliseconds: messages are lost meanwhile, and
+/// each loss costs its operator the whole of a time-out.
 const OPEN_MS: u64 = 120_000;
 
-/// How long clients may take to end what they have begun, in milliseconds: some wait for answers that were lost, and
-/// then try again.
+/// How long clients may take to end what they have begun, in milliseconds: some wait for answers
+/// that were lost, and then try again.
 const CLOSING_MS: u64 = 120_000;
 /// How long it may take to ask everything once more, in milliseconds.
 const FINAL_READS_MS: u64 = 60_000;
@@ -315,8 +315,8 @@ impl World {
         true
     }
 
-    /// Ends the fault phase and all its effects: heals or replaces damaged nodes, waits until all converge, and has
-    /// clients read everything again.
+    /// Ends the fault phase and all its effects: heals or replaces damaged nodes, waits until all
+    /// converge, and has clients read everything again.
     fn heal_and_converge(&mut self) {
         self.heal_everything();
         self.clients.closing.store(true, Ordering::Relaxed);

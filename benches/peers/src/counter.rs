@@ -21,7 +21,8 @@ pub(crate) struct SyncCounter {
 }
 
 impl SyncCounter {
-    /// A count of 0 in `folder`, with the library beside it, where servers of another account can reach both.
+    /// A count of 0 in `folder`, with the library beside it, where servers of another account can
+    /// reach both.
     pub(crate) fn new(folder: &Path) -> anyhow::Result<Self> {
         fs::create_dir_all(folder)?;
         let counter = Self { library: folder.join(LIBRARY), file: folder.join("count") };
@@ -39,7 +40,8 @@ impl SyncCounter {
         command.env("LD_PRELOAD", &self.library).env(COUNT_FILE, &self.file);
     }
 
-    /// The count so far. No server serves without having synced once, so 0 means that nothing is counted.
+    /// The count so far. No server serves without having synced once, so 0 means that nothing is
+    /// counted.
     pub(crate) fn read(&self) -> anyhow::Result<u64> {
         let bytes = fs::read(&self.file)?;
         let bytes = bytes.first_chunk().context("a count of eight bytes")?;

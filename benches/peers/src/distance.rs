@@ -1,6 +1,7 @@
 //! The distance benchmark: Mesto and PostgreSQL with a delay on every link between their nodes.
 //!
-//! Both run at the same time and are measured in turns, so that a change in the machine's speed affects both. Clients are not delayed.
+//! Both run at the same time and are measured in turns, so that a change in the machine's speed
+//! affects both. Clients are not delayed.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,7 +16,8 @@ use crate::peers::{Peer, Place, SharedFixture};
 use crate::plan::{Booking, Cell, Fixture, Pattern, Way};
 use crate::results::{Machine, check, count};
 
-/// The longest pause of a client between two requests. Without pauses, clients fall into step and share their round trips.
+/// The longest pause of a client between two requests. Without pauses, clients fall into step and
+/// share their round trips.
 const MAX_PAUSE: Duration = Duration::from_millis(40);
 const MOST_CLIENTS: u32 = 64;
 

@@ -1,7 +1,8 @@
 //! Sends bookings in a closed loop, and counts what comes back.
 //!
-//! Each client sends its next booking when the last was answered. Rates and latencies are of a window after the
-//! warm-up; acknowledged bookings are recorded from the first request on, since all of them must be found afterwards.
+//! Each client sends its next booking when the last was answered. Rates and latencies are of a
+//! window after the warm-up; acknowledged bookings are recorded from the first request on, since
+//! all of them must be found afterwards.
 
 use std::future::Future;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -36,8 +37,8 @@ pub(crate) enum Answer {
 
 /// A client of a peer, with its connection.
 pub(crate) trait Client: Send + 'static {
-    /// Sends one booking and waits for its answer. An error is a failure of unknown outcome. A read-only client ignores
-    /// the booking, and reports it as made.
+    /// Sends one booking and waits for its answer. An error is a failure of unknown outcome. A
+    /// read-only client ignores the booking, and reports it as made.
     fn book(&mut self, booking: Booking) -> impl Future<Output = anyhow::Result<Answer>> + Send;
 }
 
@@ -55,7 +56,8 @@ pub(crate) struct Driven {
     /// Bookings acknowledged and refused within the window.
     pub(crate) booked: u64,
     pub(crate) refused: u64,
-    /// Totals for the whole cell: requests told to retry, requests with an unknown outcome, and decided requests.
+    /// Totals for the whole cell: requests told to retry, requests with an unknown outcome, and
+    /// decided requests.
     pub(crate) busy: u64,
     pub(crate) unknown: u64,
     pub(crate) decided_in_all: u64,
@@ -64,8 +66,9 @@ pub(crate) struct Driven {
     /// Processor time within the window: of the servers, of this process.
     pub(crate) server_cpu: Duration,
     pub(crate) client_cpu: Duration,
-    /// The sorted latencies, in microseconds, of the requests that completed in the window or were in flight at its
-    /// end. Without the latter, a server too slow to respond at all would appear to have no latency.
+    /// The sorted latencies, in microseconds, of the requests that completed in the window or were
+    /// in flight at its end. Without the latter, a server too slow to respond at all would appear
+    /// to have no latency.
     pub(crate) latencies_us: Vec<u32>,
     pub(crate) acknowledged: Vec<Booking>,
     pub(crate) failures: Vec<String>,
@@ -204,7 +207,8 @@ impl Driven {
     }
 }
 
-/// The smallest latency that at least this share of all are not above, in microseconds ("nearest rank"); nothing of none.
+/// The smallest latency that at least this share of all are not above, in microseconds ("nearest
+/// rank"); nothing of none.
 pub(crate) fn quantile_us(sorted: &[u32], share: f64) -> Option<u32> {
     #[expect(
         clippy::cast_possible_truncation,

@@ -1,7 +1,8 @@
-//! The HTTP endpoint that a team would put in front of a store: JSON in and out, and a verified token.
+//! The HTTP endpoint that a team would put in front of a store: JSON in and out, and a verified
+//! token.
 //!
-//! As little as can be called an API: no idempotency, no rules, no problem documents, no limits of its own. The user is
-//! the one that the token names.
+//! As little as can be called an API: no idempotency, no rules, no problem documents, no limits of
+//! its own. The user is the one that the token names.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -52,7 +53,8 @@ impl Backend for Nothing {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Audit {
     pub(crate) stored: u64,
-    /// Different pairs of desk and slot, and of user and slot; the same number, where nothing was booked twice.
+    /// Different pairs of desk and slot, and of user and slot; the same number, where nothing was
+    /// booked twice.
     pub(crate) desk_slots: u64,
     pub(crate) user_slots: u64,
 }
@@ -97,7 +99,8 @@ pub(crate) async fn serve<S: Backend>(port: u16, backend: S) -> anyhow::Result<(
     Ok(())
 }
 
-/// With as long a queue as Mesto's: the usual 128 drops clients where a thousand connect at once, and they wait a second.
+/// With as long a queue as Mesto's: the usual 128 drops clients where a thousand connect at once,
+/// and they wait a second.
 fn listen(port: u16) -> std::io::Result<tokio::net::TcpListener> {
     let socket = tokio::net::TcpSocket::new_v4()?;
     socket.set_reuseaddr(true)?;

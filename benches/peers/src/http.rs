@@ -1,8 +1,9 @@
 //! A small client of HTTP/1.1: one connection, one request at a time.
 //!
-//! Clients share the machine with the servers that they measure, so they must be cheap. On two cores a general-purpose
-//! client takes a third of the processor; this one writes a request in one piece and reads a response with a length or
-//! in chunks. It supports no redirects, no compression and no trailers.
+//! Clients share the machine with the servers that they measure, so they must be cheap. On two
+//! cores a general-purpose client takes a third of the processor; this one writes a request in one
+//! piece and reads a response with a length or in chunks. It supports no redirects, no compression
+//! and no trailers.
 
 use std::time::Duration;
 
@@ -47,7 +48,8 @@ impl Http {
         Self { address: address.to_owned(), stream: None, buffer: Vec::new() }
     }
 
-    /// Sends a request and reads its answer. After an error the next request opens a new connection.
+    /// Sends a request and reads its answer. After an error the next request opens a new
+    /// connection.
     pub(crate) async fn send(&mut self, request: Request<'_>) -> anyhow::Result<Reply> {
         let mut stream = match self.stream.take() {
             Some(stream) => stream,

@@ -40,7 +40,8 @@ fn field(text: &str, name: &str) -> Option<String> {
     Some(line.split_once(':')?.1.trim().to_owned())
 }
 
-/// The kind of the file system on which a path lies: that of the longest mount point before it, the last one mounted.
+/// The kind of the file system on which a path lies: that of the longest mount point before it, the
+/// last one mounted.
 fn file_system(mounts: &str, path: &Path) -> Option<String> {
     let mut found: Option<(usize, &str)> = None;
     for line in mounts.lines() {

@@ -1,17 +1,18 @@
 //! Measures Mesto beside what it could have been built on: etcd, PostgreSQL, hiqlite, a bare file.
 //!
-//! One booking is the same for all: the desk is free in that slot, the user has nothing in it, then it is written. Each
-//! peer is started fresh on loopback in the folder of the run, gets the same cells one after the other
-//! ([`plan`]), is checked, and is stopped; then comes the next. Started by `scripts/bench --peers`, which installs what
-//! is missing.
+//! One booking is the same for all: the desk is free in that slot, the user has nothing in it, then
+//! it is written. Each peer is started fresh on loopback in the folder of the run, gets the same
+//! cells one after the other ([`plan`]), is checked, and is stopped; then comes the next. Started
+//! by `scripts/bench --peers`, which installs what is missing.
 //!
-//! - [`plan`] says what is sent, [`drive`] sends and counts it, [`runner`] leads one peer through all cells.
+//! - [`plan`] says what is sent, [`drive`] sends and counts it, [`runner`] leads one peer through
+//!   all cells.
 //! - [`peers`] has one file for each peer, [`endpoint`] the HTTP endpoint that some stand behind.
-//! - [`procs`] starts, measures and stops processes, [`counter`] counts their syncs; [`results`] defines the saved
-//!   results; [`report`] presents them.
+//! - [`procs`] starts, measures and stops processes, [`counter`] counts their syncs; [`results`]
+//!   defines the saved results; [`report`] presents them.
 //!
-//! Invariants: bounded in time by `--seconds` times the number of cells; no process outlives the run, unless this one is
-//! killed with SIGKILL; only loopback is listened on and connected to.
+//! Invariants: bounded in time by `--seconds` times the number of cells; no process outlives the
+//! run, unless this one is killed with SIGKILL; only loopback is listened on and connected to.
 //!
 //! Reads are measured apart, in [`reads`], and so are distant nodes, in [`distance`].
 //!
@@ -66,7 +67,8 @@ const ALL: [&str; 8] = [
 ];
 /// The most clients: Mesto has a user for each, and hashes their passwords.
 const MAX_CLIENTS: u32 = 1_024;
-/// Enough for the connections of the most clients or watchers, on either end, and the files of a server.
+/// Enough for the connections of the most clients or watchers, on either end, and the files of a
+/// server.
 const OPEN_FILES: u64 = 8_192;
 const WARMUP: Duration = Duration::from_millis(1_500);
 const QUICK_CLIENTS: [u32; 2] = [1, 16];
@@ -360,7 +362,8 @@ impl Plan {
         })
     }
 
-    /// Measures one peer. One that cannot be started is told in the report, and does not keep the others from running.
+    /// Measures one peer. One that cannot be started is told in the report, and does not keep the
+    /// others from running.
     async fn measure(&self, name: &str, place: &Place) -> PeerResult {
         let most = self.clients.iter().copied().max().unwrap_or(1);
         // A longer run needs more slots. The bare file is dozens of times as quick as the others.

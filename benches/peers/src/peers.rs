@@ -31,7 +31,8 @@ pub(crate) struct Place {
     pub(crate) root: PathBuf,
     /// The first of forty ports.
     pub(crate) ports: u16,
-    /// The delay that relays add between the nodes of Mesto and of PostgreSQL. With zero there are no relays.
+    /// The delay that relays add between the nodes of Mesto and of PostgreSQL. With zero there are
+    /// no relays.
     pub(crate) round_trip: Duration,
 }
 

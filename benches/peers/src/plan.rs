@@ -1,11 +1,13 @@
 //! The workload: the cells of the result table, and the bookings that each cell sends.
 //!
-//! A *cell* is one measurement: a number of clients, different desks or one hot desk, to the leader or to all nodes.
-//! Every peer gets the same cells in the same order, and a booking is the same three numbers everywhere.
+//! A *cell* is one measurement: a number of clients, different desks or one hot desk, to the leader
+//! or to all nodes. Every peer gets the same cells in the same order, and a booking is the same
+//! three numbers everywhere.
 //!
-//! Two parts of the calendar are kept apart. In the first, user `n` books desk `n`, slot after slot, so that nothing
-//! ever conflicts. In the second everyone wants one desk, and each slot of it is wanted twice, so that one of two
-//! requests must be refused; when its calendar is full, the next desk becomes the hot one, with other users.
+//! Two parts of the calendar are kept apart. In the first, user `n` books desk `n`, slot after
+//! slot, so that nothing ever conflicts. In the second everyone wants one desk, and each slot of it
+//! is wanted twice, so that one of two requests must be refused; when its calendar is full, the
+//! next desk becomes the hot one, with other users.
 
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 
@@ -98,7 +100,8 @@ impl Fixture {
         self.users + self.users / HOT_USERS
     }
 
-    /// Returns the booking that `client` requests in its `turn`, or `None` when the calendar is used up.
+    /// Returns the booking that `client` requests in its `turn`, or `None` when the calendar is
+    /// used up.
     pub(crate) fn next(&self, cell: Cell, client: u32, turn: u32) -> Option<Booking> {
         match cell.pattern {
             Pattern::Different => self.different(cell.clients, client, turn),

@@ -27,8 +27,8 @@ pub(crate) struct Account {
 }
 
 impl Account {
-    /// Returns the account `name` if this process is root. Otherwise returns `None`, and a server runs as the current
-    /// user.
+    /// Returns the account `name` if this process is root. Otherwise returns `None`, and a server
+    /// runs as the current user.
     pub(crate) fn unless_unprivileged(name: &str) -> anyhow::Result<Option<Self>> {
         if !geteuid().is_root() {
             return Ok(None);
@@ -72,7 +72,8 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// Starts `command` in a process group of its own, with its output in `log`. `stop` asks it to end.
+    /// Starts `command` in a process group of its own, with its output in `log`. `stop` asks it to
+    /// end.
     pub(crate) fn start(
         name: &str,
         mut command: Command,
@@ -148,7 +149,8 @@ fn tail(log: &Path) -> Vec<String> {
     lines[lines.len().saturating_sub(TAIL_LINES)..].iter().map(|line| (*line).to_owned()).collect()
 }
 
-/// Lets this process and its children have `wanted` open files: one connection per client, and some to spare.
+/// Lets this process and its children have `wanted` open files: one connection per client, and some
+/// to spare.
 pub(crate) fn allow_open_files(wanted: u64) -> anyhow::Result<()> {
     let mut limit = getrlimit(Resource::Nofile);
     if limit.current.is_none_or(|current| current >= wanted) {
@@ -163,7 +165,8 @@ pub(crate) fn allow_open_files(wanted: u64) -> anyhow::Result<()> {
     setrlimit(Resource::Nofile, limit).context("raising the limit of open files")
 }
 
-/// Runs a tool to completion and returns its output. If it fails, the error includes its standard error.
+/// Runs a tool to completion and returns its output. If it fails, the error includes its standard
+/// error.
 pub(crate) async fn run(command: Command) -> anyhow::Result<String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let mut command = tokio::process::Command::from(command);
@@ -181,7 +184,8 @@ pub(crate) async fn run(command: Command) -> anyhow::Result<String> {
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Asks again until `ask` answers yes, for `limit` at most. An error ends the waiting: what may still come is a no.
+/// Asks again until `ask` answers yes, for `limit` at most. An error ends the waiting: what may
+/// still come is a no.
 pub(crate) async fn until(
     what: &str,
     limit: Duration,
@@ -198,7 +202,8 @@ pub(crate) async fn until(
     }
 }
 
-/// Processor time of these processes and all below them, living or waited for, in user and in system mode.
+/// Processor time of these processes and all below them, living or waited for, in user and in
+/// system mode.
 pub(crate) fn cpu_of(roots: &[u32]) -> anyhow::Result<Duration> {
     let mut stats = Vec::new();
     for entry in fs::read_dir("/proc").context("cannot read /proc")? {

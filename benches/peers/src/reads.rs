@@ -1,7 +1,8 @@
 //! The read benchmark: a day's availability beside etcd's reads of a value, and event streams.
 //!
-//! A third of the desks are taken for the day. Mesto serves unchanged results from a cache, so each kind of read is
-//! measured once while nothing changes, and once while a desk is booked or given back twenty times a second.
+//! A third of the desks are taken for the day. Mesto serves unchanged results from a cache, so each
+//! kind of read is measured once while nothing changes, and once while a desk is booked or given
+//! back twenty times a second.
 
 mod watchers;
 

@@ -1,6 +1,7 @@
 //! A TCP relay on loopback that delays every byte, as a distant network would.
 //!
-//! It uses threads, because tokio's timers round up to a millisecond, which is the whole delay of a short link.
+//! It uses threads, because tokio's timers round up to a millisecond, which is the whole delay of a
+//! short link.
 
 use std::io::{self, Read as _, Write as _};
 use std::net::{Ipv4Addr, Shutdown, TcpListener, TcpStream};
@@ -27,7 +28,8 @@ pub(crate) struct Relay {
 }
 
 impl Relay {
-    /// Passes connections to `port` on to `target`, and adds half of `round_trip` in each direction.
+    /// Passes connections to `port` on to `target`, and adds half of `round_trip` in each
+    /// direction.
     pub(crate) fn start(port: u16, target: u16, round_trip: Duration) -> anyhow::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
             .with_context(|| format!("cannot listen on port {port}"))?;

@@ -30,7 +30,8 @@ pub(crate) struct Machine {
     pub(crate) kernel: String,
     pub(crate) file_system: String,
     pub(crate) commit: String,
-    /// Tasks that ran on average over the minute before; more than a little and the figures are of a busy machine.
+    /// Tasks that ran on average over the minute before; more than a little and the figures are of
+    /// a busy machine.
     pub(crate) load_before: f64,
 }
 
@@ -85,8 +86,8 @@ pub(crate) struct Check {
     pub(crate) faults: Vec<String>,
 }
 
-/// One measurement. *Decided* is booked or refused; *each* is per decided request. A figure that is undefined because
-/// nothing was decided is `None`.
+/// One measurement. *Decided* is booked or refused; *each* is per decided request. A figure that is
+/// undefined because nothing was decided is `None`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct CellResult {
     pub(crate) cell: Cell,
@@ -145,7 +146,8 @@ impl Results {
     }
 }
 
-/// Compares the acknowledged bookings with the stored ones; `acknowledged` holds every booking of the run.
+/// Compares the acknowledged bookings with the stored ones; `acknowledged` holds every booking of
+/// the run.
 pub(crate) fn check(
     acknowledged: impl Iterator<Item = crate::plan::Booking>,
     unknown: u64,
@@ -178,7 +180,8 @@ pub(crate) fn check(
     Check { acknowledged: count, unknown, stored: audit.stored, faults }
 }
 
-/// The sum of a metric over its series, in a text as Prometheus reads it; nothing if it is not there.
+/// The sum of a metric over its series, in a text as Prometheus reads it; nothing if it is not
+/// there.
 pub(crate) fn metric_sum(text: &str, name: &str) -> Option<u64> {
     let values: Vec<f64> = text
         .lines()

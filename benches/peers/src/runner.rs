@@ -18,7 +18,8 @@ const RECOVERY: Duration = Duration::from_secs(20);
 
 /// Measures every cell that has a meaning for `peer`, and checks what it has stored.
 ///
-/// Measures one peer on the given cells. A cell's failure is reported in the result, and the earlier cells are kept.
+/// Measures one peer on the given cells. A cell's failure is reported in the result, and the
+/// earlier cells are kept.
 pub(crate) async fn measure<P: Peer>(
     mut peer: P,
     fixture: &SharedFixture,
@@ -41,7 +42,8 @@ pub(crate) async fn measure<P: Peer>(
                 results.push(result);
             }
             Err(error) => {
-                // The failed cell's acknowledged bookings are unknown, so no later count can be right.
+                // The failed cell's acknowledged bookings are unknown, so no later count can be
+                // right.
                 faults.push(format!("{}: {error:#}", describe(cell)));
                 break;
             }
@@ -84,7 +86,8 @@ async fn one<P: Peer>(
     Ok(result)
 }
 
-/// A cell that was too much for a peer may have cost it its leader; it is given time to find another.
+/// A cell that was too much for a peer may have cost it its leader; it is given time to find
+/// another.
 async fn connect<P: Peer>(peer: &mut P, cell: Cell) -> anyhow::Result<Vec<P::Client>> {
     let began = Instant::now();
     loop {

@@ -1,12 +1,13 @@
 //! Counts the syncs of the program that it is loaded into.
 //!
-//! Hardly any server tells how often it syncs, and a tracer would slow down what it counts. This library is loaded
-//! before the C library (`LD_PRELOAD`), has functions of the same names, and counts in each before it makes the same
-//! system call. The count is one number of eight bytes, in the machine's order, in a file named by [`COUNT_FILE`] that
-//! all processes map: so a server and its children have one count, and any process can read it from the file.
+//! Hardly any server tells how often it syncs, and a tracer would slow down what it counts. This
+//! library is loaded before the C library (`LD_PRELOAD`), has functions of the same names, and
+//! counts in each before it makes the same system call. The count is one number of eight bytes, in
+//! the machine's order, in a file named by [`COUNT_FILE`] that all processes map: so a server and
+//! its children have one count, and any process can read it from the file.
 //!
-//! It sees only what goes through the C library. Programs in Go do not, and a static binary does not load it: etcd has
-//! metrics of its own. Only calls that wait for the disk are counted.
+//! It sees only what goes through the C library. Programs in Go do not, and a static binary does
+//! not load it: etcd has metrics of its own. Only calls that wait for the disk are counted.
 
 #![expect(
     unsafe_code,
@@ -46,8 +47,8 @@ fn map() -> Option<&'static AtomicU64> {
             0,
         )
     };
-    // SAFETY: the mapping begins at a page, so it is aligned; it has eight bytes of the file, checked above; all who map
-    // it use it as this atomic number alone.
+    // SAFETY: the mapping begins at a page, so it is aligned; it has eight bytes of the file,
+    // checked above; all who map it use it as this atomic number alone.
     (address != libc::MAP_FAILED).then(|| unsafe { &*address.cast::<AtomicU64>() })
 }
 
@@ -100,8 +101,8 @@ mod tests {
     use super::*;
     use std::io::Write as _;
 
-    /// In this test program the functions above intercept the standard library's calls, as they do in a program that
-    /// loads them.
+    /// In this test program the functions above intercept the standard library's calls, as they do
+    /// in a program that loads them.
     #[test]
     fn the_standard_librarys_syncs_are_counted_and_still_fail_where_they_must() {
         let path = std::env::temp_dir().join(format!("peers-sync-{}", std::process::id()));

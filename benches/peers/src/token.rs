@@ -1,4 +1,5 @@
-//! Tokens as a team would check them in front of a database: JSON Web Tokens, signed with HMAC-SHA-256.
+//! Tokens as a team would check them in front of a database: JSON Web Tokens, signed with
+//! HMAC-SHA-256.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -82,7 +83,8 @@ mod tests {
             let mut changed = token.clone().into_bytes();
             changed[at] = if changed[at] == b'A' { b'B' } else { b'A' };
             let changed = String::from_utf8(changed).expect("ASCII");
-            // The last letter of a text in base64 has bits that mean nothing, which decoding refuses.
+            // The last letter of a text in base64 has bits that mean nothing, which decoding
+            // refuses.
             assert!(ours.verify(&changed).is_err(), "letter {at}");
         }
     }

@@ -1,15 +1,18 @@
 //! The clock guard: compares this node's wall clock with those of the voters.
 //!
-//! The cluster's time never runs backwards, so one stamp from a clock that is ahead would move it for good. Nodes therefore
-//! report their clocks to each other, and take the median as the right time. A reading is carried forward on the monotonic
-//! clock, so a jump of this node's wall clock shows at once, without asking anybody.
+//! The cluster's time never runs backwards, so one stamp from a clock that is ahead would move it
+//! for good. Nodes therefore report their clocks to each other, and take the median as the right
+//! time. A reading is carried forward on the monotonic clock, so a jump of this node's wall clock
+//! shows at once, without asking anybody.
 //!
-//! An even number of clocks has two medians; with one node of three down, that is all there is. The better one is the clock
-//! that a majority has confirmed since it last jumped, then one that is not behind the cluster's time, then the earlier one.
-//! The later one is stamped only if it is the confirmed one, because a time that is behind can still be corrected.
+//! An even number of clocks has two medians; with one node of three down, that is all there is. The
+//! better one is the clock that a majority has confirmed since it last jumped, then one that is not
+//! behind the cluster's time, then the earlier one. The later one is stamped only if it is the
+//! confirmed one, because a time that is behind can still be corrected.
 //!
-//! Reads and background tasks need the right time too, and a clock can jump after they have begun. They take it from
-//! [`Clocks::corrected_ms`], which also works on a node that hears only a minority, such as a follower that reaches only its leader.
+//! Reads and background tasks need the right time too, and a clock can jump after they have begun.
+//! They take it from [`Clocks::corrected_ms`], which also works on a node that hears only a
+//! minority, such as a follower that reaches only its leader.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -104,7 +107,8 @@ impl Clocks {
         if age <= READING_LIFE { Some(plus(median_ms, age)) } else { None }
     }
 
-    /// Returns `clock_ms`, a reading of this node's clock, or the median clock's time if the two are too far apart.
+    /// Returns `clock_ms`, a reading of this node's clock, or the median clock's time if the two
+    /// are too far apart.
     pub(crate) fn corrected_ms(&self, clock_ms: u64) -> u64 {
         match self.reference_ms() {
             Some(median_ms) if clock_ms.abs_diff(median_ms) > self.max_skew_ms => median_ms,
@@ -112,9 +116,11 @@ impl Clocks {
         }
     }
 
-    /// Compares this node's clock with the voters'. Returns `None` unless a majority of them has answered recently.
+    /// Compares this node's clock with the voters'. Returns `None` unless a majority of them has
+    /// answered recently.
     ///
-    /// `cluster_ms` is the cluster's time. A minority's answers still update the time for [`Clocks::corrected_ms`].
+    /// `cluster_ms` is the cluster's time. A minority's answers still update the time for
+    /// [`Clocks::corrected_ms`].
     pub(crate) fn compare(
         &mut self,
         clock_ms: u64,
@@ -134,7 +140,8 @@ impl Clocks {
                 return None;
             }
 
-            // A minority overrules this node's clock only with clocks that a majority has confirmed. Its own reading always counts.
+            // A minority overrules this node's clock only with clocks that a majority has
+            // confirmed. Its own reading always counts.
             readings.retain(|reading| reading.confirmed);
             let has_own = is_voter && own.confirmed;
             if !has_own {
@@ -149,7 +156,8 @@ impl Clocks {
             return None;
         }
 
-        // This clock is confirmed once a majority agrees with it, and stays so until it jumps or is skewed.
+        // This clock is confirmed once a majority agrees with it, and stays so until it jumps or is
+        // skewed.
         let is_near = |other_ms: u64| clock_ms.abs_diff(other_ms) <= self.max_skew_ms;
         let is_skewed = !is_near(median_ms);
         let agreeing = readings.iter().filter(|other| is_near(other.clock_ms));
@@ -163,8 +171,8 @@ impl Clocks {
         })
     }
 
-    /// The answer of each voter that has given one recently, carried forward to now. It is `None` from a build that does not
-    /// report its clock.
+    /// The answer of each voter that has given one recently, carried forward to now. It is `None`
+    /// from a build that does not report its clock.
     fn recent_answers(&self, voters: &[NodeId], own: ClockReading) -> Vec<Option<ClockReading>> {
         let mut answers = Vec::new();
         for voter in voters {

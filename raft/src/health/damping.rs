@@ -1,7 +1,7 @@
 //! Keeps leaders from replacing each other when leading is what makes them slow.
 //!
-//! A snapshot or a full backup can fill a narrow uplink. Each new leader would begin it again, and be refused in turn. The sign of
-//! that is a slow leader that recovers as soon as it is replaced.
+//! A snapshot or a full backup can fill a narrow uplink. Each new leader would begin it again, and
+//! be refused in turn. The sign of that is a slow leader that recovers as soon as it is replaced.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -1,8 +1,9 @@
 //! Divergence detection: finds members whose states differ at the same index.
 //!
-//! Raft rules it out, unless disks of a majority were put back from copies or `apply` has a defect. Two members that are found to
-//! differ exchange nothing but their status any more. Raft's majorities do the rest: a member that differs from most others
-//! can neither lead nor confirm a read, and its data stays as it is, for an inquiry.
+//! Raft rules it out, unless disks of a majority were put back from copies or `apply` has a defect.
+//! Two members that are found to differ exchange nothing but their status any more. Raft's
+//! majorities do the rest: a member that differs from most others can neither lead nor confirm a
+//! read, and its data stays as it is, for an inquiry.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -11,7 +12,8 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// Every node ends a batch of entries at the multiples of this index, so all have a digest there, however busy they are.
+/// Every node ends a batch of entries at the multiples of this index, so all have a digest there,
+/// however busy they are.
 pub(crate) const CHECKPOINT_ENTRIES: u64 = 256;
 /// How many digests of each kind are kept.
 const KEPT_DIGESTS: usize = 2_048;
@@ -64,7 +66,8 @@ struct MemberDigests {
 }
 
 impl Divergence {
-    /// Records a member's applied index, and the index at which it says that it differs from this node.
+    /// Records a member's applied index, and the index at which it says that it differs from this
+    /// node.
     pub(crate) fn record_status(&self, id: NodeId, applied: u64, told: Option<u64>) {
         let mut members = self.0.lock();
         let member = members.entry(id).or_default();

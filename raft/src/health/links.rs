@@ -7,17 +7,20 @@ use serde::{Deserialize, Serialize};
 
 /// How many of the latest small probes tell whether a link is slow.
 const WINDOW_PROBES: usize = 25;
-/// A link is slow if this many of them were late. One stall of the network or of a process does not reach that.
+/// A link is slow if this many of them were late. One stall of the network or of a process does not
+/// reach that.
 const SLOW_PROBES: usize = 12;
 /// With this many late probes, a link no longer counts as good.
 const DOUBTFUL_PROBES: usize = 6;
 /// A slow link has recovered when this many probes in a row were in time.
 const RECOVERY_PROBES: usize = 5;
 
-/// The intervals and limits of probes. They follow the election timeouts, which an operator raises for a slow network.
+/// The intervals and limits of probes. They follow the election timeouts, which an operator raises
+/// for a slow network.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ProbeTiming {
-    /// The time between two small probes. A call that takes longer than this is a reason for a large probe.
+    /// The time between two small probes. A call that takes longer than this is a reason for a
+    /// large probe.
     pub(crate) interval: Duration,
     /// A slower round trip is too slow for heartbeats.
     pub(crate) late: Duration,
@@ -51,7 +54,8 @@ pub(crate) enum LinkFault {
     LargeMessages,
 }
 
-/// The gap between good and faulty keeps the leader in place when all links degrade or recover at about the same time.
+/// The gap between good and faulty keeps the leader in place when all links degrade or recover at
+/// about the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum LinkState {
     Good,
@@ -61,7 +65,8 @@ pub(crate) enum LinkState {
 
 pub(crate) struct Link {
     pub(crate) timing: ProbeTiming,
-    /// The time since the last answer in which this process has run. A node that was paused must not blame its peers.
+    /// The time since the last answer in which this process has run. A node that was paused must
+    /// not blame its peers.
     silent_for: Duration,
     is_refused: bool,
     /// The round trips of the latest probes, the newest first. A lost one counts as the timeout.
@@ -118,7 +123,8 @@ impl Link {
         self.silent_for >= self.timing.silence()
     }
 
-    /// Whether small probes pass at the moment, so that the failure of a large one would mean something.
+    /// Whether small probes pass at the moment, so that the failure of a large one would mean
+    /// something.
     pub(crate) fn is_responsive(&self) -> bool {
         // One late answer is normal on a busy machine.
         let mut latest = self.round_trips.iter().take(2);

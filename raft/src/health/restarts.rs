@@ -19,7 +19,8 @@ impl Restarts {
         self.0.truncate(LOOP_RESTARTS);
     }
 
-    /// A loop is over once the peer has not restarted for as long as its last two runs took, and half as much again.
+    /// A loop is over once the peer has not restarted for as long as its last two runs took, and
+    /// half as much again.
     pub(crate) fn is_looping(&self) -> bool {
         let Some(oldest) = self.0.get(LOOP_RESTARTS - 1) else {
             return false;

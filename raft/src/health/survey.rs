@@ -1,7 +1,8 @@
 //! Decides which voter is faulty, from what all voters report about their links and disks.
 //!
-//! Every judgement is a comparison. A voter is faulty if a majority has trouble with it, and could work without it. Where all are
-//! equally badly off, as in a ring or under overload, none is faulty, and so the leader stays.
+//! Every judgement is a comparison. A voter is faulty if a majority has trouble with it, and could
+//! work without it. Where all are equally badly off, as in a ring or under overload, none is
+//! faulty, and so the leader stays.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +18,8 @@ use crate::types::NodeId;
 pub(crate) struct Condition {
     /// How its calls to each other voter fare.
     pub(crate) links: BTreeMap<NodeId, LinkState>,
-    /// The voters to which a call of this many bytes has just been delayed. The receiver tries that size too.
+    /// The voters to which a call of this many bytes has just been delayed. The receiver tries that
+    /// size too.
     pub(crate) delayed_calls: BTreeMap<NodeId, usize>,
     pub(crate) disk: DiskSpeed,
     pub(crate) lacks_descriptors: bool,
@@ -133,7 +135,8 @@ impl Survey<'_> {
         }
     }
 
-    /// The cause of the trouble with a voter that runs. A fault of the machine comes first, because it can make links fail too.
+    /// The cause of the trouble with a voter that runs. A fault of the machine comes first, because
+    /// it can make links fail too.
     pub(crate) fn explain(&self, node: NodeId) -> Option<HealthProblem> {
         let condition = self.conditions.get(&node);
         let (kind, message) = if condition.is_some_and(|condition| condition.lacks_descriptors) {

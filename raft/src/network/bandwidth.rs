@@ -1,7 +1,8 @@
 //! Fits appends to a narrow link.
 //!
-//! An append that cannot cross the link within its timeout would be sent again for ever, and the follower would never catch up. So
-//! each append that gets no answer makes the next ones smaller, and quick answers let them grow again.
+//! An append that cannot cross the link within its timeout would be sent again for ever, and the
+//! follower would never catch up. So each append that gets no answer makes the next ones smaller,
+//! and quick answers let them grow again.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -37,7 +38,8 @@ impl Bandwidth {
         entries.len()
     }
 
-    /// The time for an append of this size. It is longer than `timeout` only for a single entry that does not fit.
+    /// The time for an append of this size. It is longer than `timeout` only for a single entry
+    /// that does not fit.
     pub(super) fn time_for(&self, bytes: usize, timeout: Duration) -> Duration {
         let timeouts = bytes.div_ceil(self.bytes()).max(1);
         timeout.saturating_mul(u32::try_from(timeouts).unwrap_or(u32::MAX))

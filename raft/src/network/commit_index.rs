@@ -10,11 +10,13 @@ use tokio::time::Instant;
 
 use crate::types::Types;
 
-/// How long the commit index may wait for entries to travel with, unless a follower needs it for a read.
+/// How long the commit index may wait for entries to travel with, unless a follower needs it for a
+/// read.
 const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
-/// Briefly delays a request that carries only the commit index, because the next entries carry it as well. A client
-/// that writes bookings in sequence then costs each follower one message per booking instead of two.
+/// Briefly delays a request that carries only the commit index, because the next entries carry it
+/// as well. A client that writes bookings in sequence then costs each follower one message per
+/// booking instead of two.
 pub(super) fn merge_commits<S>(
     input: S,
     wanted: Arc<Notify>,
@@ -27,7 +29,8 @@ where
         let until = Instant::now() + COMMIT_DELAY;
 
         while request.entries.is_empty() {
-            // The next request replaces this one. Its answer says at least as much about the follower's log.
+            // The next request replaces this one. Its answer says at least as much about the
+            // follower's log.
             tokio::select! {
                 biased;
                 next = input.next() => match next {
@@ -68,8 +71,8 @@ mod tests {
         }
     }
 
-    /// Puts requests in at the given milliseconds and tells when each came out, and up to where it commits. A follower
-    /// asks what to read at `wanted_ms`.
+    /// Puts requests in at the given milliseconds and tells when each came out, and up to where it
+    /// commits. A follower asks what to read at `wanted_ms`.
     async fn merged(
         requests: impl IntoIterator<Item = (u64, AppendEntriesRequest<Types>)>,
         wanted_ms: u64,

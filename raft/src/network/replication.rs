@@ -1,7 +1,8 @@
-//! Pipelined replication: sends a follower the next entries while earlier ones are still on their way.
+//! Pipelined replication: sends a follower the next entries while earlier ones are still on their
+//! way.
 //!
-//! Entries are read from the log only when the [window](crate::window) has room, so a slow follower costs the leader one window of
-//! memory.
+//! Entries are read from the log only when the [window](crate::window) has room, so a slow follower
+//! costs the leader one window of memory.
 
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream, Fuse, FuturesOrdered, StreamExt};
@@ -40,7 +41,8 @@ struct AppendInFlight {
     follows_another: bool,
 }
 
-/// Sends `requests` to the client's member, and returns the answers in order. They end with the first that is not a full success.
+/// Sends `requests` to the client's member, and returns the answers in order. They end with the
+/// first that is not a full success.
 pub(super) fn replicate<'a>(
     client: &'a PeerConnection,
     requests: BoxStream<'a, AppendRequest>,
@@ -88,7 +90,8 @@ impl Replication<'_> {
         let bandwidth = &self.client.bandwidth;
         let fitting = bandwidth.fitting(&request.entries);
         if fitting < request.entries.len() {
-            // The next request would leave a gap. openraft goes on after the last acknowledged entry when the stream has ended.
+            // The next request would leave a gap. openraft goes on after the last acknowledged
+            // entry when the stream has ended.
             request.entries.truncate(fitting);
             self.requests = stream::empty().boxed().fuse();
         }
@@ -124,8 +127,9 @@ impl Replication<'_> {
             Ok(_) | Err(_) => {}
         }
 
-        // An append that has overtaken the one before it gets a conflict, and openraft would conclude that the follower has lost
-        // entries. So the stream ends instead, and openraft sends the append again as the first of the next stream.
+        // An append that has overtaken the one before it gets a conflict, and openraft would
+        // conclude that the follower has lost entries. So the stream ends instead, and openraft
+        // sends the append again as the first of the next stream.
         let is_conflict = matches!(answer, Ok(Err(AppendError::Conflict { .. })));
         if is_conflict && sent.follows_another {
             return None;

@@ -26,7 +26,8 @@ const SNAPSHOT_CHUNK_TIMEOUT: Duration = Duration::from_secs(10);
 const SNAPSHOT_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 /// How often a receiver may ask for bytes again before the transfer fails.
 const MAX_RESTARTS: u32 = 3;
-/// The pause after a snapshot file could not be written doubles within these bounds. Each try on a nearly full disk fills it for a moment.
+/// The pause after a snapshot file could not be written doubles within these bounds. Each try on a
+/// nearly full disk fills it for a moment.
 pub(super) const WRITE_PAUSES: RangeInclusive<Duration> =
     Duration::from_secs(5)..=Duration::from_secs(80);
 
@@ -40,8 +41,8 @@ enum Attempt {
 }
 
 impl PeerConnection {
-    /// Sends `snapshot` within `time_limit`, unless `cancel` ends first. The log keeps the entries after it, which the member
-    /// needs next.
+    /// Sends `snapshot` within `time_limit`, unless `cancel` ends first. The log keeps the entries
+    /// after it, which the member needs next.
     pub(super) async fn send_snapshot(
         &mut self,
         vote: Vote,
@@ -58,7 +59,8 @@ impl PeerConnection {
 
         match attempt {
             Ok(Attempt::Sent(response)) => Ok(response),
-            // openraft tries again, and then passes in the file's snapshot. The log is held for that one.
+            // openraft tries again, and then passes in the file's snapshot. The log is held for
+            // that one.
             Ok(Attempt::NewerFile { index }) => {
                 self.network.retention.begin(self.target, index);
                 Err(cannot_send(&"its file was only just written"))
@@ -76,7 +78,8 @@ impl PeerConnection {
         snapshot: &SnapshotOf<Types, SnapshotData>,
         time_limit: Duration,
     ) -> Result<Attempt, StreamingError<Types>> {
-        // openraft credits the member with the snapshot that it has passed in, so no other may be sent.
+        // openraft credits the member with the snapshot that it has passed in, so no other may be
+        // sent.
         let file = self.file_for(&vote, snapshot).await?;
         if file.meta != snapshot.meta {
             return Ok(Attempt::NewerFile { index: last_index(&file.meta) });
@@ -129,7 +132,8 @@ impl PeerConnection {
         let mut restarts = 0;
 
         loop {
-            // There are at least two chunks, so that the long wait for the last is only for a member that has just answered.
+            // There are at least two chunks, so that the long wait for the last is only for a
+            // member that has just answered.
             let length = (total_bytes - offset).min(total_bytes.div_ceil(2));
             let length = usize::try_from(length).unwrap_or(usize::MAX).min(SNAPSHOT_CHUNK_BYTES);
             let data = self.read_chunk(Arc::clone(&reader), offset, length).await?;
@@ -141,14 +145,16 @@ impl PeerConnection {
                 data,
             };
 
-            // The last chunk is acknowledged only after the whole file is installed, so it gets all the remaining time.
+            // The last chunk is acknowledged only after the whole file is installed, so it gets all
+            // the remaining time.
             let is_last = offset + chunk.data.len() as u64 == total_bytes;
             let timeout = if is_last { time_limit } else { SNAPSHOT_CHUNK_TIMEOUT };
 
             match self.ask(Lane::Snapshot, MessageKind::SnapshotChunk, &chunk, timeout).await? {
                 SnapshotAnswer::Done(WireVote(vote)) => return Ok(SnapshotResponse { vote }),
                 SnapshotAnswer::Failed => {
-                    // It may be the receiver's disk, or our own file, which is checked before the next try.
+                    // It may be the receiver's disk, or our own file, which is checked before the
+                    // next try.
                     return Err(cannot_send(&"the receiver could not store it"));
                 }
                 SnapshotAnswer::Continue { offset: wanted } => {

@@ -1,4 +1,5 @@
-//! A node's support for continuous backup: its committed entries, a hold on log compaction, and an alarm.
+//! A node's support for continuous backup: its committed entries, a hold on log compaction, and an
+//! alarm.
 
 use std::io;
 
@@ -8,8 +9,8 @@ use crate::state_machine::AppliedRecord;
 use crate::types::{StoredLogId, decode_entry};
 
 impl Node {
-    /// The applied entries from index `from` to `to`, or as many as fit into a segment; `None` if the log does not have the first, or
-    /// it is not applied. It blocks on the disk.
+    /// The applied entries from index `from` to `to`, or as many as fit into a segment; `None` if
+    /// the log does not have the first, or it is not applied. It blocks on the disk.
     pub fn read_segment(&self, from: u64, to: u64) -> io::Result<Option<LogSegment>> {
         let inner = &self.inner;
         let (applied, digest) = inner.state.read(|view| (view.applied().clone(), view.digest()));
@@ -49,8 +50,8 @@ impl Node {
         }))
     }
 
-    /// Keeps the entries after `index` in the log, up to [`Tuning::hold_log_entries`](super::Tuning::hold_log_entries) of them.
-    /// `None` releases them.
+    /// Keeps the entries after `index` in the log, up to
+    /// [`Tuning::hold_log_entries`](super::Tuning::hold_log_entries) of them. `None` releases them.
     pub fn hold_log_after(&self, index: Option<u64>) {
         self.inner.retention.hold_for_archive(index);
     }

@@ -1,9 +1,10 @@
 //! Bootstrap of a new cluster.
 //!
-//! Bootstrap is explicit and happens once: it asks every initial member who it is, and refuses if one of them belongs to a cluster, or
-//! if a cluster runs at the addresses that this machine knows. The cluster's id is a hash of its initial members. So nodes that
-//! are told to bootstrap at the same moment make the same cluster, with the same first entry. If their lists differ, at most one of
-//! their clusters can have a quorum, because each disk is admitted to one cluster for good.
+//! Bootstrap is explicit and happens once: it asks every initial member who it is, and refuses if
+//! one of them belongs to a cluster, or if a cluster runs at the addresses that this machine knows.
+//! The cluster's id is a hash of its initial members. So nodes that are told to bootstrap at the
+//! same moment make the same cluster, with the same first entry. If their lists differ, at most one
+//! of their clusters can have a quorum, because each disk is admitted to one cluster for good.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,16 +22,16 @@ use crate::runtime::random_u128;
 use crate::types::{Address, ClusterId, Member, NodeId};
 
 impl Node {
-    /// Bootstraps a cluster of `initial_members`, this node among them, and returns its id. All of them must be running
-    /// and belong to no cluster.
+    /// Bootstraps a cluster of `initial_members`, this node among them, and returns its id. All of
+    /// them must be running and belong to no cluster.
     pub fn initialize(
         &self,
         initial_members: BTreeMap<NodeId, Address>,
     ) -> BoxFuture<'_, Result<String, ControlError>> {
         Box::pin(async {
             let inner = Arc::clone(&self.inner);
-            // The bootstrap continues even if the caller stops waiting, because half a bootstrap is worse than a whole
-            // one.
+            // The bootstrap continues even if the caller stops waiting, because half a bootstrap is
+            // worse than a whole one.
             let work = tokio::spawn(async move { inner.bootstrap(initial_members).await });
             work.await.unwrap_or(Err(ControlError::Unknown))
         })
@@ -139,8 +140,8 @@ impl Inner {
     }
 }
 
-/// Derives a new cluster's id from its members. Disk ids are random, so the hash is unique. A single
-/// node draws its id, in case its empty disk comes from a machine's image.
+/// Derives a new cluster's id from its members. Disk ids are random, so the hash is unique. A
+/// single node draws its id, in case its empty disk comes from a machine's image.
 fn cluster_id(members: &BTreeMap<NodeId, Member>) -> ClusterId {
     if members.len() == 1 {
         return ClusterId(random_u128());

@@ -10,7 +10,8 @@ use crate::health::clocks::Comparison;
 use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::types::NodeId;
 
-/// A node is not ready once the cluster's time is this far ahead of the clock. Below that, most bookings can still be made.
+/// A node is not ready once the cluster's time is this far ahead of the clock. Below that, most
+/// bookings can still be made.
 pub(super) const DAY_MS: u64 = 86_400_000;
 
 impl Inner {
@@ -20,7 +21,8 @@ impl Inner {
         self.monitor.skew_ms.store(skew_ms, Ordering::Relaxed);
 
         if self.is_shut_out() {
-            // Whatever else a clone finds concerns only itself, and the remedies would harm the real cluster.
+            // Whatever else a clone finds concerns only itself, and the remedies would harm the
+            // real cluster.
             return self.monitor.publish(Vec::from_iter(self.clone_problem()));
         }
 
@@ -118,7 +120,8 @@ impl Inner {
         let member = self.member(id)?;
         let own = self.monitor.configured.get(&id)?;
 
-        // A node that no peer calls is sent no entries, though it may be up to date until the next write.
+        // A node that no peer calls is sent no entries, though it may be up to date until the next
+        // write.
         let is_uncalled =
             !self.is_alone() && self.peers.incoming.since_last() > self.monitor.grace_period;
         (member.peer != own.peer || member.http != own.http).then(|| HealthProblem {
@@ -242,7 +245,8 @@ impl Inner {
         Some(HealthProblem { kind: ProblemKind::NoMajority, severity: Severity::Warning, message })
     }
 
-    /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.
+    /// Whether this node has moved to an address at which its peers do not call it. As a leader it
+    /// would get no forwarded write.
     pub(super) fn is_unreachable(&self) -> bool {
         self.address_changed().is_some_and(|problem| problem.severity == Severity::NotReady)
     }

@@ -1,14 +1,16 @@
 //! Clone detection: only the process at a member's address speaks for that member.
 //!
-//! A copy of a machine has the member's node id, disk id and secret, and an older log. With one other stale voter it would be a
-//! majority. But it does not have the member's address: whoever dials that reaches the original. So a process sends no vote request,
-//! entry or command until a member has called it. It needs no permission to answer, because only the original is asked.
+//! A copy of a machine has the member's node id, disk id and secret, and an older log. With one
+//! other stale voter it would be a majority. But it does not have the member's address: whoever
+//! dials that reaches the original. So a process sends no vote request, entry or command until a
+//! member has called it. It needs no permission to answer, because only the original is asked.
 //!
-//! Members call each other twice a second. A process that gets no call asks them to call back. If one of them then reaches somebody
-//! else, this process is a clone, and tells them so. If they reach nobody, it has moved, or it is a clone whose original is down.
+//! Members call each other twice a second. A process that gets no call asks them to call back. If
+//! one of them then reaches somebody else, this process is a clone, and tells them so. If they
+//! reach nobody, it has moved, or it is a clone whose original is down.
 //!
-//! One call confirms a process until a callback shows otherwise. So an election costs no further round trip, and a one-way partition
-//! silences only a process that starts during it.
+//! One call confirms a process until a callback shows otherwise. So an election costs no further
+//! round trip, and a one-way partition silences only a process that starts during it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -53,7 +55,8 @@ impl Clones {
 }
 
 impl Node {
-    /// Raises the problem `cloned` because the archive has another history of this cluster, or ends it with `None`.
+    /// Raises the problem `cloned` because the archive has another history of this cluster, or ends
+    /// it with `None`.
     pub fn set_second_writer(&self, message: Option<String>) {
         *self.inner.clones.second_writer.lock() = message;
     }
@@ -95,7 +98,8 @@ impl Inner {
         };
 
         if self.is_alone() {
-            // There is nobody to call back. But a node that has left its address can ask who is there now.
+            // There is nobody to call back. But a node that has left its address can ask who is
+            // there now.
             let is_clone = self.address_changed().is_some()
                 && self.ask_for_callback(self.id(), own, &request).await;
             let verdict = if is_clone { Reachability::Clone } else { Reachability::Confirmed };
@@ -129,7 +133,8 @@ impl Inner {
             .unwrap_or(false)
     }
 
-    /// Calls the address of the member that `from` claims to be. Returns whether that member answers there.
+    /// Calls the address of the member that `from` claims to be. Returns whether that member
+    /// answers there.
     pub(super) async fn call_back(&self, from: Party, request: Callback) -> bool {
         let is_own_clone = from.node == self.id() && request.incarnation != self.clones.incarnation;
         if request.is_clone || is_own_clone {

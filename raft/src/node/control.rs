@@ -1,4 +1,5 @@
-//! Routes an operator's requests to the leader: membership changes, leadership transfer and format upgrades.
+//! Routes an operator's requests to the leader: membership changes, leadership transfer and format
+//! upgrades.
 
 use std::sync::Arc;
 
@@ -20,8 +21,8 @@ impl Node {
         Box::pin(self.control(ControlRequest::TransferLeader { to }))
     }
 
-    /// Adds a running node that belongs to no cluster: first as a learner, until it has caught up, then as a voter.
-    /// Works on any node.
+    /// Adds a running node that belongs to no cluster: first as a learner, until it has caught up,
+    /// then as a voter. Works on any node.
     pub fn add_node(&self, id: NodeId, address: Address) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(self.control(ControlRequest::AddNode {
             id,
@@ -30,8 +31,8 @@ impl Node {
         }))
     }
 
-    /// Like [`Node::add_node`], but the node stays a learner for good: it serves reads and forwards commands, and no commit
-    /// waits for it.
+    /// Like [`Node::add_node`], but the node stays a learner for good: it serves reads and forwards
+    /// commands, and no commit waits for it.
     pub fn add_read_only_node(&self, id: NodeId, address: Address) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(self.control(ControlRequest::AddReadOnlyNode {
             id,

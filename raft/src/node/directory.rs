@@ -1,7 +1,8 @@
 //! A node whose data directory is lost, or cannot be written.
 //!
-//! The store keeps working on its open files, but nothing in them survives a restart, so the node acknowledges nothing more. A
-//! member ends, because the other voters have the data. The only voter stays up, because it has the last copy.
+//! The store keeps working on its open files, but nothing in them survives a restart, so the node
+//! acknowledges nothing more. A member ends, because the other voters have the data. The only voter
+//! stays up, because it has the last copy.
 
 use std::sync::Arc;
 
@@ -33,19 +34,22 @@ impl DirectoryWatch {
 }
 
 impl Node {
-    /// Whether the data directory is lost. That lasts until the process ends, and nothing may be written at its path.
+    /// Whether the data directory is lost. That lasts until the process ends, and nothing may be
+    /// written at its path.
     pub fn has_lost_directory(&self) -> bool {
         self.inner.directory.is_lost()
     }
 
-    /// Raises the alarm for a data directory that cannot be written, or ends it with `None`. The cause must name no path.
+    /// Raises the alarm for a data directory that cannot be written, or ends it with `None`. The
+    /// cause must name no path.
     pub fn set_directory_error(&self, cause: Option<String>) {
         *self.inner.directory.write_error.lock() = cause;
     }
 }
 
 impl Receiver {
-    /// Withholds an answer that promises something durable. The sync for that answer may be what has found the loss.
+    /// Withholds an answer that promises something durable. The sync for that answer may be what
+    /// has found the loss.
     pub(super) fn unless_directory_lost(
         &self,
         kind: MessageKind,
@@ -67,13 +71,15 @@ impl Inner {
         self.membership().voter_ids().eq([self.id()])
     }
 
-    /// Stops the consensus of a member that has lost its directory, and returns the reason for its exit.
+    /// Stops the consensus of a member that has lost its directory, and returns the reason for its
+    /// exit.
     pub(super) async fn stop_without_directory(&self) -> Option<String> {
         if !self.directory.is_lost() || self.is_only_voter() {
             return None;
         }
 
-        // The process first waits for its clients, and a leader's heartbeats would prevent an election for that long.
+        // The process first waits for its clients, and a leader's heartbeats would prevent an
+        // election for that long.
         let _ = tokio::time::timeout(SMALL_TIMEOUT, self.raft.shutdown()).await;
         Some(LOST.to_owned())
     }

@@ -1,4 +1,5 @@
-//! Divergence checks: compares this node's state and log with other members'. See [`crate::health::divergence`].
+//! Divergence checks: compares this node's state and log with other members'. See
+//! [`crate::health::divergence`].
 
 use std::sync::atomic::Ordering;
 
@@ -15,14 +16,16 @@ use crate::types::{LogId, NodeId, StoredLogId, Types, decode_entry};
 #[derive(Clone, Copy)]
 pub(super) struct Position {
     applied: StoredLogId,
-    /// No lower than the term in which `applied` was committed, so every leader from this term on has that entry.
+    /// No lower than the term in which `applied` was committed, so every leader from this term on
+    /// has that entry.
     term: u64,
 }
 
 impl Inner {
     pub(super) fn position(&self) -> Option<Position> {
         let applied = self.progress.record.lock().log_id?;
-        // A follower's metrics show a term only after it has done what that term's leader asked for.
+        // A follower's metrics show a term only after it has done what that term's leader asked
+        // for.
         let shown = self.raft.server_metrics().borrow_watched().vote.leader_id.term;
         let term = self.highest_term.load(Ordering::Relaxed).max(shown);
         Some(Position { applied, term })
@@ -84,7 +87,8 @@ impl Inner {
         }
     }
 
-    /// Whether an append fits what this node has applied. One that does not would replace committed entries.
+    /// Whether an append fits what this node has applied. One that does not would replace committed
+    /// entries.
     pub(crate) fn append_fits(&self, from: NodeId, append: &AppendEntriesRequest<Types>) -> bool {
         let term = append.vote.leader_id.term;
         self.note_leader_term(term);
@@ -114,7 +118,8 @@ impl Inner {
             return true;
         };
 
-        // A node that was cut off may have uncommitted entries of any past term, but a current leader may not.
+        // A node that was cut off may have uncommitted entries of any past term, but a current
+        // leader may not.
         let is_fork = if id.term > applied.term {
             is_leader || id.term >= position.term
         } else {

@@ -77,13 +77,15 @@ pub(super) fn refused(error: &RaftError<Types, ClientWriteError<Types>>) -> Cont
     ControlError::Refused(match why {
         ChangeMembershipError::EmptyMembership(_) => "the last voter cannot be removed".to_owned(),
         ChangeMembershipError::InProgress(_) => CHANGE_UNDER_WAY.to_owned(),
-        // A new leader has yet to commit its first entry. Nothing was appended, so the caller tries again.
+        // A new leader has yet to commit its first entry. Nothing was appended, so the caller tries
+        // again.
         ChangeMembershipError::UncommittedLeaderLog(_) => return ControlError::NoLeader,
         other => other.to_string(),
     })
 }
 
-/// Converts a fatal error into a refusal. The details go only to the log, because they may name files.
+/// Converts a fatal error into a refusal. The details go only to the log, because they may name
+/// files.
 pub(super) fn broken(error: &dyn std::fmt::Display) -> ControlError {
     tracing::error!(%error, "an operator's request failed");
     ControlError::Refused("this node cannot do that any more; its log says why".to_owned())

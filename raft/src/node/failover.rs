@@ -1,14 +1,17 @@
-//! Fast failover: replaces a leader that has died, is cut off or is faulty, without waiting for the election timeout.
+//! Fast failover: replaces a leader that has died, is cut off or is faulty, without waiting for the
+//! election timeout.
 //!
-//! A voter that has missed two heartbeats probes the leader. It takes the leader for dead if the connection fails, or if neither an
-//! answer nor a heartbeat comes for some time more, which [`Heartbeats`] adapts to the network and the load.
+//! A voter that has missed two heartbeats probes the leader. It takes the leader for dead if the
+//! connection fails, or if neither an answer nor a heartbeat comes for some time more, which
+//! [`Heartbeats`] adapts to the network and the load.
 //!
-//! A leader that still sends heartbeats is left to the [probes](super::probes). Once they find it faulty, the voters refuse
-//! its heartbeats, and take it for dead too.
+//! A leader that still sends heartbeats is left to the [probes](super::probes). Once they find it
+//! faulty, the voters refuse its heartbeats, and take it for dead too.
 //!
-//! The voter also asks the others whether they see the same. If a majority does, the one among them with the longest log stands for election
-//! as if the leader had handed over to it, which passes the leader's lease and the pre-vote. The election itself is an ordinary one, and
-//! no read relies on the lease, so a wrong suspicion costs an election and nothing else.
+//! The voter also asks the others whether they see the same. If a majority does, the one among them
+//! with the longest log stands for election as if the leader had handed over to it, which passes
+//! the leader's lease and the pre-vote. The election itself is an ordinary one, and no read relies
+//! on the lease, so a wrong suspicion costs an election and nothing else.
 
 mod heartbeats;
 
@@ -40,7 +43,8 @@ const TICK: Duration = Duration::from_millis(10);
 pub(super) struct Failover {
     /// How long a leader must have been silent to be probed.
     silence: Duration,
-    /// The least time that it has to answer. Both times together are longer than the shortest election timeout.
+    /// The least time that it has to answer. Both times together are longer than the shortest
+    /// election timeout.
     least_patience: Duration,
     /// How long a call may take. A slower one would not beat the election timeout.
     call_timeout: Duration,
@@ -81,7 +85,8 @@ impl Failover {
         self.heard_at().elapsed()
     }
 
-    /// How long a silent leader has to answer a probe. `None` while too little is known of its heartbeats.
+    /// How long a silent leader has to answer a probe. `None` while too little is known of its
+    /// heartbeats.
     fn patience(&self) -> Option<Duration> {
         let longest_gap = self.heartbeats.lock().longest_gap()?;
         Some(self.least_patience.max(2 * longest_gap))
@@ -93,7 +98,8 @@ impl Failover {
     }
 }
 
-/// Sleeps for `time`, not counting any time in which this process is starved. A node that cannot listen must not blame the leader.
+/// Sleeps for `time`, not counting any time in which this process is starved. A node that cannot
+/// listen must not blame the leader.
 async fn wait_awake(time: Duration) {
     let mut ticks = interval_at(Instant::now() + TICK, TICK);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -109,7 +115,8 @@ pub(super) async fn watch_leader(inner: Arc<Inner>) {
         failover.await_silence().await;
         let silent_for = failover.silent_for();
 
-        // A faulty leader delays ordinary elections: it answers a candidate with its longer log, and the candidate then waits for it.
+        // A faulty leader delays ordinary elections: it answers a candidate with its longer log,
+        // and the candidate then waits for it.
         let is_faulty = inner.leader().is_some_and(|leader| inner.is_faulty(leader));
         if silent_for >= failover.give_up && !is_faulty {
             sleep(failover.silence).await;
@@ -123,7 +130,8 @@ pub(super) async fn watch_leader(inner: Arc<Inner>) {
 impl Inner {
     /// Records that a leader has sent a heartbeat or entries, unless it must be refused.
     pub(super) fn admit_leader(&self, leader: NodeId, vote: Vote) -> Result<(), PeerRefusal> {
-        // A replaced leader says nothing about the present one. Consensus tells it of the later term.
+        // A replaced leader says nothing about the present one. Consensus tells it of the later
+        // term.
         if vote.leader_id.term < self.vote().leader_id.term {
             return Ok(());
         }
@@ -143,8 +151,8 @@ impl Inner {
         (leader != self.id()).then_some(metrics.vote)
     }
 
-    /// Probes the leader that has this vote. Returns this node's testimony that it is dead, or `None`
-    /// if it does not look so from here.
+    /// Probes the leader that has this vote. Returns this node's testimony that it is dead, or
+    /// `None` if it does not look so from here.
     pub(super) async fn check_leader(&self, vote: Vote) -> Option<Witness> {
         let failover = &self.failover;
 
@@ -160,11 +168,13 @@ impl Inner {
 
         let member = self.member(leader)?;
         let patience = failover.patience();
-        // The call's own time limit is the longer one, because the transport reports a connection that timed out as unreachable too.
+        // The call's own time limit is the longer one, because the transport reports a connection
+        // that timed out as unreachable too.
         let wait = patience.unwrap_or(failover.call_timeout);
         let probe = self.peers.status((leader, &member), wait + failover.give_up);
 
-        // A leader that answers but cannot call is about to be replaced anyway. An agreed successor avoids a split vote.
+        // A leader that answers but cannot call is about to be replaced anyway. An agreed successor
+        // avoids a split vote.
         let is_overdue =
             failover.silent_for() >= failover.election_timeout.max(failover.silence + wait);
         let is_gone = is_overdue
@@ -184,7 +194,8 @@ impl Inner {
         })
     }
 
-    /// Stands for election if a majority takes the leader for dead, and this node is the one to succeed it.
+    /// Stands for election if a majority takes the leader for dead, and this node is the one to
+    /// succeed it.
     async fn replace_dead_leader(&self) -> Option<()> {
         let us = self.id();
         let membership = self.membership();
@@ -245,9 +256,9 @@ impl Inner {
     }
 }
 
-/// Picks the candidate for election, if the witnesses are a majority of each group of voters. The candidate has the
-/// longest log among them, so all of them can vote for it. Every witness picks the same node, so their votes are not
-/// split.
+/// Picks the candidate for election, if the witnesses are a majority of each group of voters. The
+/// candidate has the longest log among them, so all of them can vote for it. Every witness picks
+/// the same node, so their votes are not split.
 fn successor(witnesses: &BTreeMap<NodeId, Witness>, groups: &[BTreeSet<NodeId>]) -> Option<NodeId> {
     let (id, best) = witnesses.iter().max_by_key(|(id, witness)| {
         let last_log = witness.last_log.map(LogId::from);

@@ -11,8 +11,8 @@ use super::Node;
 const FAILURE_INTERVAL: Duration = Duration::from_millis(50);
 
 impl Node {
-    /// Returns a description of the failure once consensus or the store has stopped because of one. It never returns
-    /// otherwise.
+    /// Returns a description of the failure once consensus or the store has stopped because of one.
+    /// It never returns otherwise.
     pub async fn failed(&self) -> String {
         tokio::select! {
             biased;
@@ -22,7 +22,8 @@ impl Node {
     }
 
     async fn await_failure(&self) -> String {
-        // Every step of consensus changes its metrics, so waiting for a change would wake the caller for each of them.
+        // Every step of consensus changes its metrics, so waiting for a change would wake the
+        // caller for each of them.
         let metrics = self.inner.raft.metrics();
         let mut watchdog = SyncWatchdog::new(self.inner.sync_timeout);
 
@@ -38,8 +39,8 @@ impl Node {
                 return "consensus has panicked".to_owned();
             }
 
-            // Consensus hears of a failed store only when it has something to write, and a node that waits to be
-            // admitted has nothing: it would refuse everybody, for ever.
+            // Consensus hears of a failed store only when it has something to write, and a node
+            // that waits to be admitted has nothing: it would refuse everybody, for ever.
             if let Some(error) = self.inner.state.failure() {
                 return error.to_string();
             }

@@ -1,4 +1,5 @@
-//! Communication between the members' applications outside the log: notes in the status, and direct messages.
+//! Communication between the members' applications outside the log: notes in the status, and direct
+//! messages.
 
 use std::sync::OnceLock;
 
@@ -31,20 +32,20 @@ impl Gossip {
 }
 
 impl Node {
-    /// Sets a short text that the other members see in this node's status, about twice a second. It must hold no secret, because
-    /// peers talk in the clear in format 6.
+    /// Sets a short text that the other members see in this node's status, about twice a second. It
+    /// must hold no secret, because peers talk in the clear in format 6.
     pub fn set_notes(&self, notes: String) {
         *self.inner.gossip.notes.lock() = notes;
     }
 
-    /// Sets the handler of [`Node::send_message`], which returns whether it has taken a message and must not block. Only the first
-    /// call has an effect.
+    /// Sets the handler of [`Node::send_message`], which returns whether it has taken a message and
+    /// must not block. Only the first call has an effect.
     pub fn handle_messages(&self, handler: impl Fn(&[u8]) -> bool + Send + Sync + 'static) {
         self.inner.gossip.handler.get_or_init(|| Box::new(handler));
     }
 
-    /// Sends a message to a member, over TLS only. Returns whether the member is known to have taken it. A member that sends no
-    /// notes does not know messages either.
+    /// Sends a message to a member, over TLS only. Returns whether the member is known to have
+    /// taken it. A member that sends no notes does not know messages either.
     pub fn send_message(&self, to: NodeId, message: Bytes) -> BoxFuture<'_, bool> {
         Box::pin(async move {
             let Some(member) = self.inner.member(to) else {

@@ -1,6 +1,7 @@
 //! Cheap, read-only inspection of a node, for the simulator's checks.
 //!
-//! [`Node::status`] is for people and costs accordingly; these values are read at every step of a simulation.
+//! [`Node::status`] is for people and costs accordingly; these values are read at every step of a
+//! simulation.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -62,7 +63,8 @@ impl Node {
         let (applied, digest) =
             inner.state.read(|view| (view.applied().index, view.digest().to_bytes()));
         let last = inner.log.last().map(|record| record.index);
-        // For an empty log, this is the purge point. Consensus' own metrics report a purge only after a delay.
+        // For an empty log, this is the purge point. Consensus' own metrics report a purge only
+        // after a delay.
         let durable_log = inner.log.stats().durable.unwrap_or(0);
 
         Vitals {
@@ -81,7 +83,8 @@ impl Node {
         }
     }
 
-    /// The voters as this node knows them; two sets while the membership changes, and a quorum of each is needed then.
+    /// The voters as this node knows them; two sets while the membership changes, and a quorum of
+    /// each is needed then.
     pub fn voters(&self) -> Vec<BTreeSet<NodeId>> {
         let metrics = self.inner.raft.server_metrics();
         let metrics = metrics.borrow_watched();

@@ -1,7 +1,7 @@
 //! The cluster's side of a join: it makes tokens, spends them, and promotes newcomers.
 //!
-//! Spending a token makes the newcomer a learner under a new id, before it has ever run. So any leader can finish the join, and
-//! `remove-node` undoes it.
+//! Spending a token makes the newcomer a learner under a new id, before it has ever run. So any
+//! leader can finish the join, and `remove-node` undoes it.
 
 mod rejoin;
 
@@ -50,7 +50,8 @@ impl Node {
             let secret = random_u128();
             self.add_token(hash_secret(&key, secret), read_only, ttl).await?;
 
-            // This node first, then those that are up: any of them may be gone when the token is used.
+            // This node first, then those that are up: any of them may be gone when the token is
+            // used.
             let membership = inner.membership();
             let mut members: Vec<_> = membership.nodes().collect();
             members.sort_by_cached_key(|(id, _)| {
@@ -65,7 +66,8 @@ impl Node {
         })
     }
 
-    /// The receiver of newcomers' requests. `setup` gives [`Welcome::setup`] for each that is admitted, and may block.
+    /// The receiver of newcomers' requests. `setup` gives [`Welcome::setup`] for each that is
+    /// admitted, and may block.
     pub fn join_receiver(
         &self,
         setup: impl Fn() -> Result<String, String> + Send + Sync + 'static,
@@ -166,7 +168,8 @@ fn refuse<T>(why: impl Into<String>) -> Result<T, ControlError> {
 }
 
 impl Inner {
-    /// Confirms that this node leads, waits until it has applied what earlier leaders committed, and returns the time.
+    /// Confirms that this node leads, waits until it has applied what earlier leaders committed,
+    /// and returns the time.
     async fn catch_up_as_leader(&self) -> Result<u64, ControlError> {
         let caught_up = async {
             let index = self.read_index_as_leader().await.ok()?;
@@ -189,7 +192,8 @@ impl Inner {
         let now_ms = self.catch_up_as_leader().await?;
         let mut record = self.progress.record.lock().clone();
 
-        // A newcomer with the cluster secret renews its expired token. Its interrupted join goes on under the id that it was given.
+        // A newcomer with the cluster secret renews its expired token. Its interrupted join goes on
+        // under the id that it was given.
         let earlier = record.admissions.token(hash);
         let spent_on =
             earlier.and_then(|token| token.spent_on).filter(|(node, _)| !record.is_removed(*node));
@@ -233,8 +237,8 @@ impl Inner {
         member: Member,
         formats: &RangeInclusive<u32>,
     ) -> ControlAnswer {
-        // The token is checked before the lock, so that no stranger holds up a change of the membership.
-        // It is checked again under the lock, because it may have been spent meanwhile.
+        // The token is checked before the lock, so that no stranger holds up a change of the
+        // membership. It is checked again under the lock, because it may have been spent meanwhile.
         self.check_token(hash, member.storage, self.catch_up_as_leader().await?)?;
         let _guard = self.lock_membership().await?;
         let now_ms = self.catch_up_as_leader().await?;

@@ -1,7 +1,7 @@
 //! Membership changes on the leader: adding and removing nodes.
 //!
-//! Node ids are never used again. A machine whose disk was lost joins under a new id, and the old id is removed: its
-//! old disk may have acknowledged entries that the new one does not have.
+//! Node ids are never used again. A machine whose disk was lost joins under a new id, and the old
+//! id is removed: its old disk may have acknowledged entries that the new one does not have.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -35,8 +35,8 @@ pub(super) struct Voters {
 }
 
 impl Inner {
-    /// Takes the membership lock. Waits for changes in progress, so that a caller that retries after a lost response learns how its
-    /// first attempt ended.
+    /// Takes the membership lock. Waits for changes in progress, so that a caller that retries
+    /// after a lost response learns how its first attempt ended.
     pub(super) async fn lock_membership(&self) -> Result<MutexGuard<'_, ()>, ControlError> {
         let locked = async {
             let guard = self.membership_lock.lock().await;
@@ -83,8 +83,8 @@ impl Inner {
     ) -> Result<(Introduction, Build), ControlError> {
         let (introduction, build) = self.introduce_any(id, address).await?;
 
-        // A node that is in our cluster but is not a member was being added when the leader that began adding it lost
-        // leadership.
+        // A node that is in our cluster but is not a member was being added when the leader that
+        // began adding it lost leadership.
         let ours = self.peers.identity.cluster();
         if introduction.cluster.is_some_and(|theirs| ours != Some(theirs)) {
             return Err(in_other_cluster(id));
@@ -122,8 +122,8 @@ impl Inner {
         Ok((introduction, build))
     }
 
-    /// Adds a node. A retry resumes where the last attempt stopped: it waits for a learner and, unless there is a
-    /// `role`, promotes it. For a voter there is nothing left to do.
+    /// Adds a node. A retry resumes where the last attempt stopped: it waits for a learner and,
+    /// unless there is a `role`, promotes it. For a voter there is nothing left to do.
     pub(super) async fn add_member(
         &self,
         id: NodeId,
@@ -226,7 +226,8 @@ impl Inner {
         self.raft.client_write(command).await.map(drop).map_err(|error| refused(&error))
     }
 
-    /// Whether a member answers from another disk than it joined with. One that is down for a moment is a member all the same.
+    /// Whether a member answers from another disk than it joined with. One that is down for a
+    /// moment is a member all the same.
     async fn is_wiped(&self, id: NodeId, member: &Member) -> bool {
         // A newcomer may have come to lead before its operator asks again.
         if id == self.id() {
@@ -240,13 +241,14 @@ impl Inner {
     /// Waits until a learner has applied everything that is in the log now.
     ///
     /// A voter that lags counts as a failed one until it has caught up, and for good if it never
-    /// answers. openraft's own wait does not prevent that: it only asks for a lag below a threshold,
-    /// which a learner that is down meets if the log is short.
+    /// answers. openraft's own wait does not prevent that: it only asks for a lag below a
+    /// threshold, which a learner that is down meets if the log is short.
     pub(super) async fn wait_for_learner(&self, id: NodeId) -> ControlAnswer {
         let wanted = self.raft.metrics().borrow_watched().last_log_index;
         let caught_up = async {
             self.await_replicated(id, wanted).await?;
-            // To receive entries can be much quicker than to apply them, and a voter may have to lead at any moment.
+            // To receive entries can be much quicker than to apply them, and a voter may have to
+            // lead at any moment.
             self.await_applied_by(id, wanted).await
         };
 
@@ -324,8 +326,8 @@ impl Inner {
     /// Makes sure that the remaining voters can go on without `id`.
     ///
     /// A removal is in force as soon as it is in the log, and needs a majority of the remaining
-    /// voters to be committed. Without one, nothing could ever be committed again, not even a change
-    /// that takes the removal back.
+    /// voters to be committed. Without one, nothing could ever be committed again, not even a
+    /// change that takes the removal back.
     async fn check_remaining_quorum(&self, id: NodeId, voters: &BTreeSet<NodeId>) -> ControlAnswer {
         let answers = self.ask_members().await;
         let is_up = |voter: NodeId| {
@@ -364,8 +366,8 @@ pub(super) fn in_other_cluster(id: NodeId) -> ControlError {
     ControlError::Refused(format!("node {id} belongs to another cluster already"))
 }
 
-/// Converts an error that occurs after the first of two steps was committed. `NoLeader` becomes `Unknown`, because it
-/// would imply that nothing was done.
+/// Converts an error that occurs after the first of two steps was committed. `NoLeader` becomes
+/// `Unknown`, because it would imply that nothing was done.
 fn half_done(error: ControlError) -> ControlError {
     match error {
         ControlError::NoLeader => ControlError::Unknown,

@@ -1,4 +1,5 @@
-//! The health monitor: runs a node's checks, logs its problems, and keeps an unfit node from leading.
+//! The health monitor: runs a node's checks, logs its problems, and keeps an unfit node from
+//! leading.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,10 +20,11 @@ use crate::types::{Address, NodeId};
 
 /// How often the monitor checks.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
-/// After this many checks without a commit, a leader with uncommitted entries is stalled. Checks are counted and not
-/// time, so that a process that was paused does not blame its followers.
+/// After this many checks without a commit, a leader with uncommitted entries is stalled. Checks
+/// are counted and not time, so that a process that was paused does not blame its followers.
 const STALLED_CHECKS: u32 = 20;
-/// How long a leader must be unfit before it hands over. When all clocks jump together, each seems skewed for a moment.
+/// How long a leader must be unfit before it hands over. When all clocks jump together, each seems
+/// skewed for a moment.
 const HANDOVER_DELAY: Duration = Duration::from_secs(1);
 
 pub(super) struct Monitor {
@@ -125,7 +127,8 @@ impl Node {
         let inner = &self.inner;
         let monitor = &self.inner.monitor;
 
-        // Until the next check, a request would be served by the wrong time, or beside a cluster that began during a pause.
+        // Until the next check, a request would be served by the wrong time, or beside a cluster
+        // that began during a pause.
         let has_jumped = monitor.clocks.lock().take_jump(monitor.clock.now_ms());
         if has_jumped || inner.must_ask_again() {
             inner.update_problems(inner.compare_clocks());
@@ -138,13 +141,14 @@ impl Node {
         *self.inner.monitor.low_disk_bytes.lock() = free_bytes;
     }
 
-    /// How far this node's clock is ahead of the voters' median, in milliseconds; negative if it is behind.
+    /// How far this node's clock is ahead of the voters' median, in milliseconds; negative if it is
+    /// behind.
     pub fn clock_skew_ms(&self) -> i64 {
         self.inner.monitor.skew_ms.load(Ordering::Relaxed)
     }
 
-    /// Returns `clock_ms`, a reading of this node's clock, or the voters' time if that clock is wrong. After a
-    /// [read barrier](Node::read_barrier), the clock has been compared with another.
+    /// Returns `clock_ms`, a reading of this node's clock, or the voters' time if that clock is
+    /// wrong. After a [read barrier](Node::read_barrier), the clock has been compared with another.
     pub fn corrected_ms(&self, clock_ms: u64) -> u64 {
         self.inner.monitor.clocks.lock().corrected_ms(clock_ms)
     }
@@ -192,7 +196,8 @@ impl Inner {
         }
     }
 
-    /// Waits until this node's clock has recently been compared with another. Returns `false` if `end` comes first.
+    /// Waits until this node's clock has recently been compared with another. Returns `false` if
+    /// `end` comes first.
     pub(super) async fn await_reference_clock(&self, end: Instant) -> bool {
         let has_reference = || self.monitor.clocks.lock().reference_ms().is_some();
         while !has_reference() {
@@ -241,7 +246,8 @@ pub(super) async fn run(inner: Arc<Inner>) {
         }
         let unfit_for = unfit_since.map(|since| since.elapsed());
 
-        // An unfit node may have the longest log, and then no other can be elected until it has led for a moment.
+        // An unfit node may have the longest log, and then no other can be elected until it has led
+        // for a moment.
         let is_needed = unfit_for > Some(inner.monitor.grace_period) && inner.is_out_of_step();
         let may_stand = clocks.is_some() && (!is_unfit || is_needed);
         inner.raft.runtime_config().elect(may_stand);

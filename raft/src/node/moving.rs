@@ -1,7 +1,8 @@
 //! Moving a member to other addresses (`update-node`).
 //!
-//! A process that has moved is silent until a member calls it, as a [clone](super::clones) is. If the others need it for a majority,
-//! there is no leader to record its address. So each member that is told of the move calls the new address for a while.
+//! A process that has moved is silent until a member calls it, as a [clone](super::clones) is. If
+//! the others need it for a majority, there is no leader to record its address. So each member that
+//! is told of the move calls the new address for a while.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -56,7 +57,8 @@ impl Inner {
         answers.into_iter().find(|answer| matches!(answer, Ok(()) | Err(ControlError::Refused(_))))
     }
 
-    /// Has this node, if it has no majority, call a member at its new address until the move can be recorded.
+    /// Has this node, if it has no majority, call a member at its new address until the move can be
+    /// recorded.
     pub(super) async fn expect_move(&self, id: NodeId, peer: &str) -> ControlAnswer {
         let is_needed = gate::REQUIRES_CALLBACK.is_enabled(self.peers.identity.format())
             && self.is_out_of_step();
@@ -76,7 +78,8 @@ impl Inner {
     async fn check_moved(&self, id: NodeId, old: &Member, peer: &str) -> ControlAnswer {
         let refuse = |why: String| Err(ControlError::Refused(why));
 
-        // The member's disk must answer there, so that a typing error cannot cost the cluster a member.
+        // The member's disk must answer there, so that a typing error cannot cost the cluster a
+        // member.
         let (introduction, _) = self.introduce(id, peer).await?;
         if introduction.storage != old.storage {
             return refuse(format!(

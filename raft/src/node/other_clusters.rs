@@ -1,8 +1,10 @@
-//! Finds other clusters at this one's addresses, such as those that `restore` makes when it is run on each machine.
+//! Finds other clusters at this one's addresses, such as those that `restore` makes when it is run
+//! on each machine.
 //!
-//! Each of them would book the same desks. A node keeps asking every address of its cluster at which no member answers, and
-//! [`rivals`] decides from the answers whether it may serve. The addresses are those of the members, of the
-//! configuration, and of the predecessors whose place the cluster has taken. A copy at other addresses is nobody's rival.
+//! Each of them would book the same desks. A node keeps asking every address of its cluster at
+//! which no member answers, and [`rivals`] decides from the answers whether it may serve. The
+//! addresses are those of the members, of the configuration, and of the predecessors whose place
+//! the cluster has taken. A copy at other addresses is nobody's rival.
 
 mod addresses;
 mod ancestry;
@@ -35,16 +37,18 @@ use crate::types::{ClusterId, Member, NodeId};
 
 /// The pause between two rounds of questions.
 pub(super) const ROUND_INTERVAL: Duration = Duration::from_millis(250);
-/// How long a node that trusts callers listens for them before it serves: longer than their round, even if another address is silent.
-/// A call that comes later still stops it.
+/// How long a node that trusts callers listens for them before it serves: longer than their round,
+/// even if another address is silent. A call that comes later still stops it.
 const LISTEN_TIME: Duration = Duration::from_millis(1_500);
 /// A round that takes longer, or comes later, shows that the process was paused.
 const PAUSE_TIME: Duration = Duration::from_secs(4);
 /// How long a rival still counts after it has gone, since it may only be restarting.
 const RESTART_TIME: Duration = Duration::from_secs(5);
-/// How many rounds a rival has to give way: longer than its own round, even if another address is silent.
+/// How many rounds a rival has to give way: longer than its own round, even if another address is
+/// silent.
 const IGNORED_ROUNDS: u32 = 10;
-/// How often a copy at other addresses asks its ancestor, and how long the answer that it serves counts.
+/// How often a copy at other addresses asks its ancestor, and how long the answer that it serves
+/// counts.
 const ANCESTOR_INTERVAL: Duration = Duration::from_secs(2);
 const ANCESTOR_TIME: Duration = Duration::from_secs(10);
 
@@ -55,7 +59,8 @@ pub(super) struct OtherClusters {
     superseded: Option<Superseded>,
     /// Whether this node's state is known to have data.
     has_data: bool,
-    /// Up to which index no client is known to have used this cluster since its restore; `None` once one has.
+    /// Up to which index no client is known to have used this cluster since its restore; `None`
+    /// once one has.
     unused_to: Option<u64>,
     /// The list that an earlier life of this machine has left.
     remembered: Option<MemberList>,
@@ -181,7 +186,8 @@ impl OtherClusters {
         self.answers.insert(target.peer.clone(), Sighting::new(target.node, rival));
     }
 
-    /// Forgets callers that have gone, and what no longer concerns another cluster at this one's addresses.
+    /// Forgets callers that have gone, and what no longer concerns another cluster at this one's
+    /// addresses.
     fn forget_outdated(&mut self, addresses: &Addresses, ours: Option<ClusterId>) {
         let is_other = |sighting: &Sighting| Some(sighting.rival.announcement.cluster) != ours;
         self.answers.retain(|address, answer| {
@@ -190,7 +196,8 @@ impl OtherClusters {
         self.callers.retain(|_, caller| is_other(caller) && caller.at.elapsed() < RESTART_TIME);
     }
 
-    /// Decides whether this node may serve. Returns the rival that supersedes its cluster, if there is one.
+    /// Decides whether this node may serve. Returns the rival that supersedes its cluster, if there
+    /// is one.
     fn decide(
         &mut self,
         own: &Announcement,
@@ -234,7 +241,8 @@ impl OtherClusters {
         winners.iter().find_map(|winner| superseded::superseding(own, self.serving_state, winner))
     }
 
-    /// Counts a rival that ignores this node's calls as insisting. It may lack the key that proves them, and then says nothing.
+    /// Counts a rival that ignores this node's calls as insisting. It may lack the key that proves
+    /// them, and then says nothing.
     fn note_ignoring_rivals(&mut self, own: &Announcement, rivals: &mut [Rival]) {
         let ignores = |rival: &Rival| {
             let theirs = &rival.announcement;
@@ -266,7 +274,8 @@ impl Inner {
         members.map(|(id, member)| (*id, member.clone())).collect()
     }
 
-    /// How long this node listens for callers before it serves. Only a new cluster of one may not know the cluster that calls it.
+    /// How long this node listens for callers before it serves. Only a new cluster of one may not
+    /// know the cluster that calls it.
     fn listen_time(&self) -> Duration {
         let restored_at_ms =
             self.history().and_then(|history| Some(history.ancestor?.restored_at_ms));
@@ -284,7 +293,8 @@ impl Inner {
         has_been_fresh && !self.is_out_of_step()
     }
 
-    /// Asks until this node may serve, or knows why not. Other nodes must be able to reach it from now on.
+    /// Asks until this node may serve, or knows why not. Other nodes must be able to reach it from
+    /// now on.
     pub(super) async fn ask_before_serving(&self) {
         let began = Instant::now();
         self.others.lock().listening_since = Some(began);
@@ -314,7 +324,8 @@ impl Inner {
         clusters.find(|cluster| Some(*cluster) != self.peers.identity.cluster())
     }
 
-    /// One round: asks each address at which no member answers, and decides whether this node may serve.
+    /// One round: asks each address at which no member answers, and decides whether this node may
+    /// serve.
     pub(super) async fn look_for_other_clusters(&self) {
         let began = Instant::now();
         let addresses = self.addresses();
@@ -335,7 +346,8 @@ impl Inner {
         }
     }
 
-    /// Ends the round that began at `began`. Returns the rival that supersedes this cluster, if there is one.
+    /// Ends the round that began at `began`. Returns the rival that supersedes this cluster, if
+    /// there is one.
     fn end_round(
         &self,
         began: Instant,

@@ -1,12 +1,14 @@
 //! Probes: the voters test their links to each other, and exchange what they find.
 //!
-//! Heartbeats show only that small calls from the leader arrive. To serve, a follower must also reach the leader, get answers, send
-//! large messages and open connections. So each voter sends each other a small probe several times a second. It sends a large one
-//! over a new connection every few seconds, and at once when a real call is delayed. The answer to a probe waits for neither
-//! consensus nor the disk.
+//! Heartbeats show only that small calls from the leader arrive. To serve, a follower must also
+//! reach the leader, get answers, send large messages and open connections. So each voter sends
+//! each other a small probe several times a second. It sends a large one over a new connection
+//! every few seconds, and at once when a real call is delayed. The answer to a probe waits for
+//! neither consensus nor the disk.
 //!
-//! The [survey](crate::health::survey) of the results says whether a voter is faulty. The others then refuse it as a leader, and
-//! [fast failover](super::failover) replaces it. To Raft that is only a loss of messages, so safety does not depend on any of this.
+//! The [survey](crate::health::survey) of the results says whether a voter is faulty. The others
+//! then refuse it as a leader, and [fast failover](super::failover) replaces it. To Raft that is
+//! only a loss of messages, so safety does not depend on any of this.
 
 mod records;
 
@@ -44,7 +46,8 @@ enum LargeResult {
 }
 
 impl Node {
-    /// Raises or ends the problem that the process cannot open files. Such a node does not lead, as it could send no email or backup.
+    /// Raises or ends the problem that the process cannot open files. Such a node does not lead, as
+    /// it could send no email or backup.
     pub fn set_lacks_descriptors(&self, lacks_descriptors: bool) {
         self.inner.probes.lock().own.lacks_descriptors = lacks_descriptors;
     }
@@ -136,7 +139,8 @@ impl Inner {
         Ok(())
     }
 
-    /// Sends a small probe. It uses the connections of forwarded writes, which also keeps one open for the next leader.
+    /// Sends a small probe. It uses the connections of forwarded writes, which also keeps one open
+    /// for the next leader.
     async fn send_small_probe(&self, voter: NodeId) {
         let timeout = self.probes.lock().timing.timeout();
         let began = Instant::now();
@@ -170,14 +174,15 @@ impl Inner {
         }
     }
 
-    /// Sends this node's condition over new connections, which work even while the consensus thread is blocked.
+    /// Sends this node's condition over new connections, which work even while the consensus thread
+    /// is blocked.
     async fn announce_condition(&self) {
         let send = |voter| self.send_probe(voter, Lane::Unpooled, 0, SMALL_TIMEOUT);
         join_all(self.probed_voters().into_iter().map(send)).await;
     }
 
-    /// Tells the other voters for as long as the disk hangs. A follower writes small appends on the consensus thread, so a hung disk
-    /// can silence it. This runs on another thread.
+    /// Tells the other voters for as long as the disk hangs. A follower writes small appends on the
+    /// consensus thread, so a hung disk can silence it. This runs on another thread.
     pub(super) async fn announce_hung_disk(&self) -> std::convert::Infallible {
         loop {
             sleep(SMALL_TIMEOUT).await;

@@ -73,8 +73,9 @@ impl Node {
 }
 
 impl Inner {
-    /// Records that this node has applied everything that was acknowledged before `at`. Reads and writes call this before they
-    /// respond, so that other clusters hear that this one serves as soon as any client has seen it.
+    /// Records that this node has applied everything that was acknowledged before `at`. Reads and
+    /// writes call this before they respond, so that other clusters hear that this one serves as
+    /// soon as any client has seen it.
     pub(super) fn note_fresh(&self, at: Instant) {
         let mut fresh_at = self.fresh_at.lock();
         *fresh_at = (*fresh_at).max(Some(at));

@@ -1,4 +1,5 @@
-//! Handles messages from peers: checks the sender, then passes each message to openraft or to the node.
+//! Handles messages from peers: checks the sender, then passes each message to openraft or to the
+//! node.
 
 mod snapshot;
 
@@ -89,8 +90,8 @@ impl Receiver {
         let header = &request.header;
         let us = &self.identity;
 
-        // `Identify` is how a peer learns this node's formats, disk and cluster, so it needs only the
-        // right node id.
+        // `Identify` is how a peer learns this node's formats, disk and cluster, so it needs only
+        // the right node id.
         if header.kind != MessageKind::Identify && !us.formats.contains(&header.from.format) {
             let theirs = *us.formats.end();
             return Err(PeerRefusal::Format { theirs });
@@ -102,7 +103,8 @@ impl Receiver {
             return Ok(());
         }
 
-        // The disk is checked before the cluster: a wiped disk under its old id must hear that it is not known, whatever cluster it is in.
+        // The disk is checked before the cluster: a wiped disk under its old id must hear that it
+        // is not known, whatever cluster it is in.
         if header.to_storage != Some(us.storage) {
             if let Some(node) = self.node.get() {
                 node.note_call_to_other_disk();
@@ -139,7 +141,8 @@ impl Receiver {
         if record.is_removed(from.node) {
             return Err(PeerRefusal::Removed);
         }
-        // A sender that we do not know yet may be newer than our membership; one that we know must have its disk.
+        // A sender that we do not know yet may be newer than our membership; one that we know must
+        // have its disk.
         match record.members().nodes.get(&from.node) {
             Some(member) if member.storage != from.storage => Err(PeerRefusal::Sender),
             _ => Ok(()),

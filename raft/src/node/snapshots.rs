@@ -20,7 +20,8 @@ pub const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(600);
 const TRIGGER_INTERVAL: Duration = Duration::from_secs(1);
 
 impl Node {
-    /// Has this node take a snapshot now, which lets it purge its log, and write a file of it. Returns the last index that it covers.
+    /// Has this node take a snapshot now, which lets it purge its log, and write a file of it.
+    /// Returns the last index that it covers.
     pub fn snapshot(&self) -> BoxFuture<'_, Result<u64, ControlError>> {
         Box::pin(within_timeout(async {
             let index = self.take_snapshot().await?;
@@ -35,7 +36,8 @@ impl Node {
         let wanted = *self.inner.progress.applied.borrow();
         let mut newest = self.inner.progress.snapshot_index.subscribe();
 
-        // If a snapshot is already in progress, consensus ignores the trigger, and that snapshot may cover less.
+        // If a snapshot is already in progress, consensus ignores the trigger, and that snapshot
+        // may cover less.
         loop {
             self.inner.raft.trigger().snapshot().await.map_err(|error| broken(&error))?;
             let covered = newest.wait_for(|index| index.is_some_and(|index| index >= wanted));
@@ -57,8 +59,9 @@ impl Node {
             .map_err(|error| ControlError::Refused(error.to_string()))
     }
 
-    /// A backup of everything that this node has applied by now, or of a little more. Building it takes a while; entries
-    /// are applied meanwhile. It needs no quorum: with [`Node::read_barrier`] before, it holds all that was acknowledged.
+    /// A backup of everything that this node has applied by now, or of a little more. Building it
+    /// takes a while; entries are applied meanwhile. It needs no quorum: with
+    /// [`Node::read_barrier`] before, it holds all that was acknowledged.
     ///
     /// # Errors
     /// `Refused` where the file cannot be written; `Unknown` where it takes too long.

@@ -40,13 +40,13 @@ use crate::state_machine::StateMachine;
 use crate::window;
 use crate::writers::run_writer;
 
-/// The node's shared state, for the queues and the read barrier. They are part of that state, so they
-/// are made before it and must not keep it alive.
+/// The node's shared state, for the queues and the read barrier. They are part of that state, so
+/// they are made before it and must not keep it alive.
 type InnerSlot = Arc<OnceLock<Weak<Inner>>>;
 
 impl Node {
-    /// Starts a node from the data on its disk. It takes part in a cluster as soon as it belongs to one: since an
-    /// earlier run, by [`Node::initialize`], or when a cluster admits it.
+    /// Starts a node from the data on its disk. It takes part in a cluster as soon as it belongs to
+    /// one: since an earlier run, by [`Node::initialize`], or when a cluster admits it.
     pub fn start(parts: NodeParts) -> BoxFuture<'static, Result<Self, StartError>> {
         Box::pin(Self::assemble(parts))
     }

@@ -115,7 +115,8 @@ const STOPPED: &str = "stopped";
 const SEEN_FOR: Duration = Duration::from_millis(1_500);
 
 impl Node {
-    /// The cluster as this node sees it. The other members' reports are at most a second and a half old.
+    /// The cluster as this node sees it. The other members' reports are at most a second and a half
+    /// old.
     pub fn status(&self) -> Status {
         self.inner.status()
     }
@@ -160,8 +161,8 @@ impl Inner {
         self.probes.lock().fault(id)
     }
 
-    /// Whether consensus is running. After a panic its last metrics still say that it is, so this also
-    /// checks whether their sender is gone.
+    /// Whether consensus is running. After a panic its last metrics still say that it is, so this
+    /// also checks whether their sender is gone.
     pub(super) fn is_consensus_running(&self) -> bool {
         let mut metrics = self.raft.metrics();
         // The first poll consumes any earlier change.
@@ -198,8 +199,8 @@ impl Inner {
             metrics.state.is_leader().then_some(metrics.vote.leader_id.term)
         };
 
-        // The last entry is read before the purge point, since a purge moves entries from the one to
-        // the other.
+        // The last entry is read before the purge point, since a purge moves entries from the one
+        // to the other.
         let last_in_log = self.log.last().map(|record| record.index);
         let logged = last_in_log.max(self.log.purged_index()).unwrap_or(0);
 

@@ -1,8 +1,10 @@
-//! Runs an operator's change on every member, step by step. The application rotates its secrets this way.
+//! Runs an operator's change on every member, step by step. The application rotates its secrets
+//! this way.
 //!
-//! Steps are not in the log, because they carry what must not be on a data disk. The leader sends each step to all members, and
-//! begins the next only when every member has done it. It holds the membership lock meanwhile, so no member is left out. A member
-//! takes steps only in its current term and in order, so a deposed leader or a late frame cannot undo a later change.
+//! Steps are not in the log, because they carry what must not be on a data disk. The leader sends
+//! each step to all members, and begins the next only when every member has done it. It holds the
+//! membership lock meanwhile, so no member is left out. A member takes steps only in its current
+//! term and in order, so a deposed leader or a late frame cannot undo a later change.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -33,8 +35,8 @@ pub(super) struct Steps {
 }
 
 impl Node {
-    /// Sets what this node does with each step of [`Node::run_on_members`]. The handler may block; its error is shown to the
-    /// operator after "node N: ". Only the first call has an effect.
+    /// Sets what this node does with each step of [`Node::run_on_members`]. The handler may block;
+    /// its error is shown to the operator after "node N: ". Only the first call has an effect.
     pub fn handle_steps(
         &self,
         handler: impl Fn(&[u8]) -> Result<(), String> + Send + Sync + 'static,
@@ -44,8 +46,8 @@ impl Node {
 
     /// Has every member do each step, in order. Works on any node, once peers speak TLS.
     ///
-    /// Nothing is done if a member is down. After any other error some members may be one step ahead of the others, so all steps
-    /// must be safe to repeat from the first.
+    /// Nothing is done if a member is down. After any other error some members may be one step
+    /// ahead of the others, so all steps must be safe to repeat from the first.
     pub fn run_on_members(&self, steps: Vec<Vec<u8>>) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(async move {
             if self.inner.peers.identity.cluster().is_some()
@@ -61,7 +63,8 @@ impl Node {
         })
     }
 
-    /// Authenticates this node's frames with `own` from now on, and accepts those of the `others` too.
+    /// Authenticates this node's frames with `own` from now on, and accepts those of the `others`
+    /// too.
     pub fn set_keys(&self, own: &ClusterKey, others: &[ClusterKey]) {
         self.inner.peers.keys.set(own, others);
     }

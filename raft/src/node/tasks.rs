@@ -21,7 +21,8 @@ const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
 const FRESHNESS_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the other nodes are asked for their status.
 const STATUS_INTERVAL: Duration = Duration::from_millis(500);
-/// How often this node checks whether more of the log can be purged. It also checks after each snapshot.
+/// How often this node checks whether more of the log can be purged. It also checks after each
+/// snapshot.
 const COMPACTION_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Purges the log of this node whenever more of it can go, until the node ends.
@@ -73,8 +74,8 @@ fn next_purge(inner: &Inner, snapshot: u64, keep_entries: u64, hold_entries: u64
         .filter(|upto| Some(*upto) > purged)
 }
 
-/// Establishes again and again how fresh the local state is: a read index that began at some moment and was applied
-/// proves that everything acknowledged before that moment is here.
+/// Establishes again and again how fresh the local state is: a read index that began at some moment
+/// and was applied proves that everything acknowledged before that moment is here.
 pub(super) async fn track_staleness(inner: Arc<Inner>) {
     let mut applied = inner.progress.applied.subscribe();
     loop {
@@ -99,8 +100,9 @@ pub(super) async fn track_staleness(inner: Arc<Inner>) {
     }
 }
 
-/// Flushes the applied state now and then, even if there is too little to trigger a flush. A node that restarts without a majority
-/// knows only its flushed state, because only a leader can tell it how much of its log is committed.
+/// Flushes the applied state now and then, even if there is too little to trigger a flush. A node
+/// that restarts without a majority knows only its flushed state, because only a leader can tell it
+/// how much of its log is committed.
 pub(super) async fn flush_periodically(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(PERSIST_INTERVAL).await;
@@ -111,7 +113,8 @@ pub(super) async fn flush_periodically(inner: Arc<Inner>) {
     }
 }
 
-/// Polls the other members for their status at intervals, and sooner when the health monitor asks for it.
+/// Polls the other members for their status at intervals, and sooner when the health monitor asks
+/// for it.
 pub(super) async fn poll_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
@@ -119,8 +122,8 @@ pub(super) async fn poll_status(inner: Arc<Inner>) {
     }
 }
 
-/// Uses the pipelined connections before they close for being idle. Otherwise the first booking after a quiet minute, or after an
-/// election, would wait two more round trips for a handshake.
+/// Uses the pipelined connections before they close for being idle. Otherwise the first booking
+/// after a quiet minute, or after an election, would wait two more round trips for a handshake.
 pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(IDLE_TIME / 3).await;

@@ -20,7 +20,8 @@ pub struct Tuning {
     pub election_min_ms: u64,
     /// The greatest such time.
     pub election_max_ms: u64,
-    /// How long a leader without a quorum is silent before it probes again; at least twice `election_max_ms`.
+    /// How long a leader without a quorum is silent before it probes again; at least twice
+    /// `election_max_ms`.
     pub quorum_loss_probe_ms: u64,
     /// How far this node's clock may be from the voters' median.
     pub max_clock_skew_ms: u64,
@@ -30,14 +31,18 @@ pub struct Tuning {
     pub max_append_entries: u64,
     /// The most bytes of entries in one append; a single entry may be longer.
     pub max_append_bytes: usize,
-    /// A snapshot is taken, and the log purged, whenever this many entries were applied since the last.
+    /// A snapshot is taken, and the log purged, whenever this many entries were applied since the
+    /// last.
     pub snapshot_every_entries: u64,
-    /// How many entries that a snapshot covers stay in the log, for nodes that are only a little behind.
+    /// How many entries that a snapshot covers stay in the log, for nodes that are only a little
+    /// behind.
     pub keep_log_entries: u64,
-    /// How many entries stay at the most for a member that is catching up by a snapshot, or for continuous backup.
+    /// How many entries stay at the most for a member that is catching up by a snapshot, or for
+    /// continuous backup.
     pub hold_log_entries: u64,
-    /// How long one sync of the log may take. After that the disk counts as hung, and the node ends. As a leader it would otherwise
-    /// lead on until its memory is full, and then hold up everybody.
+    /// How long one sync of the log may take. After that the disk counts as hung, and the node
+    /// ends. As a leader it would otherwise lead on until its memory is full, and then hold up
+    /// everybody.
     pub sync_timeout_ms: u64,
     pub max_waiting_commands: usize,
     /// The longest time that a simulated sync of the log takes. It applies with
@@ -100,7 +105,8 @@ impl Tuning {
             heartbeat_interval: self.heartbeat_ms,
             // The health monitor lets a node stand once its clock is known to be right.
             enable_elect: false,
-            // A follower whose disk was put back from a copy is sent what it lost, instead of being stuck until the next election.
+            // A follower whose disk was put back from a copy is sent what it lost, instead of being
+            // stuck until the next election.
             allow_log_reversion: Some(true),
             election_timeout_min: self.election_min_ms,
             election_timeout_max: self.election_max_ms,
@@ -112,10 +118,12 @@ impl Tuning {
             // `log_compaction.rs` decides how far the log is purged.
             max_in_snapshot_log_to_keep: u64::MAX,
             enable_pre_vote: Some(true),
-            // Followers are sent entries while the leader's own sync is on its way. Measured against the default, side by
-            // side: a lone client's booking p50 1.14 to 1.05 ms, 64 clients 1,100 to 1,570 bookings a second.
+            // Followers are sent entries while the leader's own sync is on its way. Measured
+            // against the default, side by side: a lone client's booking p50 1.14 to 1.05 ms, 64
+            // clients 1,100 to 1,570 bookings a second.
             broadcast_submitted_on_append: Some(true),
-            // A restarted leader would stand for election at once, before the health monitor has checked its clock.
+            // A restarted leader would stand for election at once, before the health monitor has
+            // checked its clock.
             enable_leader_restore: Some(false),
             ..Config::default()
         };

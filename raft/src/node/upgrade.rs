@@ -1,8 +1,9 @@
 //! Raises the format of a cluster.
 //!
-//! The leader raises the format of its own disk, and from then on its frames raise the others' (see [`crate::identity`]) and
-//! its entries carry the new format. The first such entry that is applied makes it the state's format. Asking every member
-//! beforehand is for availability only: a node with an older build would be shut out, never misled.
+//! The leader raises the format of its own disk, and from then on its frames raise the others' (see
+//! [`crate::identity`]) and its entries carry the new format. The first such entry that is applied
+//! makes it the state's format. Asking every member beforehand is for availability only: a node
+//! with an older build would be shut out, never misled.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +22,8 @@ use crate::types::{Command, NodeId};
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Node {
-    /// The format of this node's disk. A command of this format may be proposed here: its frame takes the format to the leader.
+    /// The format of this node's disk. A command of this format may be proposed here: its frame
+    /// takes the format to the leader.
     pub fn format(&self) -> u32 {
         self.inner.peers.identity.format()
     }
@@ -59,7 +61,8 @@ impl Inner {
         identity.raise_format(common).await.map_err(|error| broken(&error))?;
         self.commit_format().await?;
 
-        // A poll takes the format to each member, so that every disk has it when the operator hears of it.
+        // A poll takes the format to each member, so that every disk has it when the operator hears
+        // of it.
         self.ask_members().await;
         Ok(())
     }

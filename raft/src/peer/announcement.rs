@@ -1,8 +1,10 @@
-//! The announcement: a node tells anybody who asks which cluster it belongs to, and whether that cluster serves.
+//! The announcement: a node tells anybody who asks which cluster it belongs to, and whether that
+//! cluster serves.
 //!
-//! Clusters at the same addresses may have different secrets, so the question needs none. It travels in TLS under an application
-//! protocol of its own, and neither end checks a certificate. An answer names no address. Both are JSON, so that builds with more
-//! or fewer fields read each other's.
+//! Clusters at the same addresses may have different secrets, so the question needs none. It
+//! travels in TLS under an application protocol of its own, and neither end checks a certificate.
+//! An answer names no address. Both are JSON, so that builds with more or fewer fields read each
+//! other's.
 
 use std::io;
 use std::time::Duration;
@@ -45,7 +47,8 @@ pub(crate) struct Announcement {
     /// The clusters that it came from or has replaced.
     pub(crate) predecessors: Vec<ClusterId>,
     pub(crate) standing: Standing,
-    /// The time of its last write or of its restore, whichever is later, in milliseconds since the epoch.
+    /// The time of its last write or of its restore, whichever is later, in milliseconds since the
+    /// epoch.
     pub(crate) used_at_ms: u64,
     /// The time of its last write.
     #[serde(default)]
@@ -64,8 +67,8 @@ pub(crate) struct Announcement {
     /// Whether it was restored for a drill.
     #[serde(default)]
     pub(crate) is_drill: bool,
-    /// Whether clients have used it since its restore. Until then it may be a restore by mistake beside a live cluster, and nothing
-    /// is lost if it gives way.
+    /// Whether clients have used it since its restore. Until then it may be a restore by mistake
+    /// beside a live cluster, and nothing is lost if it gives way.
     #[serde(default)]
     pub(crate) is_successor: bool,
     /// The operator's latest decisions for this cluster.
@@ -88,7 +91,8 @@ impl Announcement {
         (self.has_data, self.has_data && !self.is_drill)
     }
 
-    /// Whether people have written to it. An empty cluster, a drill and an unused restore lose nothing by giving way.
+    /// Whether people have written to it. An empty cluster, a drill and an unused restore lose
+    /// nothing by giving way.
     pub(crate) fn has_writes_to_lose(&self) -> bool {
         let is_unused_restore = !self.predecessors.is_empty() && !self.is_successor;
         self.has_data && !self.is_drill && !is_unused_restore
@@ -110,8 +114,9 @@ impl Announcement {
             || other.predecessors.iter().any(|id| self.is_or_follows(*id))
     }
 
-    /// Whether only one of the two may serve. A backup from before format 8 does not name the clusters before its own, so two single
-    /// restored nodes in the place of several may be related without knowing it.
+    /// Whether only one of the two may serve. A backup from before format 8 does not name the
+    /// clusters before its own, so two single restored nodes in the place of several may be related
+    /// without knowing it.
     pub(crate) fn competes_with(&self, other: &Self) -> bool {
         self.is_related_to(other) || (self.is_outsized() && other.is_outsized())
     }
@@ -121,13 +126,15 @@ impl Announcement {
         self.is_lone_restore() && !self.has_most_addresses
     }
 
-    /// Whether it is a restore in use, and `other` is a cluster that it has replaced or a sibling that is not in use.
+    /// Whether it is a restore in use, and `other` is a cluster that it has replaced or a sibling
+    /// that is not in use.
     fn succeeds(&self, other: &Self) -> bool {
         let is_idle_sibling = !other.has_writes_to_lose() && !other.is_or_follows(self.cluster);
         self.is_successor && (self.predecessors.contains(&other.cluster) || is_idle_sibling)
     }
 
-    /// The strength of its claim to the place of a relative: that of the operator's latest decision, that of a successor, or 0.
+    /// The strength of its claim to the place of a relative: that of the operator's latest
+    /// decision, that of a successor, or 0.
     pub(crate) fn precedence_over(&self, other: &Self) -> u64 {
         let decisions = self.overruled.iter().filter(|decision| decision.cluster == other.cluster);
         let by_decision = decisions.map(Overruled::precedence).max().unwrap_or(0);
@@ -141,9 +148,11 @@ impl Announcement {
     }
 }
 
-/// The precedence of a successor. A decision has this plus its time, so it beats descent and every earlier decision.
+/// The precedence of a successor. A decision has this plus its time, so it beats descent and every
+/// earlier decision.
 ///
-/// A precedence is stored where version 0.4 has the time of a write. It is later than any write, so that version keeps to it too.
+/// A precedence is stored where version 0.4 has the time of a write. It is later than any write, so
+/// that version keeps to it too.
 pub(crate) const SUCCESSOR_PRECEDENCE: u64 = 1 << 62;
 
 /// A rival that no longer fences this cluster, by the operator's decision.
@@ -174,15 +183,16 @@ pub(crate) struct Superseded {
     pub(crate) written_at_ms: u64,
 }
 
-/// The asking node's own announcement. It comes with a question to an address that this node's cluster claims.
+/// The asking node's own announcement. It comes with a question to an address that this node's
+/// cluster claims.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct AskingNode {
     pub(crate) node: NodeId,
     pub(crate) announcement: Announcement,
     /// The address that was called.
     pub(crate) to: String,
-    /// The [fingerprint] of the disk of the caller's member at that address, if it has a member there. Versions 0.3 and 0.4 send the
-    /// id itself.
+    /// The [fingerprint] of the disk of the caller's member at that address, if it has a member
+    /// there. Versions 0.3 and 0.4 send the id itself.
     pub(crate) member_disk: Option<StorageId>,
     /// Whether the caller's cluster expects a member at that address.
     pub(crate) is_reserved: bool,
@@ -260,7 +270,8 @@ pub fn serving_cluster(address: &str) -> BoxFuture<'_, Option<ClusterId>> {
     })
 }
 
-/// The index that `/readyz` reports at an HTTP address, with or without TLS, if the node there is ready.
+/// The index that `/readyz` reports at an HTTP address, with or without TLS, if the node there is
+/// ready.
 pub(crate) async fn ready_index(client: &reqwest::Client, http: &str) -> Option<u64> {
     #[derive(Deserialize)]
     struct Ready {

@@ -53,7 +53,8 @@ pub(crate) struct Peers {
     pub(crate) divergence: Arc<Divergence>,
     pub(crate) incoming: Arc<IncomingCalls>,
     pub(crate) round_trips: Arc<RoundTrips>,
-    /// Addresses at which members are called in place of their recorded ones, each with the time at which it expires.
+    /// Addresses at which members are called in place of their recorded ones, each with the time at
+    /// which it expires.
     redirects: Arc<Mutex<BTreeMap<NodeId, (String, Instant)>>>,
     removed_at: Arc<OnceLock<Instant>>,
     /// A call that takes this long counts as delayed.
@@ -102,7 +103,8 @@ impl Peers {
 
     /// Sends `request` to the member `to`, and waits at most `timeout` for its answer.
     ///
-    /// Nothing is sent if that member's state differs from this node's, or if this process may be a clone.
+    /// Nothing is sent if that member's state differs from this node's, or if this process may be a
+    /// clone.
     pub(crate) async fn call<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
@@ -121,7 +123,8 @@ impl Peers {
         self.call_unconfirmed(lane, kind, to, request, timeout).await
     }
 
-    /// Like [`Peers::call`] without its two checks, for the few requests that a process may make although it might be a clone.
+    /// Like [`Peers::call`] without its two checks, for the few requests that a process may make
+    /// although it might be a clone.
     pub(crate) async fn call_unconfirmed<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
@@ -135,7 +138,8 @@ impl Peers {
         codec::decode(&answer).map_err(|_| lost(&to.1.peer))
     }
 
-    /// Asks a member for its status, and measures the round trip. This keeps a connection of the lane open, so that a vote finds one.
+    /// Asks a member for its status, and measures the round trip. This keeps a connection of the
+    /// lane open, so that a vote finds one.
     pub(crate) async fn status(
         &self,
         to: (NodeId, &Member),
@@ -193,7 +197,8 @@ impl Peers {
         std::mem::take(&mut self.delayed_calls.lock())
     }
 
-    /// Awaits a call. If it fails or is delayed, the [probes](crate::node::probes) look for the cause meanwhile.
+    /// Awaits a call. If it fails or is delayed, the [probes](crate::node::probes) look for the
+    /// cause meanwhile.
     async fn note_delay(
         &self,
         mut call: BoxFuture<'_, Result<Bytes, TransportError>>,
@@ -245,7 +250,8 @@ impl Peers {
     }
 
     fn note_refusal(&self, refusal: PeerRefusal, address: &str) {
-        // Another node than the expected one has answered. The name may have moved, so the next call connects anew.
+        // Another node than the expected one has answered. The name may have moved, so the next
+        // call connects anew.
         if matches!(refusal, PeerRefusal::Node | PeerRefusal::Storage | PeerRefusal::Cluster) {
             self.transport.disconnect(address);
         }

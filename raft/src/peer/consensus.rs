@@ -1,7 +1,8 @@
-//! Raft's own messages as they travel between nodes, and their conversions to and from openraft's types.
+//! Raft's own messages as they travel between nodes, and their conversions to and from openraft's
+//! types.
 //!
-//! Nodes of different releases must read each other's bytes, and openraft's types change with its versions. So openraft is built
-//! without serde, and the layouts are fixed here.
+//! Nodes of different releases must read each other's bytes, and openraft's types change with its
+//! versions. So openraft is built without serde, and the layouts are fixed here.
 
 use bytes::Bytes;
 use openraft::raft::{
@@ -57,7 +58,8 @@ impl<'de> Deserialize<'de> for WireEntry {
     }
 }
 
-/// A snapshot's metadata. Released nodes expect a snapshot id at the end, which is unused and sent as an empty string.
+/// A snapshot's metadata. Released nodes expect a snapshot id at the end, which is unused and sent
+/// as an empty string.
 pub(crate) struct WireSnapshotMeta(pub(crate) SnapshotMeta);
 
 impl Serialize for WireSnapshotMeta {
@@ -93,7 +95,8 @@ pub(crate) struct Append {
 }
 
 impl Append {
-    /// A heartbeat that says nothing about the log. A follower accepts it unless it has a higher vote.
+    /// A heartbeat that says nothing about the log. A follower accepts it unless it has a higher
+    /// vote.
     pub(crate) fn heartbeat(vote: Vote) -> Self {
         Self { vote: WireVote(vote), prev_log_id: None, entries: Vec::new(), leader_commit: None }
     }
@@ -195,8 +198,9 @@ impl From<VoteRequest<Types>> for RequestVote {
 impl RequestVote {
     /// Converts the request for a voter whose own vote is `own_vote`.
     ///
-    /// openraft overrides only the lease of the leader that has handed over, and the message does not name that leader. No read
-    /// relies on a lease, so a transfer overrides whichever one the voter holds.
+    /// openraft overrides only the lease of the leader that has handed over, and the message does
+    /// not name that leader. No read relies on a lease, so a transfer overrides whichever one the
+    /// voter holds.
     pub(crate) fn into_request(self, own_vote: Vote) -> VoteRequest<Types> {
         VoteRequest {
             vote: self.vote.0,

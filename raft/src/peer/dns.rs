@@ -1,10 +1,11 @@
 //! The DNS cache for peers' names, so that consensus never waits for a resolver.
 //!
-//! A name keeps its last good addresses, however long the resolver is slow or down. Each use of it may begin a new lookup, which
-//! runs beside the caller and serves the next one. Only a name without any address is waited for.
+//! A name keeps its last good addresses, however long the resolver is slow or down. Each use of it
+//! may begin a new lookup, which runs beside the caller and serves the next one. Only a name
+//! without any address is waited for.
 //!
-//! A lost query can hold a lookup for most of a minute, just when a container starts and its peers have new addresses. So a slow
-//! lookup does not keep the next one from beginning.
+//! A lost query can hold a lookup for most of a minute, just when a container starts and its peers
+//! have new addresses. So a slow lookup does not keep the next one from beginning.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -19,9 +20,11 @@ use tokio::time::{Instant, timeout, timeout_at};
 
 /// The least time from one lookup of a known name to the next.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
-/// The most lookups of one name at a time. Each that is pending delays the next by one more [`REFRESH_INTERVAL`].
+/// The most lookups of one name at a time. Each that is pending delays the next by one more
+/// [`REFRESH_INTERVAL`].
 const MAX_PENDING: u32 = 12;
-/// How long the first lookup may take before addresses from an earlier process are used. The name may have moved since.
+/// How long the first lookup may take before addresses from an earlier process are used. The name
+/// may have moved since.
 const FIRST_LOOKUP_TIME: Duration = Duration::from_secs(1);
 
 /// The addresses of each host name, with port 0.
@@ -44,7 +47,8 @@ pub async fn resolve(address: &str) -> io::Result<Vec<SocketAddr>> {
     Ok(found)
 }
 
-/// Waits until the resolver has answered for this `host:port` once in this process, if only with an error.
+/// Waits until the resolver has answered for this `host:port` once in this process, if only with an
+/// error.
 pub async fn await_lookup(address: &str) {
     if address.parse::<SocketAddr>().is_err()
         && let Some((host, _)) = split_host_port(address)
@@ -58,7 +62,8 @@ pub async fn await_lookup(address: &str) {
     }
 }
 
-/// Whether the resolver does not confirm the cached addresses of this `host:port`. They may then belong to another machine.
+/// Whether the resolver does not confirm the cached addresses of this `host:port`. They may then
+/// belong to another machine.
 pub(crate) fn is_stale(address: &str) -> bool {
     let names = CACHE.names.lock();
     let name = split_host_port(address).and_then(|(host, _)| names.get(host));
@@ -68,7 +73,8 @@ pub(crate) fn is_stale(address: &str) -> bool {
     })
 }
 
-/// The last good addresses of the names that this process has used, for [`remember`] after a restart.
+/// The last good addresses of the names that this process has used, for [`remember`] after a
+/// restart.
 pub fn known() -> Known {
     let names = CACHE.names.lock();
     let used = names.iter().filter(|(_, name)| name.borrow().began_at.is_some());
@@ -122,7 +128,8 @@ struct CachedLookup {
 impl CachedLookup {
     /// Whether another lookup may begin.
     fn is_due(&self) -> bool {
-        // A name without an address is looked up at once. Each pending lookup delays the next by one interval.
+        // A name without an address is looked up at once. Each pending lookup delays the next by
+        // one interval.
         let least_intervals = if self.addresses.is_empty() { 0 } else { 1 };
         let pause = REFRESH_INTERVAL * self.pending.max(least_intervals);
         self.pending < MAX_PENDING && self.began_at.is_none_or(|at| at.elapsed() >= pause)
@@ -169,7 +176,8 @@ impl Cache {
         });
     }
 
-    /// Begins a lookup if one is due. It has a thread of its own, because it blocks and no runtime should wait for it.
+    /// Begins a lookup if one is due. It has a thread of its own, because it blocks and no runtime
+    /// should wait for it.
     fn refresh(&self, host: &str, name: &watch::Sender<CachedLookup>) {
         let now = Instant::now();
         let is_due = name.send_if_modified(|name| {

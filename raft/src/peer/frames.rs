@@ -12,7 +12,8 @@ pub const MAX_FRAME_BYTES: usize = 8 << 20;
 /// How much is read at a time, in bytes: nearly every frame is shorter.
 pub(crate) const READ_BYTES: usize = 16 << 10;
 
-/// One end of a connection between peers. Each frame follows its length, which is a little-endian `u32`.
+/// One end of a connection between peers. Each frame follows its length, which is a little-endian
+/// `u32`.
 pub(crate) struct Frames<S> {
     pub(crate) stream: S,
     /// The bytes that were read and not yet returned as a frame.
@@ -42,8 +43,8 @@ impl<S: AsyncWrite + Unpin> Frames<S> {
 }
 
 impl<S: AsyncRead + Unpin> Frames<S> {
-    /// Returns the next frame, or `None` if the peer has closed the connection. A partly read frame is kept if this
-    /// future is dropped.
+    /// Returns the next frame, or `None` if the peer has closed the connection. A partly read frame
+    /// is kept if this future is dropped.
     pub(crate) async fn receive(&mut self) -> io::Result<Option<Bytes>> {
         loop {
             if let Some((length, rest)) = self.buffer.split_first_chunk() {
@@ -68,8 +69,8 @@ impl<S: AsyncRead + Unpin> Frames<S> {
         }
     }
 
-    /// Whether an idle connection still seems to be open. The other end sends nothing unless it is asked, so anything that
-    /// can be read between two calls means the end.
+    /// Whether an idle connection still seems to be open. The other end sends nothing unless it is
+    /// asked, so anything that can be read between two calls means the end.
     pub(super) fn is_open(&mut self) -> bool {
         let mut byte = [0];
         let read = Pin::new(&mut self.stream)

@@ -1,5 +1,5 @@
-//! The record of calls from members, which proves that this process is the one at its node's address. See
-//! [`clones`](crate::node::clones).
+//! The record of calls from members, which proves that this process is the one at its node's
+//! address. See [`clones`](crate::node::clones).
 
 use std::time::Duration;
 
@@ -56,7 +56,8 @@ impl IncomingCalls {
         record.last_at = Instant::now();
     }
 
-    /// Sets the verdict, unless another call has come since [`IncomingCalls::count`] returned `count`.
+    /// Sets the verdict, unless another call has come since [`IncomingCalls::count`] returned
+    /// `count`.
     pub(crate) fn conclude(&self, count: u64, verdict: Reachability) {
         let mut record = self.0.lock();
         if record.count == count {

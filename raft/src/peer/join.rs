@@ -1,8 +1,9 @@
 //! Join tokens, and the newcomer's side of a join.
 //!
-//! A token holds peer addresses, the fingerprint of the cluster's certificate authority, and a one-use secret. The newcomer has no
-//! certificate yet. It opens TLS to one of the addresses, accepts only that authority, and then sends one frame with the secret.
-//! Request and answer are JSON, so that builds with more or fewer fields read each other's.
+//! A token holds peer addresses, the fingerprint of the cluster's certificate authority, and a
+//! one-use secret. The newcomer has no certificate yet. It opens TLS to one of the addresses,
+//! accepts only that authority, and then sends one frame with the secret. Request and answer are
+//! JSON, so that builds with more or fewer fields read each other's.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -68,7 +69,8 @@ pub struct Rejoin {
     pub read_only: bool,
     /// Set if no person has asked for it: the machine must then still be a member of this cluster.
     pub member_of: Option<ClusterId>,
-    /// Whether `auto_join` asks for it. The cluster then limits the rate, which an empty machine cannot do itself.
+    /// Whether `auto_join` asks for it. The cluster then limits the rate, which an empty machine
+    /// cannot do itself.
     #[serde(default)]
     pub is_auto_join: bool,
 }
@@ -101,13 +103,15 @@ pub(crate) type JoinAnswer = Result<Welcome, ControlError>;
 #[error("{message}")]
 pub struct JoinError {
     message: String,
-    /// Whether the token may have been spent on this disk all the same. Joining again with that disk then finishes the join.
+    /// Whether the token may have been spent on this disk all the same. Joining again with that
+    /// disk then finishes the join.
     pub may_be_spent: bool,
     /// Whether the cluster has decided against it, so that asking again will not help.
     pub is_refusal: bool,
 }
 
-/// The hash of a token's secret. It is keyed with the cluster secret, so that rotating that ends every token.
+/// The hash of a token's secret. It is keyed with the cluster secret, so that rotating that ends
+/// every token.
 pub(crate) fn hash_secret(key: &ClusterKey, secret: u128) -> TokenHash {
     let hash = blake3::keyed_hash(&key.derive(HASH_CONTEXT), &secret.to_le_bytes());
     *hash.as_bytes().first_chunk().expect("a hash is longer")
@@ -132,7 +136,8 @@ enum AttemptFailure {
 }
 
 impl JoinToken {
-    /// The token with which a machine that has the cluster secret lets the disk `storage` rejoin through `addresses`.
+    /// The token with which a machine that has the cluster secret lets the disk `storage` rejoin
+    /// through `addresses`.
     pub fn from_secret(
         key: &ClusterKey,
         storage: StorageId,

@@ -1,12 +1,14 @@
-//! The server side of [`crate::peer::transport`]: accepts and authenticates the connections of peers.
+//! The server side of [`crate::peer::transport`]: accepts and authenticates the connections of
+//! peers.
 //!
-//! The first byte tells TLS from the protocol in clear. TLS is always accepted, because a blank node, or one that has missed the
-//! raise of the format, is called by peers that speak nothing else. The protocol in clear ends when this node's format rises.
+//! The first byte tells TLS from the protocol in clear. TLS is always accepted, because a blank
+//! node, or one that has missed the raise of the format, is called by peers that speak nothing
+//! else. The protocol in clear ends when this node's format rises.
 //!
-//! The port may be within reach of strangers, so nothing that they do may cost a node much. A client has a few seconds
-//! to show a certificate or to meet the challenge, and the number of concurrent handshakes is limited. No frame is read
-//! before that, except one short request: that of a newcomer with a join token, or the question for the node's
-//! announcement.
+//! The port may be within reach of strangers, so nothing that they do may cost a node much. A
+//! client has a few seconds to show a certificate or to meet the challenge, and the number of
+//! concurrent handshakes is limited. No frame is read before that, except one short request: that
+//! of a newcomer with a join token, or the question for the node's announcement.
 
 use std::future::pending;
 use std::io;
@@ -41,18 +43,22 @@ use crate::peer::transport::{CHALLENGE, HttpTransport, Receive, TLS_REQUIRED, UP
 use crate::peer::wire::Challenge;
 use crate::peer::{announcement, join, tls};
 
-/// How long a client may take to finish the TLS handshake, or to ask for the upgrade and then to meet the challenge.
+/// How long a client may take to finish the TLS handshake, or to ask for the upgrade and then to
+/// meet the challenge.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 /// How many handshakes may be under way at once.
 const MAX_HANDSHAKES: usize = 256;
-/// How many requests to join are worked on at once. Further ones are dropped, and their newcomers ask again.
+/// How many requests to join are worked on at once. Further ones are dropped, and their newcomers
+/// ask again.
 const MAX_JOINS: usize = 16;
-/// How many connections of peers a node has at the most: one for each call at a time, and nodes forward what clients ask.
+/// How many connections of peers a node has at the most: one for each call at a time, and nodes
+/// forward what clients ask.
 const MAX_CONNECTIONS: usize = 4_096;
-/// How long a node waits for the next frame on a connection. It is longer than a peer keeps an idle connection, so the
-/// peer closes first, and this timeout only catches machines that vanished.
+/// How long a node waits for the next frame on a connection. It is longer than a peer keeps an idle
+/// connection, so the peer closes first, and this timeout only catches machines that vanished.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
-/// How long to wait before accepting again when the process has run out of resources for a connection.
+/// How long to wait before accepting again when the process has run out of resources for a
+/// connection.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
 /// The tasks of the open connections. Dropping this ends them.
@@ -70,8 +76,8 @@ struct Acceptor {
     log_throttle: LogThrottle,
 }
 
-/// Serves `receiver` on `listener` to the peers of `transport`, and `join_receiver` to newcomers, until `stop` ends, and closes all
-/// connections then.
+/// Serves `receiver` on `listener` to the peers of `transport`, and `join_receiver` to newcomers,
+/// until `stop` ends, and closes all connections then.
 pub fn serve_peers(
     listener: TcpListener,
     receiver: Arc<dyn Receive>,
@@ -140,8 +146,8 @@ async fn handshake(stream: TcpStream, peers: Arc<PeerConnections>, router: Route
     let _ = connection.with_upgrades().await;
 }
 
-/// Finishes a TLS handshake. The application protocol that the client offers tells a peer, which must show a certificate, from
-/// a newcomer or a stranger, which has none.
+/// Finishes a TLS handshake. The application protocol that the client offers tells a peer, which
+/// must show a certificate, from a newcomer or a stranger, which has none.
 async fn accept_tls(stream: TcpStream, peers: &PeerConnections) -> io::Result<()> {
     let acceptor = Arc::clone(&peers.acceptor);
     let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
@@ -179,7 +185,8 @@ async fn announce(mut frames: Frames<TlsStream<TcpStream>>, acceptor: &Acceptor)
     }
 }
 
-/// Reads one request to join. A task of its own answers it, so that [`HANDSHAKE_TIMEOUT`] does not cut the join short.
+/// Reads one request to join. A task of its own answers it, so that [`HANDSHAKE_TIMEOUT`] does not
+/// cut the join short.
 async fn accept_join(
     mut frames: Frames<TlsStream<TcpStream>>,
     acceptor: Arc<Acceptor>,
@@ -274,11 +281,12 @@ async fn authenticate_and_serve(upgrade: OnUpgrade, challenge: Challenge, accept
     }
 }
 
-/// Answers frames in their order, until the peer closes the connection or falls silent. A frame that is not authentic ends the
-/// connection without an answer, so its sender does not learn what was wrong.
+/// Answers frames in their order, until the peer closes the connection or falls silent. A frame
+/// that is not authentic ends the connection without an answer, so its sender does not learn what
+/// was wrong.
 ///
-/// Pipelined calls are worked on together, so that their entries can share a sync. When `end` ends, the calls that are
-/// under way are still answered: one of them may be what raises the format.
+/// Pipelined calls are worked on together, so that their entries can share a sync. When `end` ends,
+/// the calls that are under way are still answered: one of them may be what raises the format.
 async fn answer(
     mut frames: Frames<impl AsyncRead + AsyncWrite + Unpin>,
     receiver: &dyn Receive,
@@ -322,7 +330,8 @@ mod tests {
     use crate::peer::transport::{IDLE_TIME, Lane, Transport, TransportError};
     use crate::peer::wire::ClusterKey;
 
-    /// Echoes each request, except that it does not respond to "stranger" and responds to "slow" after a delay.
+    /// Echoes each request, except that it does not respond to "stranger" and responds to "slow"
+    /// after a delay.
     struct Echo;
 
     impl Receive for Echo {

@@ -24,7 +24,8 @@ pub(crate) enum ForwardOutcome {
     Unknown,
 }
 
-/// A command and the id of the request that it came with, which follows it into the leader's log lines.
+/// A command and the id of the request that it came with, which follows it into the leader's log
+/// lines.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct TracedCommand {
     pub(crate) request_id: Arc<str>,
@@ -57,7 +58,8 @@ pub(crate) struct PeerStatus {
     pub(crate) digest: String,
 }
 
-/// An operator's request to the leader. New ones go at the end; an older leader refuses them as malformed.
+/// An operator's request to the leader. New ones go at the end; an older leader refuses them as
+/// malformed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) enum ControlRequest {
     TransferLeader {
@@ -95,14 +97,16 @@ pub(crate) enum ControlRequest {
     RunOnMembers {
         steps: Vec<MemberStep>,
     },
-    /// Asks whether `auto_join` may replace the member `old` with a node at `peer`, and records it if so.
+    /// Asks whether `auto_join` may replace the member `old` with a node at `peer`, and records it
+    /// if so.
     RecordReplacement {
         old: NodeId,
         peer: String,
     },
 }
 
-/// The application's bytes for one step of a change on every member. They may hold a secret, so `Debug` does not show them.
+/// The application's bytes for one step of a change on every member. They may hold a secret, so
+/// `Debug` does not show them.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct MemberStep(pub(crate) Vec<u8>);
 

@@ -1,7 +1,9 @@
-//! A pipelined connection: calls are sent without waiting for earlier answers, and are answered in the same order.
+//! A pipelined connection: calls are sent without waiting for earlier answers, and are answered in
+//! the same order.
 //!
-//! One task owns the connection, so a caller may give up without disturbing the calls behind it. If the connection breaks or an
-//! answer is overdue, the task ends, and every call that it has sent is lost.
+//! One task owns the connection, so a caller may give up without disturbing the calls behind it. If
+//! the connection breaks or an answer is overdue, the task ends, and every call that it has sent is
+//! lost.
 
 use std::future::pending;
 use std::time::Duration;
@@ -25,7 +27,8 @@ struct Call {
 }
 
 struct WaitingCall {
-    /// Counts from the answer to the call before, so that a narrow link may take its time for a full window.
+    /// Counts from the answer to the call before, so that a narrow link may take its time for a
+    /// full window.
     timeout: Duration,
     answer: oneshot::Sender<CallResult>,
 }
@@ -36,7 +39,8 @@ pub(crate) struct Pipeline {
 }
 
 impl Pipeline {
-    /// Starts the task of a connection to `address`. Calls are accepted at once, and sent when `connecting` has ended.
+    /// Starts the task of a connection to `address`. Calls are accepted at once, and sent when
+    /// `connecting` has ended.
     pub(crate) fn open(
         address: String,
         connecting: impl Future<Output = Result<Connection, TransportError>> + Send + 'static,
@@ -67,7 +71,8 @@ impl Pipeline {
         !self.calls.is_closed()
     }
 
-    /// Queues a call, unless too many wait. The receiver fails if the call was sent and has got no answer.
+    /// Queues a call, unless too many wait. The receiver fails if the call was sent and has got no
+    /// answer.
     pub(crate) fn call(
         &self,
         frame: Bytes,

@@ -1,8 +1,9 @@
 //! The report that a node adds to its status: its build, its clock and its health.
 //!
-//! Version 0.1.0 ignores the body of a `Status` or `Identify` request and refuses an answer with bytes left over. So a later
-//! build asks for the report in the body, and only then gets it, behind the answer. The report is JSON, so that builds with
-//! more or fewer fields read each other's; a new field needs `#[serde(default)]`.
+//! Version 0.1.0 ignores the body of a `Status` or `Identify` request and refuses an answer with
+//! bytes left over. So a later build asks for the report in the body, and only then gets it, behind
+//! the answer. The report is JSON, so that builds with more or fewer fields read each other's; a
+//! new field needs `#[serde(default)]`.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

@@ -7,8 +7,9 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// How many samples are kept of each member: those of about two minutes. The shortest one counts. A node that is short of processor
-/// time must not take its own delays for distance, because larger windows would cost it still more.
+/// How many samples are kept of each member: those of about two minutes. The shortest one counts. A
+/// node that is short of processor time must not take its own delays for distance, because larger
+/// windows would cost it still more.
 const SAMPLES: usize = 256;
 
 #[derive(Default)]

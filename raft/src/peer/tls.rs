@@ -1,7 +1,9 @@
-//! Mutual TLS 1.3 between peers, with a certificate authority that is derived from the cluster secret.
+//! Mutual TLS 1.3 between peers, with a certificate authority that is derived from the cluster
+//! secret.
 //!
-//! Every node derives the same authority, and issues a certificate for a new key of its own at each start. So there are no files
-//! and nothing expires. A certificate proves only that its holder has the secret; frames say which node it is.
+//! Every node derives the same authority, and issues a certificate for a new key of its own at each
+//! start. So there are no files and nothing expires. A certificate proves only that its holder has
+//! the secret; frames say which node it is.
 
 use std::io;
 use std::sync::Arc;
@@ -39,7 +41,8 @@ pub(crate) const TCP_TIMEOUT: Duration = Duration::from_millis(500);
 const AUTHORITY_CONTEXT: &str = "mesto 2026 peer certificate authority";
 const AUTHORITY_NAME: &str = "Mesto cluster";
 const NODE_NAME: &str = "node.mesto.invalid";
-/// The application protocol (ALPN) of a newcomer, who has no certificate and may only present a join token.
+/// The application protocol (ALPN) of a newcomer, who has no certificate and may only present a
+/// join token.
 pub(crate) const JOIN_PROTOCOL: &[u8] = b"mesto-join";
 /// The application protocol of anybody who asks for the node's announcement.
 pub(crate) const ANNOUNCEMENT_PROTOCOL: &[u8] = b"mesto-announcement";
@@ -187,7 +190,8 @@ fn as_root(
     Ok((store, fingerprint.into()))
 }
 
-/// Accepts a server that sends the authority with this fingerprint, and a certificate that this authority has signed.
+/// Accepts a server that sends the authority with this fingerprint, and a certificate that this
+/// authority has signed.
 #[derive(Debug)]
 struct PinnedAuthority {
     /// `None` accepts every server.
@@ -257,7 +261,8 @@ fn server_builder() -> ConfigBuilder<ServerConfig, WantsVerifier> {
     builder.with_protocol_versions(&[&TLS13]).expect("ring has TLS 1.3")
 }
 
-/// Certificates are checked as of one moment within their validity. A node with a wrong clock must reach its peers to learn that.
+/// Certificates are checked as of one moment within their validity. A node with a wrong clock must
+/// reach its peers to learn that.
 #[derive(Debug)]
 struct FixedTime;
 

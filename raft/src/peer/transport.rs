@@ -1,13 +1,15 @@
-//! The transport for frames between nodes: a trait, so that a simulated network can replace sockets, and its implementation
-//! over TCP.
+//! The transport for frames between nodes: a trait, so that a simulated network can replace
+//! sockets, and its implementation over TCP.
 //!
-//! A connection carries frames: questions one way, and their answers in the same order the other way. The other end is [`crate::peer::listener`]. A node
-//! whose disk has [`gate::REQUIRES_TLS`] opens it with mutual TLS, and never falls back. Before that it begins as an HTTP/1.1 request for
-//! an upgrade, whose answer brings a challenge that only a peer can meet. A node that has missed the raise of the format is
-//! told there to use TLS, before it has sent a frame.
+//! A connection carries frames: questions one way, and their answers in the same order the other
+//! way. The other end is [`crate::peer::listener`]. A node whose disk has [`gate::REQUIRES_TLS`]
+//! opens it with mutual TLS, and never falls back. Before that it begins as an HTTP/1.1 request for
+//! an upgrade, whose answer brings a challenge that only a peer can meet. A node that has missed
+//! the raise of the format is told there to use TLS, before it has sent a frame.
 //!
-//! Lanes keep what is urgent from queueing behind what is large: each lane has connections of its own, so a
-//! heartbeat never waits for a big append, nor a client's command for a snapshot. Every call has a deadline.
+//! Lanes keep what is urgent from queueing behind what is large: each lane has connections of its
+//! own, so a heartbeat never waits for a big append, nor a client's command for a snapshot. Every
+//! call has a deadline.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -48,7 +50,8 @@ pub enum Lane {
 }
 
 impl Lane {
-    /// The lanes whose calls share one connection and keep their order. On the others, each call has a connection to itself.
+    /// The lanes whose calls share one connection and keep their order. On the others, each call
+    /// has a connection to itself.
     pub(crate) const PIPELINED: [Self; 2] = [Self::Log, Self::Confirmation];
 }
 
@@ -91,7 +94,8 @@ pub enum NoAnnouncement {
 
 /// Carries a frame to the node at `address` (`host:port`) and its answer back.
 pub trait Transport: Send + Sync + 'static {
-    /// Ends within `timeout`. On a pipelined lane, that counts from when the connection is open and the calls before are answered.
+    /// Ends within `timeout`. On a pipelined lane, that counts from when the connection is open and
+    /// the calls before are answered.
     fn call<'a>(
         &'a self,
         lane: Lane,
@@ -100,17 +104,20 @@ pub trait Transport: Send + Sync + 'static {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>>;
 
-    /// Closes the idle connections to `address`, because another node has answered on one. Its name may have moved.
+    /// Closes the idle connections to `address`, because another node has answered on one. Its name
+    /// may have moved.
     fn disconnect(&self, address: &str) {
         let _ = address;
     }
 
-    /// Tells the format of this node's disk: at start, and at each raise before any frame of that format is sent.
+    /// Tells the format of this node's disk: at start, and at each raise before any frame of that
+    /// format is sent.
     fn set_format(&self, format: u32) {
         let _ = format;
     }
 
-    /// Carries a question to [`Receive::announce`] at `address`, whatever secret the node there has. Ends within a second.
+    /// Carries a question to [`Receive::announce`] at `address`, whatever secret the node there
+    /// has. Ends within a second.
     fn ask<'a>(
         &'a self,
         _address: &'a str,
@@ -119,7 +126,8 @@ pub trait Transport: Send + Sync + 'static {
         Box::pin(async { Err(NoAnnouncement::Unsupported) })
     }
 
-    /// The log index of the node that serves clients at `http`, if it is ready. Ends within a second.
+    /// The log index of the node that serves clients at `http`, if it is ready. Ends within a
+    /// second.
     fn ready_index<'a>(&'a self, _http: &'a str) -> BoxFuture<'a, Option<u64>> {
         Box::pin(async { None })
     }
@@ -136,9 +144,10 @@ pub trait Receive: Send + Sync + 'static {
     }
 }
 
-/// Frames over TCP. Except in a [`Pipeline`], a connection carries one call at a time, and waits for the next one afterwards; where
-/// a call is given up, its connection is closed. A connection that is still being opened then is finished, for the next call: to a
-/// distant peer, that takes longer than a heartbeat may.
+/// Frames over TCP. Except in a [`Pipeline`], a connection carries one call at a time, and waits
+/// for the next one afterwards; where a call is given up, its connection is closed. A connection
+/// that is still being opened then is finished, for the next call: to a distant peer, that takes
+/// longer than a heartbeat may.
 #[derive(Clone)]
 pub struct HttpTransport {
     client: reqwest::Client,
@@ -173,10 +182,12 @@ struct Pool {
     pipeline: Option<Pipeline>,
 }
 
-/// A builder of clients that talk plain HTTP to nodes. It ignores proxy variables and loads no certificates.
+/// A builder of clients that talk plain HTTP to nodes. It ignores proxy variables and loads no
+/// certificates.
 ///
-/// The webhook client enables TLS in reqwest for the whole workspace. After that `reqwest::Client::new()` panics without a
-/// crypto provider, and with one it reads the system's certificates.
+/// The webhook client enables TLS in reqwest for the whole workspace. After that
+/// `reqwest::Client::new()` panics without a crypto provider, and with one it reads the system's
+/// certificates.
 #[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
 pub fn http_client_builder() -> reqwest::ClientBuilder {
     // This fails only if a provider is installed already.
@@ -185,8 +196,8 @@ pub fn http_client_builder() -> reqwest::ClientBuilder {
 }
 
 impl HttpTransport {
-    /// Connections are made when they are first needed, to nodes that share the key. Fails only where TLS or the HTTP client
-    /// cannot be set up.
+    /// Connections are made when they are first needed, to nodes that share the key. Fails only
+    /// where TLS or the HTTP client cannot be set up.
     pub fn new(key: ClusterKey) -> Result<Self, SetupError> {
         let authority = CertificateAuthority::derive(&key)?;
         let client = http_client_builder()
@@ -207,8 +218,8 @@ impl HttpTransport {
         })
     }
 
-    /// Shows a certificate of `own` in new connections, and accepts those of the `others` too. Open connections stay; each of
-    /// their frames is checked against the node's keys.
+    /// Shows a certificate of `own` in new connections, and accepts those of the `others` too. Open
+    /// connections stay; each of their frames is checked against the node's keys.
     pub fn set_keys(&self, own: &ClusterKey, others: &[ClusterKey]) -> Result<(), SetupError> {
         let trusted = [own].into_iter().chain(others).map(CertificateAuthority::derive);
         let trusted = trusted.collect::<Result<Vec<_>, _>>()?;
@@ -238,7 +249,8 @@ impl HttpTransport {
         answer.map_err(|_| TransportError::Lost(address.to_owned()))?
     }
 
-    /// Makes a call on a connection that it has to itself. Only an answered call returns its connection to the pool.
+    /// Makes a call on a connection that it has to itself. Only an answered call returns its
+    /// connection to the pool.
     async fn call_exclusive(
         &self,
         lane: Lane,
@@ -314,7 +326,8 @@ impl HttpTransport {
             return Ok(idle);
         }
 
-        // A task of its own keeps the turn until the attempt has ended, even if the caller gives up.
+        // A task of its own keeps the turn until the attempt has ended, even if the caller gives
+        // up.
         let (sender, receiver) = oneshot::channel();
         let transport = self.clone();
         let to = address.to_owned();
@@ -363,7 +376,8 @@ impl HttpTransport {
         }
     }
 
-    /// Opens a connection by an HTTP upgrade, and meets the peer's challenge. Returns `None` if the peer asks for TLS instead.
+    /// Opens a connection by an HTTP upgrade, and meets the peer's challenge. Returns `None` if the
+    /// peer asks for TLS instead.
     async fn connect_in_clear(&self, address: &str) -> Result<Option<Connection>, TransportError> {
         let request = self
             .client

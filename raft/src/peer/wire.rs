@@ -1,9 +1,10 @@
 //! The wire format of frames between nodes, and their authentication.
 //!
-//! A frame is `mac (32) | header | body`. The header names the cluster, the sender and the receiver, each node by its id
-//! *and* by the incarnation of its disk; the MAC is a BLAKE3 keyed hash over header and body under a key derived from
-//! the cluster's secret. A response's MAC also covers the request's, so that an answer cannot be passed off as the
-//! answer to something else. The receiver refuses, in this order:
+//! A frame is `mac (32) | header | body`. The header names the cluster, the sender and the
+//! receiver, each node by its id *and* by the incarnation of its disk; the MAC is a BLAKE3 keyed
+//! hash over header and body under a key derived from the cluster's secret. A response's MAC also
+//! covers the request's, so that an answer cannot be passed off as the answer to something else.
+//! The receiver refuses, in this order:
 //!
 //! 1. a wrong MAC;
 //! 2. another protocol version;
@@ -12,16 +13,19 @@
 //! 5. another cluster;
 //! 6. a sender that was removed, or whose disk the cluster does not know.
 //!
-//! The protocol's number comes first in every header, and how it is refused never changes, so that builds which have nothing
-//! else in common still understand that.
+//! The protocol's number comes first in every header, and how it is refused never changes, so that
+//! builds which have nothing else in common still understand that.
 //!
-//! From format 7 frames travel inside TLS. Before that they are not encrypted, and replays are harmless for these reasons:
+//! From format 7 frames travel inside TLS. Before that they are not encrypted, and replays are
+//! harmless for these reasons:
 //!
 //! - A recorded answer fits no later request, because each request has a nonce of its own.
-//! - A recorded request cannot be sent on a new connection, which begins with a [`Challenge`] that only a peer can meet.
-//! - An attacker who can write into a peer's connection can repeat a request, but that does only what a retry does. Raft's
-//!   messages are idempotent by term and index, changes of the membership by node id, because a removed id never returns, and
-//!   commands by their own key, for as long as that is remembered.
+//! - A recorded request cannot be sent on a new connection, which begins with a [`Challenge`] that
+//!   only a peer can meet.
+//! - An attacker who can write into a peer's connection can repeat a request, but that does only
+//!   what a retry does. Raft's messages are idempotent by term and index, changes of the membership
+//!   by node id, because a removed id never returns, and commands by their own key, for as long as
+//!   that is remembered.
 
 use std::fmt;
 
@@ -63,7 +67,8 @@ impl fmt::Debug for ClusterKey {
     }
 }
 
-/// The key of a node's own frames, followed by those that it also accepts while the secret is rotated.
+/// The key of a node's own frames, followed by those that it also accepts while the secret is
+/// rotated.
 pub(crate) struct Keyring(RwLock<Vec<ClusterKey>>);
 
 impl Keyring {
@@ -91,8 +96,8 @@ impl Keyring {
     }
 }
 
-/// The nonce that a node sends to a connecting client before it reads a frame. It is never reused, and only a holder of
-/// the cluster key can answer it.
+/// The nonce that a node sends to a connecting client before it reads a frame. It is never reused,
+/// and only a holder of the cluster key can answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Challenge(u128);
 
@@ -140,8 +145,8 @@ pub(crate) enum MessageKind {
     /// Commands for the leader to propose; one hop, never forwarded again.
     Propose,
     ReadIndex,
-    /// Asks for the node's id, disk id and cluster. A node with the same secret gets a response even before there is a
-    /// cluster.
+    /// Asks for the node's id, disk id and cluster. A node with the same secret gets a response
+    /// even before there is a cluster.
     Identify,
     /// The node's place in the cluster, for the status page.
     Status,
@@ -224,7 +229,8 @@ pub(crate) enum FrameError {
     NotAuthentic,
     #[error("the frame is malformed: {0}")]
     Malformed(#[from] codec::CodecError),
-    /// The frame is authentic, but only its protocol number can be read. `answer` tells the sender so.
+    /// The frame is authentic, but only its protocol number can be read. `answer` tells the sender
+    /// so.
     #[error(
         "a peer speaks version {protocol} of the protocol, and this node version {PROTOCOL}: run the same build on all nodes"
     )]

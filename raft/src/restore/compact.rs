@@ -11,8 +11,9 @@ use crate::identity::stored_format;
 use crate::restore::RestoreError;
 use crate::state_machine::AppliedRecord;
 
-/// Rewrites a data directory in one of these formats, and purges the log up to the stored state. The node keeps its identity, its vote
-/// and every later entry, so to its cluster it has only taken a snapshot.
+/// Rewrites a data directory in one of these formats, and purges the log up to the stored state.
+/// The node keeps its identity, its vote and every later entry, so to its cluster it has only taken
+/// a snapshot.
 ///
 /// # Errors
 /// See [`mesto_storage::rewrite()`].

@@ -14,7 +14,8 @@ use crate::log_store::get_vote;
 use crate::state_machine::AppliedRecord;
 use crate::types::{Address, ClusterId, Entry, Members, NodeId, StoredLogId, decode_entry};
 
-/// The cluster data on a stopped node's disk. Opening it changes nothing that starting the node would not.
+/// The cluster data on a stopped node's disk. Opening it changes nothing that starting the node
+/// would not.
 pub struct SurvivingDisk {
     pub(super) log: Log,
     pub(super) state: State,
@@ -31,11 +32,12 @@ pub struct SurvivingDisk {
 pub struct SurvivingDiskInfo {
     pub node: Option<NodeId>,
     pub cluster: Option<String>,
-    /// The applied index of the stored state. The cluster's history up to here is committed and complete.
+    /// The applied index of the stored state. The cluster's history up to here is committed and
+    /// complete.
     pub applied: u64,
-    /// The term and index of the log's last entry. Entries after `applied` may or may not have been acknowledged;
-    /// entries after this one never reached this disk. Of several nodes, the most complete has the greatest term, and
-    /// then the greatest index.
+    /// The term and index of the log's last entry. Entries after `applied` may or may not have been
+    /// acknowledged; entries after this one never reached this disk. Of several nodes, the most
+    /// complete has the greatest term, and then the greatest index.
     pub last: (u64, u64),
     /// The newest term that the node knew.
     pub term: u64,
@@ -47,7 +49,8 @@ impl SurvivingDisk {
     /// Opens what `engine` holds in one of these formats.
     ///
     /// # Errors
-    /// Fails if the log or the state cannot be read, if they do not belong together, or if their format is unsupported.
+    /// Fails if the log or the state cannot be read, if they do not belong together, or if their
+    /// format is unsupported.
     pub fn open(
         engine: Arc<dyn Engine>,
         formats: &RangeInclusive<u32>,
@@ -104,8 +107,8 @@ impl SurvivingDisk {
         Ok(members)
     }
 
-    /// The last entry on this disk, in the log or only in the state: an installed snapshot is ahead of the log until that is
-    /// purged. It is zero if there is none.
+    /// The last entry on this disk, in the log or only in the state: an installed snapshot is ahead
+    /// of the log until that is purged. It is zero if there is none.
     fn last_log_id(&self) -> io::Result<StoredLogId> {
         let zero = StoredLogId { term: 0, index: 0 };
         let applied = self.record.log_id.unwrap_or(zero);
@@ -124,7 +127,8 @@ impl SurvivingDisk {
         purge_mark.map(|mark| codec::decode(&mark)).transpose().map_err(io::Error::other)
     }
 
-    /// Reads some entries from index `from` on, and moves `from` behind them. Returns `None` after the last.
+    /// Reads some entries from index `from` on, and moves `from` behind them. Returns `None` after
+    /// the last.
     pub(super) fn next_entries(&self, from: &mut u64) -> io::Result<Option<Vec<Entry>>> {
         let records = self.log.read(*from, u64::MAX, PIECE_BYTES).map_err(io::Error::other)?;
         let Some(last) = records.last() else {

@@ -32,7 +32,8 @@ pub(super) struct OpenTarget {
 }
 
 impl OpenTarget {
-    /// Opens a target, which must be empty, and records its node id, `format` and `cluster` on its disk.
+    /// Opens a target, which must be empty, and records its node id, `format` and `cluster` on its
+    /// disk.
     pub(super) async fn open(
         target: RestoreTarget,
         cluster: ClusterId,
@@ -45,7 +46,8 @@ impl OpenTarget {
             State::open(Arc::clone(&target.engine), &log, StateOptions::default())?;
         let state_writer = run_writer(writer, blocking, || 1..=1);
 
-        // A fresh disk gets the lowest of the formats that it is opened with, so there is only one here.
+        // A fresh disk gets the lowest of the formats that it is opened with, so there is only one
+        // here.
         let unfit = |error: IdentityError| RestoreError::Unfit(error.to_string());
         let identity = Identity::open(
             log.clone(),
@@ -109,7 +111,8 @@ impl OpenTarget {
     ) -> Result<(), RestoreError> {
         history.store(&self.log).await.map_err(io::Error::from)?;
 
-        // The vote tells the node its term. A purge beyond the end of a log makes it go on from there.
+        // The vote tells the node its term. A purge beyond the end of a log makes it go on from
+        // there.
         let mut store =
             LogStore::new(self.log.clone(), self.state.clone(), PIECE_BYTES, self.target.id);
         store.save_vote(&Vote::new(begin.term, self.target.id)).await?;

@@ -1,4 +1,5 @@
-//! The applied record: the state's own metadata, which is committed together with the application's data.
+//! The applied record: the state's own metadata, which is committed together with the application's
+//! data.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -17,8 +18,9 @@ use crate::types::{
 
 /// The state's metadata, stored beside the application's data. It is part of every snapshot.
 ///
-/// The first format has only the first four fields, and their bytes must not change. So the others are skipped by serde, and
-/// are encoded behind them as optional parts, in this order: the format, the admissions, their replacements, the first disk.
+/// The first format has only the first four fields, and their bytes must not change. So the others
+/// are skipped by serde, and are encoded behind them as optional parts, in this order: the format,
+/// the admissions, their replacements, the first disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AppliedRecord {
     /// The last entry that was applied.
@@ -33,8 +35,8 @@ pub(crate) struct AppliedRecord {
     raised_to: Option<u32>,
     #[serde(skip)]
     pub(crate) admissions: Admissions,
-    /// The disk of the first member when [`gate::KEEPS_FIRST_DISK`] began. Every restore keeps it, so related clusters recognise
-    /// each other by it, whatever members they have by now.
+    /// The disk of the first member when [`gate::KEEPS_FIRST_DISK`] began. Every restore keeps it,
+    /// so related clusters recognise each other by it, whatever members they have by now.
     #[serde(skip)]
     pub(crate) first_disk: Option<StorageId>,
 }
@@ -109,8 +111,8 @@ impl AppliedRecord {
         &self.members
     }
 
-    /// Whether the record stays within the store's limit if `member` joins. The member counts twice, because a change of the
-    /// membership holds both sets for a while.
+    /// Whether the record stays within the store's limit if `member` joins. The member counts
+    /// twice, because a change of the membership holds both sets for a while.
     pub(crate) fn has_room_for(&self, member: &Member) -> bool {
         let member_bytes = codec::encode(member).len() + 32;
         let record_bytes = self.encode().len() + self.admissions.reserved_bytes();

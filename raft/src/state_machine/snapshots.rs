@@ -1,11 +1,12 @@
 //! Snapshots: cheap ones that let the log be purged, and files that are written on demand.
 //!
-//! openraft purges the log only behind a snapshot. The state's tables already hold all that a purge needs, so the snapshot that openraft
-//! gets is only a log id and a membership: the promise that the state on the disk has reached them. Its cost does not depend on the size
-//! of the state.
+//! openraft purges the log only behind a snapshot. The state's tables already hold all that a purge
+//! needs, so the snapshot that openraft gets is only a log id and a membership: the promise that
+//! the state on the disk has reached them. Its cost does not depend on the size of the state.
 //!
-//! A *file* with the whole state is written when a member, a backup or an operator needs one. At most one is kept, for as long as the log
-//! goes on from it. While there is one, it is the snapshot that openraft sends.
+//! A *file* with the whole state is written when a member, a backup or an operator needs one. At
+//! most one is kept, for as long as the log goes on from it. While there is one, it is the snapshot
+//! that openraft sends.
 
 use std::io;
 use std::sync::Arc;
@@ -27,7 +28,8 @@ use crate::identity::OwnCluster;
 use crate::log_store::completed;
 use crate::types::{LogId, SnapshotMeta, Types};
 
-/// How long a file that was read and found whole is trusted. A receiver with a full disk asks for it again and again.
+/// How long a file that was read and found whole is trusted. A receiver with a full disk asks for
+/// it again and again.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 
 /// A snapshot as openraft knows it.
@@ -41,8 +43,8 @@ pub(crate) enum SnapshotData {
     Received { name: String, filled: Filled },
 }
 
-/// The part of a received snapshot file that is already imported, beside the live state. The task that installs the
-/// snapshot takes it.
+/// The part of a received snapshot file that is already imported, beside the live state. The task
+/// that installs the snapshot takes it.
 pub(crate) type Filled = Arc<Mutex<Option<SnapshotRestore>>>;
 
 /// An open snapshot file. It stays readable when it is removed.
@@ -90,8 +92,8 @@ pub(crate) struct Snapshots {
 impl Snapshots {
     /// Opens the snapshots of a node whose log is purged up to `purged`.
     ///
-    /// A file of an earlier run becomes the newest snapshot, unless the log is purged beyond it. Without one, openraft takes a
-    /// snapshot at start if it needs one.
+    /// A file of an earlier run becomes the newest snapshot, unless the log is purged beyond it.
+    /// Without one, openraft takes a snapshot at start if it needs one.
     pub(super) fn open(
         state: State,
         purged: Option<u64>,
@@ -132,7 +134,8 @@ impl Snapshots {
         if let Some(index) = index_of(&meta) {
             completed(|done| self.state.persist_to(index, done)).await?;
 
-            // The purge that follows flushes too, and consensus waits for that. This flush leaves it little to do.
+            // The purge that follows flushes too, and consensus waits for that. This flush leaves
+            // it little to do.
             let flush = |state: &mut State| state.flush().map(|()| true);
             self.blocking.run(self.state.clone(), flush).await?.map_err(io::Error::other)?;
         }
@@ -148,8 +151,8 @@ impl Snapshots {
         self.prepare_purge(index_of(meta).unwrap_or(0)).await;
     }
 
-    /// To be awaited before the log is purged up to `index`. It removes an older file, which version 0.1.0 would go on sending after a
-    /// rollback.
+    /// To be awaited before the log is purged up to `index`. It removes an older file, which
+    /// version 0.1.0 would go on sending after a rollback.
     pub(crate) async fn prepare_purge(&self, index: u64) {
         {
             let mut current = self.current.lock();
@@ -158,11 +161,12 @@ impl Snapshots {
         self.update_current(None, None).await;
     }
 
-    /// Returns a file that reaches at least `wanted`, which must have been applied: the kept file, or a new one.
+    /// Returns a file that reaches at least `wanted`, which must have been applied: the kept file,
+    /// or a new one.
     ///
     /// # Errors
-    /// Fails if the file cannot be written, for example on a full disk, and the node goes on. If the cause is corruption, the
-    /// state is marked as failed, which stops the node.
+    /// Fails if the file cannot be written, for example on a full disk, and the node goes on. If
+    /// the cause is corruption, the state is marked as failed, which stops the node.
     pub(crate) async fn file(
         self: &Arc<Self>,
         wanted: Option<LogId>,
@@ -242,7 +246,8 @@ impl Snapshots {
 
     /// Writes a file of the current state, and keeps it.
     async fn write_file(&self) -> Result<SnapshotFile, io::Error> {
-        // The read snapshot captures the current state, and is read while later entries are applied.
+        // The read snapshot captures the current state, and is read while later entries are
+        // applied.
         let view = self.state.read_snapshot();
         let record = AppliedRecord::decode(view.applied())?;
         let meta = record.snapshot_meta()?;
@@ -268,7 +273,8 @@ impl Snapshots {
         Ok(SnapshotFile { meta, reader })
     }
 
-    /// Logs why a file could not be written, and returns the error for the caller. Corruption also fails the state.
+    /// Logs why a file could not be written, and returns the error for the caller. Corruption also
+    /// fails the state.
     fn report_write_failure(&self, error: StorageError) -> io::Error {
         if error.is_full() {
             tracing::error!(%error, "there is no room for a snapshot");

@@ -87,7 +87,8 @@ async fn service_goes_on_without_the_leader_and_nothing_acknowledged_is_lost() {
     }
 }
 
-/// A cluster announces that it serves once it has been fresh, which must not wait for the next probe.
+/// A cluster announces that it serves once it has been fresh, which must not wait for the next
+/// probe.
 #[tokio::test(start_paused = true)]
 async fn a_node_is_fresh_when_it_has_answered_a_write_or_a_read() {
     seed_this_thread(4);
@@ -200,8 +201,8 @@ async fn members_come_and_go_and_a_removed_id_never_returns() {
     assert!(matches!(back, Err(ControlError::Refused(_))), "{back:?}");
 }
 
-/// Consensus accepts one change at a time and refuses the next. A caller that retries after a lost response, or
-/// requests another change meanwhile, does not see that refusal.
+/// Consensus accepts one change at a time and refuses the next. A caller that retries after a lost
+/// response, or requests another change meanwhile, does not see that refusal.
 #[tokio::test(start_paused = true)]
 async fn changes_of_the_membership_wait_for_each_other() {
     seed_this_thread(28);
@@ -316,8 +317,8 @@ async fn a_receiver_says_why_it_refuses() {
     // An unknown sender may be a member that joined after this node's latest membership.
     let unknown = party(5, StorageId(random_u128()));
     assert_eq!(ask(ours, unknown, 1, us).await, Ok(()));
-    // A format mismatch is reported whatever else is wrong, because the rest of the message may mean something else in
-    // that format.
+    // A format mismatch is reported whatever else is wrong, because the rest of the message may
+    // mean something else in that format.
     let format = format + 1;
     let newer = Party { format, ..removed };
     assert_eq!(ask(None, newer, 1, us).await, Err(PeerRefusal::Format { theirs: 6 }));
@@ -504,7 +505,8 @@ async fn a_learner_that_does_not_answer_is_not_made_a_voter() {
     cluster.converge().await;
 }
 
-/// It has heard from a leader whose last entries, its own admission among them, were never committed.
+/// It has heard from a leader whose last entries, its own admission among them, were never
+/// committed.
 #[tokio::test(start_paused = true)]
 async fn a_node_whose_admission_was_lost_can_be_admitted_again() {
     seed_this_thread(35);

@@ -76,8 +76,8 @@ fn blanks(count: u64) -> impl Iterator<Item = Entry> {
     })
 }
 
-/// Applies `entries` entries on a disk, two at a time, and writes a snapshot file after each pair. Returns the files'
-/// names and bytes.
+/// Applies `entries` entries on a disk, two at a time, and writes a snapshot file after each pair.
+/// Returns the files' names and bytes.
 async fn snapshots_on(disk: &MemoryDisk, entries: u64) -> Vec<(String, Vec<u8>)> {
     let files = disk.snapshots();
     let (mut log, mut machine) = open_with(disk.engine(), Arc::clone(&files), Blocking::Inline);
@@ -127,7 +127,8 @@ async fn a_snapshot_that_was_overtaken_while_it_was_built_is_thrown_away() {
     assert_eq!(disk.snapshots().list().ok(), Some(vec![]));
 }
 
-/// A crash can leave several files: the newest that the state has reached is the current one, and the others go.
+/// A crash can leave several files: the newest that the state has reached is the current one, and
+/// the others go.
 #[tokio::test]
 async fn of_several_snapshots_the_newest_that_was_applied_is_found() {
     let all = snapshots_on(&MemoryDisk::new(), 6).await;

@@ -1,4 +1,5 @@
-//! Fast failover: a dead leader is replaced before the election timeout, and a live one is not replaced.
+//! Fast failover: a dead leader is replaced before the election timeout, and a live one is not
+//! replaced.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -37,7 +37,8 @@ impl EngineLayer for FaultyEngine {
         while self.faults.hangs.load(Ordering::SeqCst) == self.node {
             std::thread::sleep(Duration::from_millis(5));
         }
-        // A thread that writes the log ends in good order; what is to be seen is the end of consensus.
+        // A thread that writes the log ends in good order; what is to be seen is the end of
+        // consensus.
         let is_consensus = std::thread::current().name() != Some(LogWriter::NAME);
         assert!(
             !is_consensus || self.faults.panics.load(Ordering::SeqCst) != self.node,
@@ -93,7 +94,8 @@ async fn a_node_whose_consensus_has_panicked_ends() {
     let leader = cluster.leader().await;
     let follower = cluster.any_but(leader);
     faults.panics.store(follower, Ordering::SeqCst);
-    // With a disk that is known to be quick, a follower writes its log where its entries arrive. That may take a while.
+    // With a disk that is known to be quick, a follower writes its log where its entries arrive.
+    // That may take a while.
     let writes = async {
         for number in 0_u64.. {
             cluster.propose(leader, &format!("desk={number}")).await;

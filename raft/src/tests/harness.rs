@@ -1,5 +1,5 @@
-//! The test fixture: nodes in one process, with an in-memory network whose links can be cut, in-memory disks that survive a
-//! node, and a small replicated application.
+//! The test fixture: nodes in one process, with an in-memory network whose links can be cut,
+//! in-memory disks that survive a node, and a small replicated application.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -19,9 +19,9 @@ use crate::peer::transport::{Lane, NoAnnouncement, Receive, Transport, Transport
 use crate::peer::wire::ClusterKey;
 use crate::types::{Address, NodeId, StorageId};
 
-/// One register per key: `key=value` writes and returns `old>new@index`. A repeated command returns its first reply, as
-/// every application must. `format` holds the active format, blanks do nothing, and `defect=N` gives a different result
-/// on node N.
+/// One register per key: `key=value` writes and returns `old>new@index`. A repeated command returns
+/// its first reply, as every application must. `format` holds the active format, blanks do nothing,
+/// and `defect=N` gives a different result on node N.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Register {
     newest_format: u32,
@@ -248,7 +248,8 @@ pub(crate) struct Cluster {
     pub(crate) wrap_engine: Option<WrapEngine>,
     /// The build that nodes are started with.
     pub(crate) app: Register,
-    /// The configuration that nodes are started with. One that it does not name is at its [`place`].
+    /// The configuration that nodes are started with. One that it does not name is at its
+    /// [`place`].
     pub(crate) configured: BTreeMap<NodeId, Address>,
     /// The machines that were copied from others, each with the id of its node.
     pub(crate) copies: BTreeMap<NodeId, NodeId>,
@@ -262,7 +263,8 @@ pub(crate) fn place(id: NodeId) -> Address {
     Address { peer: address(id), http: format!("http-{id}") }
 }
 
-/// Returns a tuning that takes a snapshot every `entries` entries, and keeps `kept` entries behind it.
+/// Returns a tuning that takes a snapshot every `entries` entries, and keeps `kept` entries behind
+/// it.
 pub(crate) fn snapshots_every(entries: u64, kept: u64) -> Tuning {
     Tuning { snapshot_every_entries: entries, keep_log_entries: kept, ..Tuning::default() }
 }
@@ -299,7 +301,8 @@ impl Cluster {
         self.disks.get_mut(&id).expect("it has one").0 = copy;
     }
 
-    /// Copies the disk of node `id` to a new machine, at another address, and returns that machine's number.
+    /// Copies the disk of node `id` to a new machine, at another address, and returns that
+    /// machine's number.
     pub(crate) fn copy_machine(&mut self, id: NodeId) -> NodeId {
         let (disk, storage) = &self.disks[&id];
         let machine = 10 + id;
@@ -335,7 +338,8 @@ impl Cluster {
         cluster
     }
 
-    /// A cluster of three of which one that does not lead was killed: the cluster, its leader, and the one that is away.
+    /// A cluster of three of which one that does not lead was killed: the cluster, its leader, and
+    /// the one that is away.
     pub(crate) async fn with_one_away(tuning: Tuning) -> (Self, NodeId, NodeId) {
         let mut cluster = Self::new(3, tuning).await;
         let leader = cluster.leader().await;
@@ -388,7 +392,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Kills node `id`: its tasks end, what it had not flushed stays written, nothing is handed over.
+    /// Kills node `id`: its tasks end, what it had not flushed stays written, nothing is handed
+    /// over.
     pub(crate) async fn kill(&mut self, id: NodeId) {
         self.end(id, MemoryDisk::process_crash).await;
     }
@@ -464,8 +469,8 @@ impl Cluster {
         self.propose(id, &command).await
     }
 
-    /// Waits until all running nodes have applied the same index, where their states must be the same, and returns that
-    /// index and the digest.
+    /// Waits until all running nodes have applied the same index, where their states must be the
+    /// same, and returns that index and the digest.
     pub(crate) async fn converge(&self) -> (u64, String) {
         let converged = async {
             loop {

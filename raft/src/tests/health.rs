@@ -125,7 +125,8 @@ async fn a_follower_that_starts_with_a_wrong_clock_and_reaches_only_its_leader_r
         cluster.offset_clock(wrong, offset_ms);
         cluster.cut(wrong, true);
         cluster.start(wrong).await;
-        // Its questions for the others' clocks are lost, and time out only after the read has reached the leader.
+        // Its questions for the others' clocks are lost, and time out only after the read has
+        // reached the leader.
         sleep(Duration::from_millis(10)).await;
         cluster.cut_from(wrong, &[leader], false);
         let node = &cluster.nodes[&wrong];

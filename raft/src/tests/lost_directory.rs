@@ -1,4 +1,5 @@
-//! A node acknowledges nothing once its directory is lost, not even the write whose sync has found the loss.
+//! A node acknowledges nothing once its directory is lost, not even the write whose sync has found
+//! the loss.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};

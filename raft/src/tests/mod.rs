@@ -1,4 +1,5 @@
-//! Tests of whole parts: openraft's own conformance suite, and clusters of nodes in one process on simulated time.
+//! Tests of whole parts: openraft's own conformance suite, and clusters of nodes in one process on
+//! simulated time.
 
 mod clones;
 mod cluster;

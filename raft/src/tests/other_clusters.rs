@@ -1,4 +1,5 @@
-//! Several clusters at the same addresses: restored ones, their ancestors, and new ones on wiped machines.
+//! Several clusters at the same addresses: restored ones, their ancestors, and new ones on wiped
+//! machines.
 
 mod descent;
 mod proof;
@@ -133,7 +134,8 @@ impl Site {
         ready.map(|(id, _)| *id).collect()
     }
 
-    /// Waits, and checks all along that at most one cluster serves. Returns the nodes that serve in the end.
+    /// Waits, and checks all along that at most one cluster serves. Returns the nodes that serve in
+    /// the end.
     async fn settle(&self) -> Vec<NodeId> {
         self.watch(A_WHILE).await;
         self.ready()
@@ -548,7 +550,8 @@ async fn old_disks_of_removed_members_form_no_second_majority() {
     assert_eq!(site.settle().await, [3, 4, 5]);
 }
 
-/// Restores of restores, siblings of different backups, bootstraps on wiped and new machines, and restarts, in random orders.
+/// Restores of restores, siblings of different backups, bootstraps on wiped and new machines, and
+/// restarts, in random orders.
 #[tokio::test(start_paused = true)]
 async fn no_order_of_slips_lets_two_clusters_serve() {
     for seed in 0..4 {

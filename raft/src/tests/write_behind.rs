@@ -1,4 +1,5 @@
-//! Write-behind of the state: restarts, log compaction and snapshot installation while memtables are not flushed.
+//! Write-behind of the state: restarts, log compaction and snapshot installation while memtables
+//! are not flushed.
 
 use std::time::Duration;
 
@@ -40,8 +41,8 @@ async fn has_all(cluster: &Cluster, count: u64, seed: u64) {
     }
 }
 
-/// Nodes die while memtables are full, half flushed and empty; what they had not flushed is applied again, and comes to
-/// the same digest.
+/// Nodes die while memtables are full, half flushed and empty; what they had not flushed is applied
+/// again, and comes to the same digest.
 #[tokio::test(start_paused = true)]
 async fn a_restart_in_the_middle_of_memtables_applies_the_rest_again() {
     let mut behind = 0;
@@ -65,7 +66,8 @@ async fn a_restart_in_the_middle_of_memtables_applies_the_rest_again() {
             cluster.propose(other, &format!("desk-{count}=taken")).await;
             count += 1;
             cluster.start(victim).await;
-            // The node restarts from the state on its disk, and only the log can have advanced that since.
+            // The node restarts from the state on its disk, and only the log can have advanced that
+            // since.
             behind += u64::from(flushed < applied);
             assert!(persisted(&cluster, victim) >= flushed);
         }
@@ -102,8 +104,8 @@ async fn a_log_is_purged_only_as_far_as_the_state_was_persisted() {
     has_all(&cluster, 200, 220).await;
 }
 
-/// A node that comes back with memtables half flushed and is sent a snapshot has the snapshot's state, also after it dies
-/// right behind it.
+/// A node that comes back with memtables half flushed and is sent a snapshot has the snapshot's
+/// state, also after it dies right behind it.
 #[tokio::test(start_paused = true)]
 async fn a_snapshot_takes_over_in_the_middle_of_memtables() {
     for seed in 230..236 {
@@ -121,7 +123,8 @@ async fn a_snapshot_takes_over_in_the_middle_of_memtables() {
             cluster.propose(leader, &format!("desk-{count}=taken")).await;
             count += 1;
         }
-        // Cut off, not killed: what it holds in memory is still above its disk when the snapshot arrives.
+        // Cut off, not killed: what it holds in memory is still above its disk when the snapshot
+        // arrives.
         cluster.cut(away, true);
         for _ in 0..200 {
             cluster.propose(leader, &format!("desk-{count}=taken")).await;

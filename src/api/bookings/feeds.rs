@@ -239,8 +239,8 @@ pub(crate) async fn of_desk(
     Ok(calendar(&headers, &result))
 }
 
-/// Responds with the calendar, unless the client already has this version. A program that polls a feed gets the same text until
-/// something changes.
+/// Responds with the calendar, unless the client already has this version. A program that polls a
+/// feed gets the same text until something changes.
 fn calendar(headers: &HeaderMap, result: &Indexed<IcalCalendar>) -> Response<Body> {
     let text = result.value.render();
     let hash = blake3::hash(text.as_bytes()).to_hex();

@@ -1,7 +1,7 @@
 //! The backup endpoint, which needs the operator's token.
 //!
-//! A backup holds everything, including password hashes and the keys that sign access tokens. Administrators are trusted with
-//! less than that, so they are refused.
+//! A backup holds everything, including password hashes and the keys that sign access tokens.
+//! Administrators are trusted with less than that, so they are refused.
 
 use std::{io, sync::Arc, time::Duration};
 
@@ -74,7 +74,8 @@ pub(crate) async fn take(
     Ok(response)
 }
 
-/// Takes a backup and sends its chunks. A failure is sent as the last item, which cuts the connection.
+/// Takes a backup and sends its chunks. A failure is sent as the last item, which cuts the
+/// connection.
 async fn send_chunks(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
     let mut chunks = match control.backup().await {
         Ok(chunks) => chunks,

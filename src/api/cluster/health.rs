@@ -21,7 +21,8 @@ use crate::{
 /// How long a probe waits for the cluster.
 const PROBE_TIMEOUT: Duration = Duration::from_millis(1_000);
 
-/// The probes again under `/api/v1`, for clients that know only that prefix. The OpenAPI document lists each probe once.
+/// The probes again under `/api/v1`, for clients that know only that prefix. The OpenAPI document
+/// lists each probe once.
 pub(crate) fn prefixed_probes() -> Router<Arc<App>> {
     Router::new()
         .route("/api/v1/livez", get(livez))
@@ -29,7 +30,8 @@ pub(crate) fn prefixed_probes() -> Router<Arc<App>> {
         .route("/api/v1/metrics", get(super::metrics::show))
 }
 
-/// The routes of a process that runs no node yet: it is alive, and refuses everything else with `cause`.
+/// The routes of a process that runs no node yet: it is alive, and refuses everything else with
+/// `cause`.
 pub fn waiting_router(kind: &'static str, cause: watch::Receiver<String>) -> Router {
     let refuse = move || {
         let problem = Problem::new(Code::Unavailable, without_addresses(&cause.borrow()));
@@ -81,7 +83,8 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     let problems = replica.cluster().problems;
     let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
 
-    // Anybody may ask. Problems that never make a node unready name paths and other hosts, so only `GET /cluster` describes them.
+    // Anybody may ask. Problems that never make a node unready name paths and other hosts, so only
+    // `GET /cluster` describes them.
     let messages: Vec<&str> = problems
         .iter()
         .filter(|problem| !matches!(problem.kind, "backup" | "certificate"))
@@ -125,8 +128,8 @@ fn without_addresses(text: &str) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// Refuses a client's request while this node's responses could be wrong. An operator may still ask for this node's own view and data, and
-/// end its fencing.
+/// Refuses a client's request while this node's responses could be wrong. An operator may still ask
+/// for this node's own view and data, and end its fencing.
 pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let Some(kind) = app.service.replica().refuses_clients() else {
         return Ok(());

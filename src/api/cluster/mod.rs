@@ -1,4 +1,5 @@
-//! Operators' endpoints for the cluster: status, bootstrap, membership, leadership, snapshots and upgrades.
+//! Operators' endpoints for the cluster: status, bootstrap, membership, leadership, snapshots and
+//! upgrades.
 
 pub(crate) mod backup;
 pub(crate) mod config;

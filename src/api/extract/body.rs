@@ -54,8 +54,8 @@ fn charset_of(content_type: &str) -> Option<&str> {
 
 /// Reads a whole body, within `max_bytes` and a time limit.
 pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result<Bytes, Problem> {
-    // A body gets half of the request's time, so that a slow sender gets its error while it is certain that nothing has
-    // happened.
+    // A body gets half of the request's time, so that a slow sender gets its error while it is
+    // certain that nothing has happened.
     let time_limit = Duration::from_millis(limits.request_ms / 2);
     read_within(request, max_bytes, time_limit).await
 }
@@ -121,8 +121,8 @@ fn is_length_limit(error: &axum::Error) -> bool {
     error.source().is_some_and(<dyn Error>::is::<LengthLimitError>)
 }
 
-/// Drains a refused body, for a while. Many clients read the response only once they have sent everything, and would find the
-/// connection closed instead.
+/// Drains a refused body, for a while. Many clients read the response only once they have sent
+/// everything, and would find the connection closed instead.
 async fn discard(body: Body) {
     let mut body = Limited::new(body, DISCARDED_BYTES);
     let drain = async { while let Some(Ok(_)) = body.frame().await {} };

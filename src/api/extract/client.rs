@@ -1,4 +1,5 @@
-//! The client's IP address behind trusted proxies (`X-Forwarded-For`), its `User-Agent`, and the host and scheme it asked for.
+//! The client's IP address behind trusted proxies (`X-Forwarded-For`), its `User-Agent`, and the
+//! host and scheme it asked for.
 
 use std::{
     net::{IpAddr, Ipv6Addr, SocketAddr},
@@ -24,15 +25,16 @@ pub fn host_of(headers: &HeaderMap) -> Option<&str> {
     (host.len() <= MAX_HOST_BYTES && host.bytes().all(is_plain)).then_some(host)
 }
 
-/// Whether `X-Forwarded-Proto` says that the client speaks TLS. Behind several proxies it is a list, with the client's scheme first.
+/// Whether `X-Forwarded-Proto` says that the client speaks TLS. Behind several proxies it is a
+/// list, with the client's scheme first.
 pub fn is_forwarded_https(headers: &HeaderMap) -> bool {
     let list = headers.get("x-forwarded-proto");
     let first = list.and_then(|list| list.as_bytes().split(|byte| *byte == b',').next());
     first.is_some_and(|scheme| scheme.trim_ascii().eq_ignore_ascii_case(b"https"))
 }
 
-/// The client's address for rate limiting: that of the connection, or the one that a trusted proxy reports. An IPv6 address is
-/// cut to its /64 network, because one client controls all of it.
+/// The client's address for rate limiting: that of the connection, or the one that a trusted proxy
+/// reports. An IPv6 address is cut to its /64 network, because one client controls all of it.
 #[derive(Debug, Clone, Copy)]
 pub struct ClientAddress(pub IpAddr);
 
@@ -50,7 +52,8 @@ impl FromRequestParts<Arc<App>> for ClientAddress {
     }
 }
 
-/// The first 64 bits of an IPv6 address, which is what a customer of a provider gets at the least; an IPv4 address whole.
+/// The first 64 bits of an IPv6 address, which is what a customer of a provider gets at the least;
+/// an IPv4 address whole.
 fn network_of(address: IpAddr) -> IpAddr {
     const HOST_BITS: u32 = 64;
     match address.to_canonical() {
@@ -62,10 +65,11 @@ fn network_of(address: IpAddr) -> IpAddr {
     }
 }
 
-/// The nearest address that is not a trusted proxy. Each proxy appends its own client to `X-Forwarded-For`, so the entries before
-/// that address could be forged.
+/// The nearest address that is not a trusted proxy. Each proxy appends its own client to
+/// `X-Forwarded-For`, so the entries before that address could be forged.
 fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[IpNetwork]) -> IpAddr {
-    // The entries are read from the last to the first, for as long as a trusted proxy has added them.
+    // The entries are read from the last to the first, for as long as a trusted proxy has added
+    // them.
     let lines = headers.get_all("x-forwarded-for").iter().rev();
     let mut entries = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
 

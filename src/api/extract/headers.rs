@@ -80,7 +80,8 @@ impl IfMatch {
         Self(headers.get_all(header::IF_MATCH).iter().cloned().collect())
     }
 
-    /// The version that the header asks for. `*` asks for none; a tag that is not one of ours matches nothing.
+    /// The version that the header asks for. `*` asks for none; a tag that is not one of ours
+    /// matches nothing.
     pub fn version(&self) -> Result<Option<u32>, Problem> {
         let invalid = || {
             Problem::new(
@@ -98,8 +99,8 @@ impl IfMatch {
             return Ok(None);
         }
 
-        // Our tags are strong. A proxy that compresses responses makes them weak or adds a suffix, with
-        // the same version.
+        // Our tags are strong. A proxy that compresses responses makes them weak or adds a suffix,
+        // with the same version.
         let quoted = text.strip_prefix("W/").unwrap_or(text);
         let content = quoted
             .strip_prefix('"')
@@ -107,7 +108,8 @@ impl IfMatch {
             .filter(|content| !content.contains('"'))
             .ok_or_else(invalid)?;
 
-        // A tag in another format becomes `u32::MAX`, which matches nothing: no version gets that high.
+        // A tag in another format becomes `u32::MAX`, which matches nothing: no version gets that
+        // high.
         let version = without_coding(content.as_bytes())
             .strip_prefix(b"v")
             .and_then(|digits| str::from_utf8(digits).ok()?.parse().ok());

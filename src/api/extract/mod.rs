@@ -1,8 +1,10 @@
-//! Request extractors: JSON bodies, queries, path segments and idempotency keys. Each failure is a [`Problem`].
+//! Request extractors: JSON bodies, queries, path segments and idempotency keys. Each failure is a
+//! [`Problem`].
 //!
-//! A body is limited in size before it is parsed, must be declared as JSON, and may have no unknown field. A write takes no
-//! query string and may carry an `Idempotency-Key`; a read takes the consistency parameters and its own, and no other.
-//! Two bodies under the same key are compared in a canonical form, which ignores white space and the order of members.
+//! A body is limited in size before it is parsed, must be declared as JSON, and may have no unknown
+//! field. A write takes no query string and may carry an `Idempotency-Key`; a read takes the
+//! consistency parameters and its own, and no other. Two bodies under the same key are compared in
+//! a canonical form, which ignores white space and the order of members.
 
 mod body;
 mod client;
@@ -108,7 +110,8 @@ fn with_lines(problem: Problem, toml: &str) -> Problem {
 #[derive(Debug)]
 pub struct JsonOrNothing<T>(pub Json<T>);
 
-/// A write whose body is optional. As with [`NoBody`], an empty body or an empty object is taken under any media type.
+/// A write whose body is optional. As with [`NoBody`], an empty body or an empty object is taken
+/// under any media type.
 #[derive(Debug)]
 pub struct OptionalBody<T>(pub Json<T>);
 
@@ -208,7 +211,8 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for OptionalBody<T> {
         let value = parse(body)?;
         let canonical = canonical(body)?;
 
-        // The fingerprint of no fields is that of `NoBody`, which such a route may have had before an upgrade.
+        // The fingerprint of no fields is that of `NoBody`, which such a route may have had before
+        // an upgrade.
         let canonical = if canonical == "{}" { "" } else { &canonical };
         Ok(Self(Json { value, write: head.into_write(canonical.as_bytes()) }))
     }
@@ -249,7 +253,8 @@ fn require_empty_object(body: &[u8]) -> Result<(), Problem> {
     Err(Problem::fields(errors.collect()))
 }
 
-/// A write whose body is an image file, under any media type. A handler must extract the caller before it.
+/// A write whose body is an image file, under any media type. A handler must extract the caller
+/// before it.
 #[derive(Debug)]
 pub struct ImageUpload {
     pub file: bytes::Bytes,

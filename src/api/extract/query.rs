@@ -144,7 +144,8 @@ impl RawQuery {
     }
 }
 
-/// An email address from a query. A `+` that was not escaped has been decoded as a space, which no address contains.
+/// An email address from a query. A `+` that was not escaped has been decoded as a space, which no
+/// address contains.
 #[must_use]
 pub fn address_in_query(decoded: &str) -> String {
     // A domain has no `+`, so a space after it was pasted.

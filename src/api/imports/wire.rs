@@ -144,7 +144,8 @@ pub struct ImportProblemBody {
 impl ImportReportBody {
     #[must_use]
     pub fn show(report: ImportReport) -> Self {
-        // `problems` begins with the ignored sheets and columns, which do not count towards the limit.
+        // `problems` begins with the ignored sheets and columns, which do not count towards the
+        // limit.
         let ignored = report.problems.len() - report.refused;
         let problems = report.problems.into_iter().take(ignored + PROBLEMS_MAX);
         let warnings = report.warnings.into_iter().take(PROBLEMS_MAX);

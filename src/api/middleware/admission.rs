@@ -1,4 +1,5 @@
-//! Admission control and load shedding: limits on the size and number of requests, and the wait for `Mesto-Min-Index`.
+//! Admission control and load shedding: limits on the size and number of requests, and the wait for
+//! `Mesto-Min-Index`.
 
 use std::{net::IpAddr, sync::Arc, time::Duration};
 
@@ -28,8 +29,8 @@ pub(crate) struct RequestLimiter {
     pub(crate) streams: ConcurrencyQuota<IpAddr>,
 }
 
-/// Limits the requests whose body arrives slowly. They hold a permit while idle: without a limit, a thousand half-sent requests
-/// would keep everybody else out.
+/// Limits the requests whose body arrives slowly. They hold a permit while idle: without a limit, a
+/// thousand half-sent requests would keep everybody else out.
 #[derive(Debug, Clone)]
 pub(crate) struct SlowBodies(Arc<Semaphore>);
 

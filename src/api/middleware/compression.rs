@@ -11,7 +11,8 @@ use flate2::{Compression, write::GzEncoder};
 
 use super::etag;
 
-/// A document that is the same for everyone as long as the node runs: compressed once, and served with an `ETag`.
+/// A document that is the same for everyone as long as the node runs: compressed once, and served
+/// with an `ETag`.
 pub(crate) struct Document {
     media_type: &'static str,
     bytes: Bytes,

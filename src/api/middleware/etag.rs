@@ -4,7 +4,8 @@ use axum::http::{HeaderMap, HeaderValue, header};
 
 /// Whether `If-None-Match` names this entity tag, in any of its lines, or is `*`.
 ///
-/// The comparison is the weak one: `W/"a"` and `"a"` are the same content. A malformed list is read up to the first error.
+/// The comparison is the weak one: `W/"a"` and `"a"` are the same content. A malformed list is read
+/// up to the first error.
 #[must_use]
 pub fn is_known(headers: &HeaderMap, tag: &HeaderValue) -> bool {
     let Some((wanted, _)) = next_tag(tag.as_bytes()) else {
@@ -28,14 +29,16 @@ fn list_contains(mut list: &[u8], wanted: &[u8]) -> bool {
     false
 }
 
-/// The content of a tag without the suffix that Caddy and Apache append when they compress a response, as in `"v1-gzip"`.
+/// The content of a tag without the suffix that Caddy and Apache append when they compress a
+/// response, as in `"v1-gzip"`.
 pub(crate) fn without_coding(tag: &[u8]) -> &[u8] {
     let mut suffixes = ["-gzip", "-zstd", "-br", "-deflate"].iter();
     let stripped = suffixes.find_map(|suffix| tag.strip_suffix(suffix.as_bytes()));
     stripped.unwrap_or(tag)
 }
 
-/// Splits the next tag off a list. Returns the text between its quotes, which may contain commas, and the rest of the list.
+/// Splits the next tag off a list. Returns the text between its quotes, which may contain commas,
+/// and the rest of the list.
 fn next_tag(list: &[u8]) -> Option<(&[u8], &[u8])> {
     let begins = list.iter().position(|byte| !matches!(byte, b' ' | b'\t' | b','))?;
     let tag = &list[begins..];

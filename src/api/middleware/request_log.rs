@@ -1,7 +1,7 @@
 //! The log line of each request.
 //!
-//! A request has one line: at WARN if the response is 5xx, else at INFO. Probes come every second and are logged at DEBUG, except
-//! for one failing probe a minute.
+//! A request has one line: at WARN if the response is 5xx, else at INFO. Probes come every second
+//! and are logged at DEBUG, except for one failing probe a minute.
 
 use std::time::{Duration, Instant};
 

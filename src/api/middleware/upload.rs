@@ -1,7 +1,8 @@
 //! File uploads: requests that get more time than others, of which only a few run at once.
 //!
-//! No route is an upload by itself. A handler makes its request one by calling [`read_upload`](crate::extract::read_upload), after
-//! it has authenticated the caller, so a stranger gets neither the time nor the memory.
+//! No route is an upload by itself. A handler makes its request one by calling
+//! [`read_upload`](crate::extract::read_upload), after it has authenticated the caller, so a
+//! stranger gets neither the time nor the memory.
 
 use std::sync::{Arc, OnceLock};
 

@@ -162,7 +162,8 @@ impl From<ProposeError> for Problem {
                     MAX_COMMAND_BYTES >> 10
                 ),
             ),
-            // A leader that has lost its quorum takes writes for a moment, and one that dies has taken some.
+            // A leader that has lost its quorum takes writes for a moment, and one that dies has
+            // taken some.
             ProposeError::Unknown => Self::new(
                 Code::NoLeader,
                 "the leader that had it did not answer in time, so it may have taken effect, or \

@@ -86,7 +86,8 @@ pub(crate) async fn follow(
     stream(&app, viewer, &space, &headers, client, query).await
 }
 
-/// The event stream of a space for a viewer. The pages serve it too, because a browser's `EventSource` cannot send a token.
+/// The event stream of a space for a viewer. The pages serve it too, because a browser's
+/// `EventSource` cannot send a token.
 pub async fn stream(
     app: &App,
     viewer: Viewer,

@@ -1,8 +1,9 @@
-//! Validation of request fields, and the JSON types that all features share: lists, problems and times.
+//! Validation of request fields, and the JSON types that all features share: lists, problems and
+//! times.
 //!
-//! Wire types stay in this package: the service takes and returns domain values. A request is read twice: first as JSON of the
-//! right types, where unknown fields are refused, then field by field into parsed values. Each invalid field is reported with
-//! its JSON pointer.
+//! Wire types stay in this package: the service takes and returns domain values. A request is read
+//! twice: first as JSON of the right types, where unknown fields are refused, then field by field
+//! into parsed values. Each invalid field is reported with its JSON pointer.
 
 mod cursor;
 
@@ -131,8 +132,8 @@ pub fn parse_instant(text: &str) -> Result<Instant, &'static str> {
     to_instant(timestamp)
 }
 
-/// Parses RFC 3339 with an offset, to the millisecond. It is for bounds that are only compared with other times, such as a
-/// client's current time.
+/// Parses RFC 3339 with an offset, to the millisecond. It is for bounds that are only compared with
+/// other times, such as a client's current time.
 pub fn parse_bound(text: &str) -> Result<Instant, &'static str> {
     to_instant(parse_timestamp(text)?)
 }

@@ -1,7 +1,9 @@
-//! The shipper's choice of a folder, so that each folder holds one history. See [`crate::archive::branch`].
+//! The shipper's choice of a folder, so that each folder holds one history. See
+//! [`crate::archive::branch`].
 //!
-//! A writer that finds somebody else's entries leaves the folder to them, and begins another with a new base. So neither spoils or
-//! stops the other's backup. Both raise the alarm for as long as the other's folder is there.
+//! A writer that finds somebody else's entries leaves the folder to them, and begins another with a
+//! new base. So neither spoils or stops the other's backup. Both raise the alarm for as long as the
+//! other's folder is there.
 
 use std::path::{Path, PathBuf};
 
@@ -104,7 +106,8 @@ impl Shipper {
         let is_gone = !self.view.bases.is_empty() && !folders.contains(&branch.folder);
         self.view.is_stale |= is_gone && self.damage.is_none();
 
-        // Keep the folders with another history. The one that a moved node has left has one only if it has grown since.
+        // Keep the folders with another history. The one that a moved node has left has one only if
+        // it has grown since.
         folders.retain(|folder| *folder != branch.folder && !branch.earlier.contains(folder));
         if let Some(origin) = &branch.origin
             && folders.contains(origin)
@@ -122,7 +125,8 @@ impl Shipper {
         Ok(())
     }
 
-    /// Changes the folder if this leader must not write on in it, or may go back. Returns whether a change was due, even if it must still wait.
+    /// Changes the folder if this leader must not write on in it, or may go back. Returns whether a
+    /// change was due, even if it must still wait.
     pub(super) fn leave_folder(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         // Another voter may have begun a branch already.
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;

@@ -1,4 +1,5 @@
-//! Access commands: settings, invitations, API tokens, second factors, password resets and email verification.
+//! Access commands: settings, invitations, API tokens, second factors, password resets and email
+//! verification.
 
 use super::{
     account::Role,
@@ -71,23 +72,26 @@ pub enum AccessCommand {
         proof: FactorProof,
         recovery: Vec<TokenHash>,
     },
-    /// Turns a second factor off. Allowed for the user in a recently opened session, for an admin on another user's account,
-    /// and for the operator.
+    /// Turns a second factor off. Allowed for the user in a recently opened session, for an admin
+    /// on another user's account, and for the operator.
     RemoveSecondFactor {
         user: UserId,
         /// The session in which the user asks.
         session: Option<SessionId>,
     },
-    /// Records a password reset token. Only the node that sends the email learns from the reply whether the address has an account.
-    /// System.
+    /// Records a password reset token. Only the node that sends the email learns from the reply
+    /// whether the address has an account. System.
     RequestPasswordReset { email: Email, hash: TokenHash },
-    /// Sets a new password, closes all sessions, and marks the address as verified, because the token came by email. System.
+    /// Sets a new password, closes all sessions, and marks the address as verified, because the
+    /// token came by email. System.
     ResetPassword { token: TokenHash, password_hash: PasswordHash },
     /// Records an email verification token. The user.
     RequestEmailVerification { user: UserId, hash: TokenHash },
-    /// Marks the address as verified, or changes it to the requested one, given the token from the email. System.
+    /// Marks the address as verified, or changes it to the requested one, given the token from the
+    /// email. System.
     VerifyEmail { token: TokenHash },
-    /// Records a new address, and the token that confirms it. Whether the address is taken shows only then. The user.
+    /// Records a new address, and the token that confirms it. Whether the address is taken shows
+    /// only then. The user.
     RequestEmailChange { since: Since<8>, user: UserId, email: Email, hash: TokenHash },
 }
 

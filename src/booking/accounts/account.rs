@@ -21,7 +21,8 @@ pub enum Role {
     Member,
     /// Lays out spaces and manages everyone's bookings.
     Admin,
-    /// Staff of one space: sees, makes, moves and cancels everyone's bookings there, and blocks its desks.
+    /// Staff of one space: sees, makes, moves and cancels everyone's bookings there, and blocks its
+    /// desks.
     FrontDesk(SpaceId),
 }
 
@@ -102,7 +103,8 @@ pub struct AccountDetailsChange {
 pub struct Privacy {
     /// Whether members see the user's name at the desks that the user books.
     pub show_on_plan: bool,
-    /// Whether members may book a seat of a group for the user. If not, the address is unknown to them.
+    /// Whether members may book a seat of a group for the user. If not, the address is unknown to
+    /// them.
     pub bookable_by_others: bool,
 }
 
@@ -160,8 +162,8 @@ pub struct Credential {
 pub struct Session {
     pub id: SessionId,
     pub user: UserId,
-    /// The hash of the only valid refresh token. Earlier tokens share its lineage; presenting one of them indicates theft, and ends
-    /// the session.
+    /// The hash of the only valid refresh token. Earlier tokens share its lineage; presenting one
+    /// of them indicates theft, and ends the session.
     pub refresh_token_hash: TokenHash,
     pub created_at: Instant,
     /// When the refresh token was last exchanged (or made).
@@ -174,7 +176,8 @@ pub struct Session {
     pub provider: Added<8, ProviderId>,
 }
 
-/// A key for access tokens. The newest signs; older ones still verify the tokens that they may have signed.
+/// A key for access tokens. The newest signs; older ones still verify the tokens that they may have
+/// signed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SigningKey {
     /// Goes into the token's header as `kid`.
@@ -198,7 +201,8 @@ impl SigningKey {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AddressSearch {
     pub(crate) address_hash: [u8; 32],
-    /// The log index of the erasure. A later record with this address is kept, since it has another source.
+    /// The log index of the erasure. A later record with this address is kept, since it has another
+    /// source.
     pub(crate) index: u64,
     /// The last booking and the last visitor that were looked at.
     pub(crate) booking: Option<(UserId, crate::ids::BookingId)>,

@@ -1,4 +1,5 @@
-//! Audit log events about accounts, memberships, settings and invitations. They hold only ids, never a name or an address.
+//! Audit log events about accounts, memberships, settings and invitations. They hold only ids,
+//! never a name or an address.
 
 use super::account::Role;
 use crate::{

@@ -28,7 +28,8 @@ pub struct Invite {
     pub created_at: Instant,
     pub expires_at: Instant,
     pub used: Option<InviteUse>,
-    /// Set if the link was emailed to the address, so that registering with it verifies the address.
+    /// Set if the link was emailed to the address, so that registering with it verifies the
+    /// address.
     pub emailed: Added<9, ()>,
 }
 

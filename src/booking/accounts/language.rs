@@ -1,6 +1,7 @@
 //! The stored language of a user or of the cluster.
 //!
-//! Any well-formed tag can be stored, so that `apply` does not depend on which translations a build has.
+//! Any well-formed tag can be stored, so that `apply` does not depend on which translations a build
+//! has.
 
 use std::{fmt, str::FromStr};
 

@@ -17,8 +17,8 @@ pub const STEP_MS: u64 = MINUTE_MS / 2;
 pub const MAX_STEPS_OFF: u64 = 20;
 pub const MAX_RECOVERY_CODES: usize = 16;
 
-/// How long after a sign-in its session may do something that could lock the account's owner out. The limit protects against a
-/// person who finds the browser open.
+/// How long after a sign-in its session may do something that could lock the account's owner out.
+/// The limit protects against a person who finds the browser open.
 pub const FRESH_SIGN_IN_MS: u64 = 15 * MINUTE_MS;
 
 /// The second factor of a user.
@@ -28,13 +28,15 @@ pub struct SecondFactor {
     pub secret: Wrappable<TotpSecret>,
     /// The index of the log entry that set it up, which identifies this secret.
     pub made: u64,
-    /// The time at which a first code proved that the app has the secret. Until then, sign-in does not ask for a code.
+    /// The time at which a first code proved that the app has the secret. Until then, sign-in does
+    /// not ask for a code.
     pub confirmed_at: Option<Instant>,
     /// The last time step of which a code was used.
     pub last_step: u64,
     /// The hashes of the recovery codes that were not used yet.
     pub recovery: Vec<TokenHash>,
-    /// Set if the account had a verified address before staff changed it. The holder of the new address still needs a code.
+    /// Set if the account had a verified address before staff changed it. The holder of the new
+    /// address still needs a code.
     pub is_owners: Added<8, ()>,
 }
 

@@ -15,7 +15,8 @@ pub enum SecurityEvent {
     PasswordSetByStaff,
     /// With an emailed link.
     PasswordReset,
-    /// The address's owner has taken over an unverified account, through an identity provider or staff.
+    /// The address's owner has taken over an unverified account, through an identity provider or
+    /// staff.
     PasswordRemoved,
     AddressChanged,
     SecondFactorOn,
@@ -30,7 +31,8 @@ pub enum SecurityEvent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Revocation {
     Never,
-    /// If it was made before the address was verified, because somebody else may have registered the address.
+    /// If it was made before the address was verified, because somebody else may have registered
+    /// the address.
     IfUnproven,
     Always,
 }

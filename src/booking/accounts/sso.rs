@@ -1,4 +1,5 @@
-//! Single sign-on (SSO): identity providers, the identities that they vouch for, and their commands.
+//! Single sign-on (SSO): identity providers, the identities that they vouch for, and their
+//! commands.
 
 use std::ops::RangeInclusive;
 
@@ -28,11 +29,13 @@ pub const MAX_IDENTITIES: usize = 2 * MAX_PROVIDERS;
 pub const DEFAULT_SESSION_HOURS: u16 = 7 * 24;
 pub const SESSION_HOURS: RangeInclusive<u16> = 1..=90 * 24;
 
-/// An OpenID Connect provider. Its client secret is stored separately, so that no stored reply holds it.
+/// An OpenID Connect provider. Its client secret is stored separately, so that no stored reply
+/// holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Provider {
     pub id: ProviderId,
-    /// Its place in the redirect URI: the lowest that was free, so that the URI is known before the provider is created.
+    /// Its place in the redirect URI: the lowest that was free, so that the URI is known before the
+    /// provider is created.
     pub number: u8,
     pub settings: ProviderSettings,
     pub has_client_secret: bool,
@@ -56,7 +59,8 @@ pub struct ProviderSettings {
     pub plan_claim: Option<String>,
     /// Values of the plan claim with their plans, or with none; the first that matches counts.
     pub plans: Vec<(String, Option<MembershipPlanId>)>,
-    /// Whether an address of the listed domains counts although the provider does not call it verified.
+    /// Whether an address of the listed domains counts although the provider does not call it
+    /// verified.
     pub trust_unverified_emails: Added<8, bool>,
     /// How long a sign-in counts; `None` for [`DEFAULT_SESSION_HOURS`].
     pub session_hours: Added<8, u16>,
@@ -160,7 +164,8 @@ pub enum SsoCommand {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProviderSignIn {
     pub assertion: Assertion,
-    /// Another administrator, without whom the assertion demotes none. The proposer searches, since that work is not bounded.
+    /// Another administrator, without whom the assertion demotes none. The proposer searches, since
+    /// that work is not bounded.
     pub other_admin: Option<UserId>,
     pub refresh_token_hash: TokenHash,
     pub ttl_ms: u64,

@@ -178,7 +178,8 @@ pub enum Copier {
     Operator,
     Admin {
         user: UserId,
-        /// Identifies one unbroken time as an administrator, so that a link stays dead when its maker gets the role back.
+        /// Identifies one unbroken time as an administrator, so that a link stays dead when its
+        /// maker gets the role back.
         term: u64,
     },
 }

@@ -29,7 +29,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether a booking may get a text: its user's account is not erased, and neither is its guest.
+    /// Whether a booking may get a text: its user's account is not erased, and neither is its
+    /// guest.
     pub(super) fn keeps_info(&self, booking: &Booking) -> bool {
         let user = keys::USER.get(self.store, booking.user);
         let has_owner = user.is_some_and(|user| user.email.is_some()) || booking.has_no_host();
@@ -37,7 +38,8 @@ impl Applier<'_> {
         has_owner && (!booking.is_guest() || has_guest())
     }
 
-    /// Erases the text of a user's bookings, as much as one entry may. Returns whether some is left.
+    /// Erases the text of a user's bookings, as much as one entry may. Returns whether some is
+    /// left.
     pub(super) fn erase_booking_info_of(&mut self, user: UserId) -> bool {
         let ids = keys::booking_info::of_user(self.store, user, MAX_ERASED + 1);
         for id in ids.iter().take(MAX_ERASED) {
@@ -50,7 +52,8 @@ impl Applier<'_> {
 
     /// Erases a booking's texts and its guest, with the timer and the token that lead to them.
     ///
-    /// Attendees stay until their own timer, so that those of an erased organiser are still told of the cancellation.
+    /// Attendees stay until their own timer, so that those of an erased organiser are still told of
+    /// the cancellation.
     pub(super) fn erase_booking_info(&mut self, booking: &Booking) {
         let info = keys::booking_info::get(self.store, booking);
         if let Some(guest) = info.guest {

@@ -1,8 +1,9 @@
 //! Bulk cancel: cancels many bookings of a space at once.
 //!
-//! The work of an entry is bounded, so a bulk cancel may take several. Each goes through whole UTC days in order, stops when it has
-//! cancelled or read enough, and returns where to resume. Bookings that have started are left alone, as everywhere. Cancellation
-//! deadlines do not apply, since it is not the users who cancel.
+//! The work of an entry is bounded, so a bulk cancel may take several. Each goes through whole UTC
+//! days in order, stops when it has cancelled or read enough, and returns where to resume. Bookings
+//! that have started are left alone, as everywhere. Cancellation deadlines do not apply, since it
+//! is not the users who cancel.
 
 use super::Applier;
 use crate::{
@@ -93,7 +94,8 @@ impl Applier<'_> {
         Ok(Some(desks.map(|desk| desk.id).collect()))
     }
 
-    /// Returns as many cancellable bookings as one entry may cancel, and the time from which to resume.
+    /// Returns as many cancellable bookings as one entry may cancel, and the time from which to
+    /// resume.
     fn bookings_to_cancel(
         &self,
         space: SpaceId,
@@ -129,8 +131,8 @@ impl Applier<'_> {
         (found, None)
     }
 
-    /// Reads a day's timetables of these desks, or of all. Also returns how many it had to read: those
-    /// of a few desks are read one by one, and otherwise the whole day is scanned.
+    /// Reads a day's timetables of these desks, or of all. Also returns how many it had to read:
+    /// those of a few desks are read one by one, and otherwise the whole day is scanned.
     fn timetables(
         &self,
         space: SpaceId,

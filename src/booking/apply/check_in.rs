@@ -1,10 +1,11 @@
 //! Check-in, and the release of no-shows.
 //!
-//! When a booking is made or moved, the rules of its desk fix its check-in window ([`crate::bookings::booking::Booking::check_in`]),
-//! and a timer is set for the end of the window. If nobody has checked in by then, the booking is released: its desk and its user
-//! are free for the rest of the interval, and its hours count towards no quota. It stays in the history as a no-show, which is
-//! neither cancelled nor active. If the space has switched check-in off meanwhile, or the cluster was down when the window ended,
-//! nobody loses a desk.
+//! When a booking is made or moved, the rules of its desk fix its check-in window
+//! ([`crate::bookings::booking::Booking::check_in`]), and a timer is set for the end of the window.
+//! If nobody has checked in by then, the booking is released: its desk and its user are free for
+//! the rest of the interval, and its hours count towards no quota. It stays in the history as a
+//! no-show, which is neither cancelled nor active. If the space has switched check-in off
+//! meanwhile, or the cluster was down when the window ended, nobody loses a desk.
 
 use super::{Applier, bookings::Draft};
 use crate::{
@@ -100,7 +101,8 @@ impl Applier<'_> {
         Ok(self.mark_checked_in(booking))
     }
 
-    /// Records an arrival on behalf of staff, at any time from a day before the start until the booking ends or is released.
+    /// Records an arrival on behalf of staff, at any time from a day before the start until the
+    /// booking ends or is released.
     pub(super) fn record_arrival(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
@@ -136,7 +138,8 @@ impl Applier<'_> {
         booking
     }
 
-    /// Books a desk from the running slot on for a caller who is at the desk, unless a booking of theirs is due there.
+    /// Books a desk from the running slot on for a caller who is at the desk, unless a booking of
+    /// theirs is due there.
     pub(super) fn book_at_desk(
         &mut self,
         desk: DeskId,
@@ -261,7 +264,8 @@ impl Applier<'_> {
         keys::zone_rules::limits_of_desk(self.store, &space, &desk)
     }
 
-    /// Releases a booking whose user has not checked in. One that is unavailable is cancelled instead, so it is never charged.
+    /// Releases a booking whose user has not checked in. One that is unavailable is cancelled
+    /// instead, so it is never charged.
     pub(super) fn release_no_show(&mut self, timer: Timer) {
         let mut booking = keys::BOOKING
             .get(self.store, BookingId::from_number(timer.id))

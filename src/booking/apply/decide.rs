@@ -16,7 +16,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Decides a command: checks it, and makes its changes. Each handler checks the caller's rights.
+    /// Decides a command: checks it, and makes its changes. Each handler checks the caller's
+    /// rights.
     pub(super) fn decide(&mut self, command: Command) -> Result<Outcome, Refusal> {
         match command {
             Command::Noop => Ok(Outcome::Done),
@@ -174,8 +175,8 @@ impl Applier<'_> {
             // The rest is superseded, and stays for old logs and for requests that an older format
             // can express.
 
-            // Superseded by `CreateBookingWithInfo` and `CancelBookingWithReason`: the same, without
-            // the texts.
+            // Superseded by `CreateBookingWithInfo` and `CancelBookingWithReason`: the same,
+            // without the texts.
             Command::CreateBooking { for_user, desk, placement } => {
                 self.create_booking(for_user, desk, &placement, None)
             }

@@ -1,7 +1,8 @@
 //! Deleting spaces, halls and desks that never had a booking, with the records that refer to them.
 //!
-//! `removal.rs` has archived the target and ended its waitlist entries. Parts go before the whole, so the state is sound after
-//! every entry. The ledger, webhooks, invitations and blocks that have ended keep the ids; their readers expect that.
+//! `removal.rs` has archived the target and ended its waitlist entries. Parts go before the whole,
+//! so the state is sound after every entry. The ledger, webhooks, invitations and blocks that have
+//! ended keep the ids; their readers expect that.
 
 use super::{Applier, removal::TargetRecord};
 use crate::{
@@ -73,7 +74,8 @@ impl Applier<'_> {
         true
     }
 
-    /// Makes the front desk of a space ordinary members. Returns whether all accounts have been looked through.
+    /// Makes the front desk of a space ordinary members. Returns whether all accounts have been
+    /// looked through.
     fn dismiss_front_desk(&mut self, space: &Space, progress: &mut RemovalProgress) -> bool {
         let users = keys::USER.list(self.store, progress.user, MAX_ACCOUNTS);
         let is_last = users.len() < MAX_ACCOUNTS;

@@ -1,8 +1,9 @@
 //! Saving a floor: a hall with its plan, its zones and its desks, in one entry.
 //!
-//! The floor editor saves this way. Everything is checked before anything is written, so a floor is never saved in part. Every
-//! change of a desk raises its hall's version, so a caller who names the version they edited cannot undo another's change. Desks
-//! that are left out stay as they are: bookings refer to them for ever.
+//! The floor editor saves this way. Everything is checked before anything is written, so a floor is
+//! never saved in part. Every change of a desk raises its hall's version, so a caller who names the
+//! version they edited cannot undo another's change. Desks that are left out stay as they are:
+//! bookings refer to them for ever.
 
 use super::{Applier, check_version, full};
 use crate::{
@@ -102,8 +103,8 @@ impl Applier<'_> {
         has_changes
     }
 
-    /// Checks that the named desks and zones belong to the hall, and that the resulting hall is valid: unique labels, desks on the
-    /// plan and in existing zones, and no more desks than fit.
+    /// Checks that the named desks and zones belong to the hall, and that the resulting hall is
+    /// valid: unique labels, desks on the plan and in existing zones, and no more desks than fit.
     fn check_floor(&self, old: Option<&Hall>, floor: &FloorDraft) -> Result<(), Refusal> {
         let present: BTreeMap<DeskId, Desk> =
             old.into_iter().flat_map(|hall| self.desks(hall)).map(|desk| (desk.id, desk)).collect();

@@ -26,7 +26,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Sets a zone's rules, as [`Self::replace_hours`] does for a space. Returns whether anything changed.
+    /// Sets a zone's rules, as [`Self::replace_hours`] does for a space. Returns whether anything
+    /// changed.
     pub(super) fn set_zone_rules(&mut self, space: SpaceId, zone: ZoneId, new: &ZoneRules) -> bool {
         let old = keys::zone_rules::get(self.store, space, zone).unwrap_or_default();
         if (&old.opening_hours, &old.closures, old.own_slot_minutes())
@@ -38,7 +39,8 @@ impl Applier<'_> {
         keys::zone_rules::set(self.store, space, zone, new)
     }
 
-    /// Keeps a desk if the statistics depend on its change. `None` stands for a desk that is created or deleted.
+    /// Keeps a desk if the statistics depend on its change. `None` stands for a desk that is
+    /// created or deleted.
     pub(super) fn keep_former_desk(&mut self, old: Option<&Desk>, new: Option<&Desk>) {
         let counted = |desk: &Desk| (desk.active, desk.is_archived(), desk.zone, desk.kind());
         if let Some(desk) = old.or(new)

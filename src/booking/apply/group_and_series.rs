@@ -1,6 +1,7 @@
 //! Creating and cancelling group bookings and series, all or nothing.
 //!
-//! The bookings are made in order, so each is judged with the earlier ones in place. Every refusal is reported, not only the first.
+//! The bookings are made in order, so each is judged with the earlier ones in place. Every refusal
+//! is reported, not only the first.
 
 mod change;
 
@@ -41,7 +42,8 @@ struct PlannedBooking<'a> {
     user: Result<UserId, Refusal>,
     desk: DeskId,
     placement: &'a Placement,
-    /// Whether the verdict must not depend on the user's plan, limits, assigned desks or adjacent bookings.
+    /// Whether the verdict must not depend on the user's plan, limits, assigned desks or adjacent
+    /// bookings.
     is_discreet: bool,
 }
 
@@ -107,10 +109,11 @@ impl Applier<'_> {
         Ok(Outcome::Group { group, bookings })
     }
 
-    /// Returns the refusal of a group that its organiser may see. A refused request costs nothing and notifies nobody, so a
-    /// member could add a seat that must fail in order to probe who owns a desk and how much a colleague may book. Colleagues'
-    /// seats are therefore judged again, as if for any user. If that finds no conflict, only their limits are exceeded, and the
-    /// first refusal is returned.
+    /// Returns the refusal of a group that its organiser may see. A refused request costs nothing
+    /// and notifies nobody, so a member could add a seat that must fail in order to probe who owns
+    /// a desk and how much a colleague may book. Colleagues' seats are therefore judged again, as
+    /// if for any user. If that finds no conflict, only their limits are exceeded, and the first
+    /// refusal is returned.
     fn refusal_for(
         &mut self,
         organiser: UserId,
@@ -137,8 +140,9 @@ impl Applier<'_> {
         refusal
     }
 
-    /// The organiser of a group may give a seat to anyone who has an account and allows it. The booking then belongs to the guest, counts towards
-    /// the guest's limits, and is the guest's to keep or cancel.
+    /// The organiser of a group may give a seat to anyone who has an account and allows it. The
+    /// booking then belongs to the guest, counts towards the guest's limits, and is the guest's to
+    /// keep or cancel.
     fn guest_of_group(&self, organiser: UserId, seat: &Seat) -> Result<UserId, Refusal> {
         let Some(email) = &seat.guest else {
             return Ok(organiser);
@@ -228,7 +232,8 @@ impl Applier<'_> {
         Ok(Outcome::Series { series, bookings })
     }
 
-    /// Books all parts or none. The next ordinal goes to their group or series, and the following ones to them.
+    /// Books all parts or none. The next ordinal goes to their group or series, and the following
+    /// ones to them.
     ///
     /// # Errors
     /// The conflicts of all parts; or a stale schedule, if they must all be placed again.
@@ -272,7 +277,8 @@ impl Applier<'_> {
         bookings
     }
 
-    /// Judges and books the parts in order. It writes even if it refuses, so it must run atomically.
+    /// Judges and books the parts in order. It writes even if it refuses, so it must run
+    /// atomically.
     fn book_parts(
         &mut self,
         space: SpaceId,
@@ -373,8 +379,8 @@ impl Applier<'_> {
             .ok_or(Refusal::NotFound(RecordKind::Series))
     }
 
-    /// Cancels the bookings that are wanted and can still be cancelled. The others stay, as do bookings that were
-    /// moved to a space where the caller has no authority.
+    /// Cancels the bookings that are wanted and can still be cancelled. The others stay, as do
+    /// bookings that were moved to a space where the caller has no authority.
     ///
     /// # Errors
     /// Some bookings are left and none can be cancelled: the refusal for the first of them.
@@ -418,7 +424,8 @@ impl Applier<'_> {
     }
 }
 
-/// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's booking will never exist.
+/// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's
+/// booking will never exist.
 fn among_themselves(booked: &[CreatedBooking], desk: DeskId, refusal: Refusal) -> Refusal {
     let is_the_cause = |part: &&CreatedBooking| match &refusal {
         Refusal::SlotTaken { taken } => {

@@ -1,10 +1,12 @@
 //! Guests: their emails, and the timer that erases their data.
 //!
-//! Anybody's address can be typed in as a guest's. So an email to a guest holds no text of the host's choosing, and a member causes
-//! a first one only with a verified address, and only to [`MAX_GUEST_EMAILS_PER_DAY`] addresses a day. A guest who was told of a booking is always told
+//! Anybody's address can be typed in as a guest's. So an email to a guest holds no text of the
+//! host's choosing, and a member causes a first one only with a verified address, and only to
+//! [`MAX_GUEST_EMAILS_PER_DAY`] addresses a day. A guest who was told of a booking is always told
 //! of its cancellation, its release and its changes.
 //!
-//! The timer is first due a day after the booking, and then daily. So a change of the setting reaches every guest within a day.
+//! The timer is first due a day after the booking, and then daily. So a change of the setting
+//! reaches every guest within a day.
 
 use super::Applier;
 use crate::{
@@ -66,7 +68,8 @@ impl Applier<'_> {
         self.email_attendees(booking, topic);
     }
 
-    /// Whether a guest who has had an email may be emailed about a change. The result is stored, so that the host can see it.
+    /// Whether a guest who has had an email may be emailed about a change. The result is stored, so
+    /// that the host can see it.
     fn may_email_change(&mut self, booking: &Booking) -> bool {
         if !self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {
             return self.count_guest_email(booking, true);
@@ -83,8 +86,9 @@ impl Applier<'_> {
         may_email
     }
 
-    /// Whether the caller may cause a first email about a booking to an address. An outside address counts once a day towards the
-    /// host's limit. A member's address does not, but gets the verdict that an outside address would.
+    /// Whether the caller may cause a first email about a booking to an address. An outside address
+    /// counts once a day towards the host's limit. A member's address does not, but gets the
+    /// verdict that an outside address would.
     pub(super) fn admit_recipient(
         &mut self,
         booking: &Booking,
@@ -125,7 +129,8 @@ impl Applier<'_> {
         may_email
     }
 
-    /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
+    /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no
+    /// limit.
     pub(super) fn count_guest_email(&mut self, booking: &Booking, is_first: bool) -> bool {
         if (!is_first && self.is_enabled(gate::ALWAYS_EMAILS_CHANGES))
             || self.require_staff_of(booking.space).is_ok()
@@ -182,7 +187,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Erases the guest, with the booking's title and reason, which may name them; or looks again later.
+    /// Erases the guest, with the booking's title and reason, which may name them; or looks again
+    /// later.
     pub(super) fn expire_guest(&mut self, timer: Timer) {
         let booking = self.stored_booking(BookingId::from_number(timer.id));
         let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();

@@ -144,8 +144,9 @@ impl Applier<'_> {
         Ok(Outcome::Hall { id, zones, version: hall.version })
     }
 
-    /// Hall names are unique in a space. Otherwise two callers who both saw no such hall would create it twice, with the same desks
-    /// in each. An archived hall keeps its name, and cannot be changed.
+    /// Hall names are unique in a space. Otherwise two callers who both saw no such hall would
+    /// create it twice, with the same desks in each. An archived hall keeps its name, and cannot be
+    /// changed.
     pub(super) fn check_name(
         &self,
         space: SpaceId,
@@ -168,8 +169,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Refuses as stale if the names of halls or desks are no longer those that the proposer saw. Only
-    /// the proposer knows which spellings are the same name, so it must check them again.
+    /// Refuses as stale if the names of halls or desks are no longer those that the proposer saw.
+    /// Only the proposer knows which spellings are the same name, so it must check them again.
     pub(super) fn check_names_seen(
         &self,
         seen: Added<7, u64>,
@@ -234,7 +235,8 @@ impl Applier<'_> {
         self.save_space(&space);
     }
 
-    /// Checks that changed zones exist, removed zones are empty, and all desks still lie on the plan.
+    /// Checks that changed zones exist, removed zones are empty, and all desks still lie on the
+    /// plan.
     fn check_zones(&self, old: Option<&Hall>, draft: &HallDraft) -> Result<(), Refusal> {
         let present: BTreeSet<ZoneId> =
             old.iter().flat_map(|hall| hall.zones.iter().map(|zone| zone.id)).collect();
@@ -368,7 +370,8 @@ impl Applier<'_> {
         Ok(Outcome::Desks(vec![id]))
     }
 
-    /// Raises the hall's version after a change of a desk, so that an editor with the old version must reload.
+    /// Raises the hall's version after a change of a desk, so that an editor with the old version
+    /// must reload.
     pub(super) fn raise_hall(&mut self, mut hall: Hall) {
         hall.version += 1;
         keys::HALL.save(self.store, &hall);

@@ -1,4 +1,5 @@
-//! The state machine: applies one stamped command to the state, synchronously and deterministically.
+//! The state machine: applies one stamped command to the state, synchronously and
+//! deterministically.
 //!
 //! This file has the life of one log entry. `decide.rs` hands its command to a handler, and the
 //! other modules hold the handlers, as methods of [`Applier`]. Read `bookings/create.rs` first.
@@ -20,9 +21,9 @@
 //! Invariants:
 //! - It reads the store, the stamp and the command, nothing else: no clock, no randomness, no
 //!   time-zone data, no configuration. Equal stores and equal entries give equal bytes.
-//! - A refused command stores only its reply, though timers that are due still fire; the one exception is a
-//!   refresh token shown twice, which closes its session. So a handler checks first and writes after, or runs
-//!   [atomically](Applier::atomically).
+//! - A refused command stores only its reply, though timers that are due still fire; the one
+//!   exception is a refresh token shown twice, which closes its session. So a handler checks first
+//!   and writes after, or runs [atomically](Applier::atomically).
 //! - The work of one entry is bounded, housekeeping included.
 //! - It never panics on a command, whatever bytes it has. It does panic on a corrupt state (an
 //!   unreadable value, a desk booked twice): such a replica must stop.
@@ -85,8 +86,8 @@ use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
 const SWEEP_EVERY_ENTRIES: u64 = 8;
-/// The number of expired replies of each kind that one housekeeping pass removes. It exceeds the number that can be added
-/// between passes, so that sweeping catches up.
+/// The number of expired replies of each kind that one housekeeping pass removes. It exceeds the
+/// number that can be added between passes, so that sweeping catches up.
 const SWEPT_REPLIES: usize = 32;
 
 /// Applies one log entry: a command's bytes in, a reply's bytes out.
@@ -145,7 +146,8 @@ struct Applier<'a> {
     // The fields below are work that handlers note, and that is finished after the command.
     /// The freed time that the waitlist is still to be offered.
     promotion: Promotion,
-    /// The months of members whose charges are out of date, in the order in which they are to be settled.
+    /// The months of members whose charges are out of date, in the order in which they are to be
+    /// settled.
     unsettled: Vec<((UserId, Month), SettlementCause)>,
     /// The teams that have got some of a month's allowance back, which their other members may use.
     refunded: Vec<Refund>,

@@ -32,7 +32,8 @@ pub struct Preview {
     pub uses: Vec<AllowanceUse>,
 }
 
-/// Decides a command as the entry after `index`, and discards the result. A command that would be refused does nothing.
+/// Decides a command as the entry after `index`, and discards the result. A command that would be
+/// refused does nothing.
 #[must_use]
 pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
     on_scratch(view, index, actor, |applier, before| applier.preview(before, command))
@@ -52,11 +53,12 @@ pub fn read_after<T>(
     })
 }
 
-/// How many entries' worth of settling a preview of new terms does. That covers about a thousand members.
+/// How many entries' worth of settling a preview of new terms does. That covers about a thousand
+/// members.
 const MAX_TERMS_STEPS: usize = 8;
 
-/// Reads the state that commands which change terms would leave. `read` also learns whether all members are settled in it.
-/// A command that would be refused does nothing.
+/// Reads the state that commands which change terms would leave. `read` also learns whether all
+/// members are settled in it. A command that would be refused does nothing.
 pub fn preview_terms<T>(
     view: View<'_>,
     index: u64,
@@ -92,7 +94,8 @@ pub fn preview_terms<T>(
     })
 }
 
-/// Runs `work` on the entry after `index`, which writes to a scratch store. It also gets the state before its own writes.
+/// Runs `work` on the entry after `index`, which writes to a scratch store. It also gets the state
+/// before its own writes.
 fn on_scratch<T>(
     view: View<'_>,
     index: u64,
@@ -150,7 +153,8 @@ impl Applier<'_> {
 
     /// The allowances that the users of these bookings use more of than in `before`.
     ///
-    /// A colleague's allowances are not a group's organiser's to know, and a member's passes not their manager's.
+    /// A colleague's allowances are not a group's organiser's to know, and a member's passes not
+    /// their manager's.
     fn uses_since(&self, before: &dyn Store, bookings: &[Booking]) -> Vec<AllowanceUse> {
         let Ok(authority) = self.authority() else {
             return Vec::new();

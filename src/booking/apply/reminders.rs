@@ -1,12 +1,14 @@
 //! Reminders before bookings start, for users who want them.
 //!
-//! A timer is set the user's chosen time before a booking's start. When it fires, it appends a ledger event, which causes the email.
-//! Timers are set when a desk is taken and removed when it is given up, and all of a user's timers are reset when the user chooses
-//! another time. A timer may be left over, because the user had more upcoming bookings than one entry goes through. It does nothing,
-//! since its booking does not start at the matching time.
+//! A timer is set the user's chosen time before a booking's start. When it fires, it appends a
+//! ledger event, which causes the email. Timers are set when a desk is taken and removed when it is
+//! given up, and all of a user's timers are reset when the user chooses another time. A timer may
+//! be left over, because the user had more upcoming bookings than one entry goes through. It does
+//! nothing, since its booking does not start at the matching time.
 //!
-//! Nobody is reminded of the same start twice, whatever time they choose later and wherever the booking is moved. A timer of its own
-//! kind, set at the start, marks the reminder as sent; once it fires, there is nothing left to remember.
+//! Nobody is reminded of the same start twice, whatever time they choose later and wherever the
+//! booking is moved. A timer of its own kind, set at the start, marks the reminder as sent; once it
+//! fires, there is nothing left to remember.
 
 use super::Applier;
 use crate::{
@@ -20,8 +22,8 @@ use crate::{
     ledger::EventKind,
 };
 
-/// The maximum number of upcoming bookings whose reminders are reset when their user chooses another time. Later bookings keep
-/// the old time, and so get no reminder.
+/// The maximum number of upcoming bookings whose reminders are reset when their user chooses
+/// another time. Later bookings keep the old time, and so get no reminder.
 const MAX_RESET: usize = 500;
 
 impl Applier<'_> {

@@ -4,8 +4,9 @@
 //! bookings ahead? ─▶ archive ─▶ end waitlist entries ─▶ cancel bookings ─▶ ever booked? ── no ─▶ delete
 //! ```
 //!
-//! The work of an entry is bounded, so a removal may take several. The first one archives the target, so nobody can book it or wait
-//! for it in between, and an interrupted removal is finished by asking again. A booking that has started runs to its end.
+//! The work of an entry is bounded, so a removal may take several. The first one archives the
+//! target, so nobody can book it or wait for it in between, and an interrupted removal is finished
+//! by asking again. A booking that has started runs to its end.
 
 use super::Applier;
 use crate::{
@@ -140,7 +141,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Refuses to put desks, given by id and label, into an archived hall or in the place of an archived desk.
+    /// Refuses to put desks, given by id and label, into an archived hall or in the place of an
+    /// archived desk.
     pub(super) fn check_not_archived<'l>(
         &self,
         hall: &Hall,
@@ -258,7 +260,8 @@ impl Applier<'_> {
         Err(Refusal::BookingsAhead { bookings: Vec::from_iter(bookings), more: rest.is_some() })
     }
 
-    /// Cancels bookings that have not started. Returns the day to resume from, if there may be more.
+    /// Cancels bookings that have not started. Returns the day to resume from, if there may be
+    /// more.
     fn cancel_ahead(
         &mut self,
         removal: &Removal,
@@ -286,7 +289,8 @@ impl Applier<'_> {
         rest
     }
 
-    /// At most `limit` wanted bookings from a day on, and the day at which the search stopped early, if it did.
+    /// At most `limit` wanted bookings from a day on, and the day at which the search stopped
+    /// early, if it did.
     fn find_bookings(
         &self,
         scope: &AffectedDesks,
@@ -299,7 +303,8 @@ impl Applier<'_> {
             keys::desk_scan::timetables(self.store, scope.space, scope.desks.as_ref(), from);
         for (seeks, step) in steps.enumerate() {
             let day = UtcDay::from_number(step.period);
-            // A search that resumes must get past its first day, whose timetables the number of desks bounds.
+            // A search that resumes must get past its first day, whose timetables the number of
+            // desks bounds.
             if seeks >= MAX_SEEKS && day > from {
                 return (found, Some(day));
             }
@@ -334,7 +339,8 @@ impl Applier<'_> {
         list.len() <= MAX_ENDED_WAITS
     }
 
-    /// Whether any desk has or had a booking, even a cancelled one. A search that gets too long says yes: archiving loses nothing.
+    /// Whether any desk has or had a booking, even a cancelled one. A search that gets too long
+    /// says yes: archiving loses nothing.
     fn was_ever_booked(&self, scope: &AffectedDesks) -> bool {
         let AffectedDesks { space, desks } = scope;
         // The statistics forget a booking that has moved away, so such desks are listed apart.

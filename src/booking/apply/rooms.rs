@@ -15,7 +15,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// The hall's version stays: saving a floor plan keeps all of this, so an open editor need not reload.
+    /// The hall's version stays: saving a floor plan keeps all of this, so an open editor need not
+    /// reload.
     pub(super) fn change_room(
         &mut self,
         id: DeskId,

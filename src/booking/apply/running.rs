@@ -1,7 +1,8 @@
 //! Changes of running bookings: extending, leaving early and changing desks.
 //!
-//! A booking keeps its id, and its check-in, through all of them. When it changes desks, the slots that have passed become a past
-//! booking of the old desk, so that the history and the statistics show which desk was used when.
+//! A booking keeps its id, and its check-in, through all of them. When it changes desks, the slots
+//! that have passed become a past booking of the old desk, so that the history and the statistics
+//! show which desk was used when.
 
 use super::{Applier, check_version};
 use crate::format::Added;
@@ -48,7 +49,8 @@ impl Applier<'_> {
         Ok(Outcome::Booking(self.change_running(&old, new)))
     }
 
-    /// Replaces a running booking by `new`, whose check-in window says whether its desk asks for a check-in.
+    /// Replaces a running booking by `new`, whose check-in window says whether its desk asks for a
+    /// check-in.
     pub(super) fn change_running(&mut self, old: &Booking, mut new: Booking) -> Booking {
         new.checked_in_at = old.checked_in_at;
         new.check_in = self.check_in_after_change(old, &new);

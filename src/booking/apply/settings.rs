@@ -138,7 +138,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Stores the defaults of a new cluster before its first account is made, since it no longer counts as new afterwards.
+    /// Stores the defaults of a new cluster before its first account is made, since it no longer
+    /// counts as new afterwards.
     pub(super) fn keep_defaults_of_new_cluster(&mut self) {
         if self.is_enabled(gate::HAS_DEFAULTS_OF_NEW_CLUSTERS) && self.head.totals.users == 0 {
             let settings = query::settings_in_force(self.store, self.stamp.format);

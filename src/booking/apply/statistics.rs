@@ -1,4 +1,5 @@
-//! Updating the statistics: see [`crate::statistics`], and [`crate::spaces::recount`] for a change of time zone.
+//! Updating the statistics: see [`crate::statistics`], and [`crate::spaces::recount`] for a change
+//! of time zone.
 
 use super::Applier;
 use crate::{
@@ -47,7 +48,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Notes that the bookings of a space with a new time zone must be counted again, if it has any.
+    /// Notes that the bookings of a space with a new time zone must be counted again, if it has
+    /// any.
     pub(super) fn begin_recount(&mut self, space: &Space) {
         if self.is_enabled(gate::RECOUNTS_AFTER_TIME_ZONE_CHANGE)
             && keys::desk_scan::months(self.store, space.id, None).next().is_some()

@@ -1,14 +1,16 @@
 //! Timers: actions that the cluster's time triggers.
 //!
-//! Before an entry's command is decided, the timers that are due by its stamp fire in order of due time, at most
-//! [`MAX_FIRED_PER_ENTRY`] of them. Their effects are recorded with the system as actor. If more are due, the command is
-//! refused with [`Refusal::CatchingUp`], which is not stored: the proposer sends the command again, and each attempt fires
-//! another batch. So every decided command sees a state in which all timers due by its stamp have fired, as if time were
+//! Before an entry's command is decided, the timers that are due by its stamp fire in order of due
+//! time, at most [`MAX_FIRED_PER_ENTRY`] of them. Their effects are recorded with the system as
+//! actor. If more are due, the command is refused with [`Refusal::CatchingUp`], which is not
+//! stored: the proposer sends the command again, and each attempt fires another batch. So every
+//! decided command sees a state in which all timers due by its stamp have fired, as if time were
 //! continuous, and the work of one entry stays bounded.
 //!
-//! Nothing happens while nobody writes, so the leader proposes an empty command when a timer is due. A timer that fires long after
-//! that was therefore due during an outage. Users could not act then, so nobody loses a desk by such a timer: a user who had to
-//! check in counts as present, and a hold is extended, or confirmed if its booking has begun. Everything else happens late, as it
+//! Nothing happens while nobody writes, so the leader proposes an empty command when a timer is
+//! due. A timer that fires long after that was therefore due during an outage. Users could not act
+//! then, so nobody loses a desk by such a timer: a user who had to check in counts as present, and
+//! a hold is extended, or confirmed if its booking has begun. Everything else happens late, as it
 //! would have happened in time.
 
 use super::Applier;
@@ -21,7 +23,8 @@ use crate::reply::Refusal;
 
 /// How many timers one entry fires at most.
 const MAX_FIRED_PER_ENTRY: usize = 32;
-/// How late a timer fires at the most, in milliseconds, while the cluster serves: finding a new leader takes a second.
+/// How late a timer fires at the most, in milliseconds, while the cluster serves: finding a new
+/// leader takes a second.
 const MAX_LATE_MS: u64 = 10_000;
 
 impl Applier<'_> {

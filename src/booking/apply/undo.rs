@@ -1,6 +1,7 @@
 //! Undo: restoring a cancelled booking, and taking back a check-in or a new booking.
 //!
-//! A restored booking keeps its id, and with it its series, group, title, guest and check-in. It is judged as a new booking is.
+//! A restored booking keeps its id, and with it its series, group, title, guest and check-in. It is
+//! judged as a new booking is.
 
 use super::{Applier, guests::erasure_timer};
 use crate::{

@@ -1,7 +1,9 @@
-//! Joining and leaving a waitlist, and confirming holds. `waitlist_promotion.rs` hands out the desks.
+//! Joining and leaving a waitlist, and confirming holds. `waitlist_promotion.rs` hands out the
+//! desks.
 //!
-//! An entry depends on the schedule by which it was placed. When that changes, the leader re-resolves the list
-//! ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then such entries are skipped.
+//! An entry depends on the schedule by which it was placed. When that changes, the leader
+//! re-resolves the list ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then
+//! such entries are skipped.
 
 use super::{
     Applier, full,
@@ -125,7 +127,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Refuses a duplicate entry: both would be promoted, one after the other, whatever becomes of the first desk.
+    /// Refuses a duplicate entry: both would be promoted, one after the other, whatever becomes of
+    /// the first desk.
     fn check_waits_once(
         &self,
         user: UserId,
@@ -254,8 +257,8 @@ impl Applier<'_> {
         self.cancel_held_booking(&wait);
     }
 
-    /// The user could not confirm during an outage. The hold is extended; if the booking has begun, it is confirmed, since they may
-    /// be sitting there.
+    /// The user could not confirm during an outage. The hold is extended; if the booking has begun,
+    /// it is confirmed, since they may be sitting there.
     fn extend_hold_after_outage(&mut self, wait: Wait, booking: BookingId) {
         let mut held = self.held_booking(booking);
         if held.interval.starts() <= self.now() {

@@ -7,16 +7,19 @@
 //! a user gives up a booking ──▶ Promotion::given_up ──▶ retry, if passed over ──▶ seat
 //! ```
 //!
-//! Every operation that frees a desk notes it in [`Promotion::freed`]. At the end of the same log entry, the waitlists of those
-//! spaces are walked in order, and the first entry that passes all rules gets the desk.
+//! Every operation that frees a desk notes it in [`Promotion::freed`]. At the end of the same log
+//! entry, the waitlists of those spaces are walked in order, and the first entry that passes all
+//! rules gets the desk.
 //!
-//! A waitlist entry is *passed over* if only its user's own bookings keep it from a desk. That is recorded, and only such an entry
-//! is retried when its user gives up a booking that may have been the reason: one at the same time, or, since quotas are per space,
-//! one in the same space, or any if the user has a membership plan or a team. A search that finds no desk clears the mark. So giving up bookings repeatedly costs no more checks than
-//! the number of desks freed meanwhile.
+//! A waitlist entry is *passed over* if only its user's own bookings keep it from a desk. That is
+//! recorded, and only such an entry is retried when its user gives up a booking that may have been
+//! the reason: one at the same time, or, since quotas are per space, one in the same space, or any
+//! if the user has a membership plan or a team. A search that finds no desk clears the mark. So
+//! giving up bookings repeatedly costs no more checks than the number of desks freed meanwhile.
 //!
-//! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
-//! command is decided while a timer is due, so nobody can jump the queue.
+//! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a
+//! timer that is due at once. No command is decided while a timer is due, so nobody can jump the
+//! queue.
 
 use super::{Applier, bookings::Draft, waitlist::expires};
 use crate::{
@@ -49,9 +52,11 @@ use crate::{
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// How many desks one log entry checks. It may exceed this by one waitlist entry with the desks of its hall.
+/// How many desks one log entry checks. It may exceed this by one waitlist entry with the desks of
+/// its hall.
 const MAX_CHECKS_PER_ENTRY: usize = 512;
-/// How many keys one check may read. A check that reads more, because its user has many bookings, counts as several.
+/// How many keys one check may read. A check that reads more, because its user has many bookings,
+/// counts as several.
 const KEYS_PER_CHECK: usize = 16;
 /// How many freed desks one record holds.
 const FREED_PER_RECORD: usize = 64;
@@ -66,9 +71,11 @@ pub(super) struct Promotion {
     pub(super) freed: Vec<Freed>,
     /// Bookings that users gave up.
     pub(super) given_up: BTreeSet<(UserId, SpaceId, Interval)>,
-    /// Entries to retry: they were re-resolved after resting on an old schedule, or their user has another plan.
+    /// Entries to retry: they were re-resolved after resting on an old schedule, or their user has
+    /// another plan.
     pub(super) resolved: Vec<WaitId>,
-    /// The timer of the work that is being resumed. Any remainder keeps its place before all later work.
+    /// The timer of the work that is being resumed. Any remainder keeps its place before all later
+    /// work.
     resumed: Option<Timer>,
     /// How much more work this log entry may do.
     checks_left: usize,
@@ -185,8 +192,8 @@ impl Applier<'_> {
         self.search_cached(&ReadCache::default(), user, placements, desks, layout)
     }
 
-    /// As [`Self::search`], with a read cache. Rules about the user and the interval are judged once per zone, and their keys are
-    /// read once.
+    /// As [`Self::search`], with a read cache. Rules about the user and the interval are judged
+    /// once per zone, and their keys are read once.
     fn search_cached(
         &self,
         reads: &ReadCache,
@@ -234,7 +241,8 @@ impl Applier<'_> {
         // There is none. Find out whether one would be free, were it not for the user's own
         // bookings.
         for desk in refused_for_user {
-            // If the user's bookings prevent every zone, no desk was checked, and a later retry costs nothing extra.
+            // If the user's bookings prevent every zone, no desk was checked, and a later retry
+            // costs nothing extra.
             if !search.may_wait {
                 search.passed_over = true;
                 break;
@@ -297,7 +305,8 @@ impl Applier<'_> {
         self.actor = caller;
     }
 
-    /// Collects the skipped entries that may have conflicted with the bookings that their users have just given up.
+    /// Collects the skipped entries that may have conflicted with the bookings that their users
+    /// have just given up.
     fn note_passed_over(
         &self,
         given_up: &BTreeSet<(UserId, SpaceId, Interval)>,
@@ -356,7 +365,8 @@ impl Applier<'_> {
         self.promotion.resumed = None;
     }
 
-    /// Retries the entries that `is_meant` picks, oldest first. `rest` describes the work that is left after an entry.
+    /// Retries the entries that `is_meant` picks, oldest first. `rest` describes the work that is
+    /// left after an entry.
     fn retry_some(
         &mut self,
         mut after: Option<WaitId>,
@@ -535,7 +545,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Gives a desk to an entry, if all rules allow it. `reads` must be current, which it no longer is once a desk was given.
+    /// Gives a desk to an entry, if all rules allow it. `reads` must be current, which it no longer
+    /// is once a desk was given.
     fn seat(
         &mut self,
         wait: &Wait,

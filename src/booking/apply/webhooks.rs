@@ -164,10 +164,12 @@ impl Applier<'_> {
         Ok(Outcome::Message(message))
     }
 
-    /// Derives the webhook key if there is none: before the first webhook, or after a restore without the data key.
+    /// Derives the webhook key if there is none: before the first webhook, or after a restore
+    /// without the data key.
     fn ensure_webhook_key(&mut self) -> Result<(), Refusal> {
         if keys::WEBHOOK_KEY.get(self.store).is_none() {
-            // The proposer has made sure that a signing key exists. A wrapped one comes with a webhook key.
+            // The proposer has made sure that a signing key exists. A wrapped one comes with a
+            // webhook key.
             let newest = keys::SIGNING_KEY.newest(self.store, None, 1).pop().map(|key| key.secret);
             let Some(Wrappable::Clear(secret)) = newest else {
                 return Err(Refusal::BadCommand);
@@ -225,7 +227,8 @@ impl Applier<'_> {
         (event.index, event.ordinal) == message.origin() && hook.wants(event) && is_known
     }
 
-    /// Moves the cursor to the next event that a webhook wants. An idle one's cursor lags, so a wider filter would deliver old events.
+    /// Moves the cursor to the next event that a webhook wants. An idle one's cursor lags, so a
+    /// wider filter would deliver old events.
     fn skip_unwanted(&self, hook: &mut Webhook) {
         const MAX_RECORDS: usize = 8_192;
         let from = MessageId::from_number(hook.cursor).origin();
@@ -238,7 +241,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Makes the next attempt due now, without using one up. Returns whether the webhook was waiting.
+    /// Makes the next attempt due now, without using one up. Returns whether the webhook was
+    /// waiting.
     fn end_backoff(&self, hook: &mut Webhook) -> bool {
         let Some(failing) = &mut hook.failing else {
             return false;
@@ -307,7 +311,8 @@ impl Applier<'_> {
         Ok(Outcome::Cursor(hook.cursor))
     }
 
-    /// A former administrator must get no more events. The cursor stays, so nothing is lost if another one switches a webhook on.
+    /// A former administrator must get no more events. The cursor stays, so nothing is lost if
+    /// another one switches a webhook on.
     pub(super) fn pause_webhooks_of(&mut self, user: UserId) {
         for mut hook in keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS) {
             if hook.owner() == Actor::Member(user) && hook.state == WebhookState::Active {

@@ -47,8 +47,8 @@ impl Seated {
 /// How an admission finds its [`Origin`].
 #[derive(Clone, Copy)]
 enum OriginSource {
-    /// From the caller's role. A front desk is staff in one space only, so the origin depends on the
-    /// desk.
+    /// From the caller's role. A front desk is staff in one space only, so the origin depends on
+    /// the desk.
     Caller(Authority),
     /// It is the same in every space.
     Known(Origin),
@@ -118,8 +118,8 @@ impl<'a> Admission<'a> {
         }
     }
 
-    /// Starts the admission of a move, if the caller may move the booking there (rule 1). The caller
-    /// must be known to have the right to act on the booking itself.
+    /// Starts the admission of a move, if the caller may move the booking there (rule 1). The
+    /// caller must be known to have the right to act on the booking itself.
     pub(crate) fn of_move(
         view: View<'a>,
         actor: Actor,

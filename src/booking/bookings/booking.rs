@@ -47,15 +47,18 @@ pub struct Booking {
     pub hold: Option<Hold>,
     /// Set if the desk is for a guest; `user` is the host then.
     pub guest: Added<7, ()>,
-    /// Set if a [`BookingInfo`](super::info::BookingInfo) was stored for it. That may have been erased since.
+    /// Set if a [`BookingInfo`](super::info::BookingInfo) was stored for it. That may have been
+    /// erased since.
     pub info: Added<7, ()>,
-    /// Set once the user has moved, extended or restored their seat in a group, which they can then no longer decline.
+    /// Set once the user has moved, extended or restored their seat in a group, which they can then
+    /// no longer decline.
     pub accepted: Added<8, ()>,
     /// Set if it needs or needed the approval of staff.
     pub approval: Added<8, Approval>,
     /// Set if an edit of its desk or of the opening hours keeps it from being used.
     pub unavailable: Added<9, Unavailable>,
-    /// Set if staff have waived it: this many minutes from its start are charged to nobody. Time that is added later is charged.
+    /// Set if staff have waived it: this many minutes from its start are charged to nobody. Time
+    /// that is added later is charged.
     pub waived_minutes: Added<9, u16>,
     /// Set while a change waits for approval.
     pub approved_as: Added<9, Box<ApprovedAs>>,
@@ -99,7 +102,8 @@ impl Booking {
         self.is_guest() && self.is_anonymous()
     }
 
-    /// Whether it has no user: it is for a guest without a host, or was separated from its user after the retention period.
+    /// Whether it has no user: it is for a guest without a host, or was separated from its user
+    /// after the retention period.
     #[must_use]
     pub fn is_anonymous(&self) -> bool {
         self.user == UserId::NOBODY
@@ -123,7 +127,8 @@ impl Booking {
         self.approval.is_some_and(Approval::is_pending)
     }
 
-    /// Its series, if calendars get that as one recurring event. A series from before format 9 has an event for each date.
+    /// Its series, if calendars get that as one recurring event. A series from before format 9 has
+    /// an event for each date.
     #[must_use]
     pub fn recurring_event(&self) -> Option<SeriesId> {
         if self.is_recurring.is_some() { self.series } else { None }
@@ -141,7 +146,8 @@ impl Booking {
         u16::try_from(left).ok().filter(|minutes| *minutes > 0)
     }
 
-    /// Keeps an awaited check-in open until the end, for a booking whose user may find the place closed at its start.
+    /// Keeps an awaited check-in open until the end, for a booking whose user may find the place
+    /// closed at its start.
     pub(crate) fn extend_check_in(&mut self) {
         if let Some(window) = self.check_in
             && self.checked_in_at.is_none()

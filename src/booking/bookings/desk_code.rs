@@ -1,8 +1,8 @@
 //! Desk codes: the content of a desk's QR code, which proves presence at check-in.
 //!
 //! A code is derived from the desk's id and a secret of the state, so it needs no record of its own
-//! and cannot be guessed. The secret comes with the first key that signs access tokens, and changes only when an operator
-//! rotates the desk codes.
+//! and cannot be guessed. The secret comes with the first key that signs access tokens, and changes
+//! only when an operator rotates the desk codes.
 
 use crate::{ids::DeskId, secret::KeySecret};
 use serde::{Deserialize, Serialize};

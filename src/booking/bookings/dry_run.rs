@@ -1,7 +1,7 @@
 //! Dry run: checks a booking or a registration against every rule without making it.
 //!
-//! A dry run passes the same admission as `apply`, and changes nothing. Its result holds for the state that it reads; other bookings
-//! may be made before the real request.
+//! A dry run passes the same admission as `apply`, and changes nothing. Its result holds for the
+//! state that it reads; other bookings may be made before the real request.
 
 use super::{
     admission::{Admission, Seated},
@@ -86,8 +86,9 @@ impl<'a> DeskFilter<'a> {
         Self::new(view, admission, Rule::OF_PEOPLE)
     }
 
-    /// For a user who searches for a group's desks. Staff may book for anyone. A member is limited by their plan and quotas,
-    /// unless they already have a desk at that time: then the search is for colleagues, who have their own quotas.
+    /// For a user who searches for a group's desks. Staff may book for anyone. A member is limited
+    /// by their plan and quotas, unless they already have a desk at that time: then the search is
+    /// for colleagues, who have their own quotas.
     #[must_use]
     pub fn for_organiser(view: View<'a>, user: UserId, space: SpaceId, interval: Interval) -> Self {
         if authority(view.store, Actor::Member(user))
@@ -105,8 +106,8 @@ impl<'a> DeskFilter<'a> {
         Self::new(view, Admission::new(view, Origin::Member, user), skipped)
     }
 
-    /// For the user that a dry run names, with all rules. Rights are checked at the dry run's desk, so the result is valid
-    /// for the desks of that space.
+    /// For the user that a dry run names, with all rules. Rights are checked at the dry run's desk,
+    /// so the result is valid for the desks of that space.
     ///
     /// # Errors
     /// Fails if the caller may not ask this, or if the user or booking does not exist.
@@ -150,11 +151,12 @@ pub fn check_registration(
     }
 }
 
-/// Returns the verdict of each rule, in order of precedence. The first broken rule is the refusal that `apply` would return.
-/// Rules about a moved booking are omitted for a new one.
+/// Returns the verdict of each rule, in order of precedence. The first broken rule is the refusal
+/// that `apply` would return. Rules about a moved booking are omitted for a new one.
 ///
 /// # Errors
-/// Fails before any rule is checked if the caller may not ask this, or if the user, booking or desk does not exist.
+/// Fails before any rule is checked if the caller may not ask this, or if the user, booking or desk
+/// does not exist.
 pub fn check(
     view: View<'_>,
     dry_run: &DryRun,

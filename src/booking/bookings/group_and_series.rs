@@ -1,10 +1,11 @@
 //! Group bookings (several desks at once) and series (recurring bookings of one desk).
 //!
-//! Each is one atomic log entry. It creates ordinary bookings, each with its own user, version and events, and a reference to
-//! its group or series. The record here says who may cancel them together.
+//! Each is one atomic log entry. It creates ordinary bookings, each with its own user, version and
+//! events, and a reference to its group or series. The record here says who may cancel them
+//! together.
 //!
-//! The bookings that a group or series is made with are not listed in it: ids of one entry are numbered in a row, so they are the ones that
-//! follow its own id.
+//! The bookings that a group or series is made with are not listed in it: ids of one entry are
+//! numbered in a row, so they are the ones that follow its own id.
 
 use super::{booking::Booking, recurrence::Recurrence};
 use crate::{
@@ -107,7 +108,8 @@ pub struct NewDates {
 pub struct SeriesChange {
     pub series: SeriesId,
     pub from: Instant,
-    /// The destination of each booking that it [reaches](Self::reaches), in order. Refused as stale if those are others by now.
+    /// The destination of each booking that it [reaches](Self::reaches), in order. Refused as stale
+    /// if those are others by now.
     pub moves: Vec<(BookingId, MoveTo)>,
     /// `Some(None)` removes the titles.
     pub title: Option<Option<Title>>,

@@ -1,7 +1,8 @@
-//! The personal text of a booking: its title, its guest, its answers, and the reason for its cancellation.
+//! The personal text of a booking: its title, its guest, its answers, and the reason for its
+//! cancellation.
 //!
-//! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no ledger record holds it, and
-//! deleting one value erases it.
+//! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no
+//! ledger record holds it, and deleting one value erases it.
 
 use crate::{
     format::Added,
@@ -15,7 +16,8 @@ use serde::{Deserialize, Serialize};
 
 /// The most guest bookings of one host that have not ended. Staff have no other limit.
 pub const MAX_OPEN_GUESTS: u16 = 500;
-/// The most outside addresses that one member invites on a UTC day. Before format 9, the most emails.
+/// The most outside addresses that one member invites on a UTC day. Before format 9, the most
+/// emails.
 pub const MAX_GUEST_EMAILS_PER_DAY: u16 = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,7 +31,8 @@ pub struct BookingInfo {
     pub request_token: Added<8, TokenHash>,
     /// The language in which a person without an account has asked for it.
     pub language: Added<9, Language>,
-    /// Set by the store if there is one of the texts below. Each is a value of its own, because together they may not fit one.
+    /// Set by the store if there is one of the texts below. Each is a value of its own, because
+    /// together they may not fit one.
     pub has_more: Added<9, ()>,
     /// Why staff have waived it.
     #[serde(skip)]

@@ -55,10 +55,11 @@ pub struct Policy {
     pub(crate) emails_guest: Applies,
     /// Whether the cancellation deadline and the rules for hosts bind it.
     pub(crate) has_member_limits: bool,
-    /// Whether required questions must be answered. Those who book for others may not know the answers.
+    /// Whether required questions must be answered. Those who book for others may not know the
+    /// answers.
     pub must_answer: bool,
-    /// Whether it brings in bookings that were made elsewhere. They cause no event and no email, spend no pass, and need no check-in
-    /// once they have begun.
+    /// Whether it brings in bookings that were made elsewhere. They cause no event and no email,
+    /// spend no pass, and need no check-in once they have begun.
     pub(crate) is_history: bool,
     /// Whether it may add overage that no allowance permits.
     pub(crate) exceeds_allowances: bool,

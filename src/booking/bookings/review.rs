@@ -1,8 +1,9 @@
 //! The review of a space's upcoming bookings after an edit of its desks or opening hours.
 //!
-//! Such an edit cancels nothing, but it can leave a booking at a desk that is out of service, or in a time that is closed. Opening
-//! hours need time-zone data, so the service layer goes through the bookings, and proposes what it finds in steps. Each booking that is
-//! affected gets a mark and an event, from which its emails and webhooks follow.
+//! Such an edit cancels nothing, but it can leave a booking at a desk that is out of service, or in
+//! a time that is closed. Opening hours need time-zone data, so the service layer goes through the
+//! bookings, and proposes what it finds in steps. Each booking that is affected gets a mark and an
+//! event, from which its emails and webhooks follow.
 
 use crate::{
     ids::{BookingId, DeskId, SpaceId},
@@ -15,7 +16,8 @@ use serde::{Deserialize, Serialize};
 /// The most findings of one step.
 pub const MAX_STEP_FINDINGS: usize = 50;
 
-/// Why a booking cannot be used as it was made. Its user can cancel or move it past the deadline, and is never a no-show.
+/// Why a booking cannot be used as it was made. Its user can cancel or move it past the deadline,
+/// and is never a no-show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Unavailable {
     OutOfService,

@@ -1,11 +1,13 @@
-//! A timetable: the bookings of one desk or one user on a day, in order of time, none overlapping another.
+//! A timetable: the bookings of one desk or one user on a day, in order of time, none overlapping
+//! another.
 //!
 //! ```text
 //! 0       version, 3
 //! then    rows of one length: start 6, end 6 (milliseconds, big-endian), and what the kind of row adds
 //! ```
 //!
-//! Lines are found by binary search and inserted without decoding the others, so a full day costs hardly more than an empty one.
+//! Lines are found by binary search and inserted without decoding the others, so a full day costs
+//! hardly more than an empty one.
 
 use crate::{
     codec::DecodeError,

@@ -1,7 +1,8 @@
 //! The Undo of a new booking: who may take one back, and for how long.
 //!
-//! It is free whatever the cancellation deadline says, so it must not give away time at a desk. A booking that is running can
-//! therefore be undone once a day, and no booking can once it has opened a door.
+//! It is free whatever the cancellation deadline says, so it must not give away time at a desk. A
+//! booking that is running can therefore be undone once a day, and no booking can once it has
+//! opened a door.
 
 use super::booking::Booking;
 use crate::{
@@ -78,8 +79,8 @@ pub fn by_maker(view: View<'_>, actor: Actor, id: BookingId) -> Option<Vec<Booki
     (is_allowed && !remaining.is_empty()).then_some(remaining)
 }
 
-/// Whether a display may undo a booking. Anybody can stand in front of it, so it undoes its own bookings only, and one for each room
-/// and slot.
+/// Whether a display may undo a booking. Anybody can stand in front of it, so it undoes its own
+/// bookings only, and one for each room and slot.
 #[must_use]
 pub fn is_open_at_display(view: View<'_>, display: DeviceId, booking: &Booking) -> bool {
     let was_made_here = || {

@@ -1,8 +1,9 @@
 //! Waitlist entries: requests for a desk that is not free yet.
 //!
-//! First come, first served, in the order of the log. An entry asks for one desk, any desk of a zone, or any desk of a hall. It
-//! waits until a desk is free and all rules allow the booking; the log entry that frees the desk then books it. An entry may ask for
-//! a hold instead, which goes to the next entry unless it is confirmed in time.
+//! First come, first served, in the order of the log. An entry asks for one desk, any desk of a
+//! zone, or any desk of a hall. It waits until a desk is free and all rules allow the booking; the
+//! log entry that frees the desk then books it. An entry may ask for a hold instead, which goes to
+//! the next entry unless it is confirmed in time.
 
 use crate::{
     command::Placement,
@@ -20,9 +21,11 @@ use std::collections::BTreeSet;
 pub const MAX_WAITS_PER_USER: usize = 20;
 /// The most entries on the waitlist of a space.
 pub const MAX_WAITS_PER_SPACE: usize = 1_000;
-/// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist) re-resolves.
+/// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)
+/// re-resolves.
 pub const MAX_RESOLVED: usize = 16;
-/// How long a desk is held for a user to confirm it, in milliseconds. A hold ends at the interval's start at the latest.
+/// How long a desk is held for a user to confirm it, in milliseconds. A hold ends at the interval's
+/// start at the latest.
 pub const HOLD_MS: u64 = 15 * MINUTE_MS;
 
 /// A waitlist entry.
@@ -83,7 +86,8 @@ impl WantedDesks {
             && self.features.iter().all(|wanted| desk.features.contains(wanted))
     }
 
-    /// Whether both are for the same desk, zone or hall. Features are ignored, or a user could join once per feature.
+    /// Whether both are for the same desk, zone or hall. Features are ignored, or a user could join
+    /// once per feature.
     #[must_use]
     pub fn is_for_the_same(&self, other: &WantedDesks) -> bool {
         match (self.desk, other.desk) {
@@ -129,7 +133,8 @@ impl WantedDesks {
     }
 }
 
-/// One interval, placed for desks under the space's own rules, and for those of each zone with rules of its own.
+/// One interval, placed for desks under the space's own rules, and for those of each zone with
+/// rules of its own.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ZonePlacements {
     /// The placement for desks that are in none of `zones`.
@@ -165,7 +170,8 @@ impl ZonePlacements {
         std::iter::once(&self.space).chain(zones)
     }
 
-    /// Checks that all placements have the same interval, space and schedule, and that the zones are sorted. A correct proposer makes no others.
+    /// Checks that all placements have the same interval, space and schedule, and that the zones
+    /// are sorted. A correct proposer makes no others.
     pub fn check(&self) -> Result<(), Refusal> {
         let first = &self.space;
         let agree = self.all().all(|placement| {

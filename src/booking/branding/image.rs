@@ -1,8 +1,9 @@
 //! Stored images: the logo, the picture of each hall's floor, and the photos of rooms.
 //!
-//! An image is larger than a command and than a stored value, so it is uploaded in parts and stored in chunks. It is *pending* until
-//! one more command makes it its owner's and deletes the one before; readers therefore see one whole image or the other. A timer
-//! deletes an image that is still pending after [`PENDING_MS`].
+//! An image is larger than a command and than a stored value, so it is uploaded in parts and stored
+//! in chunks. It is *pending* until one more command makes it its owner's and deletes the one
+//! before; readers therefore see one whole image or the other. A timer deletes an image that is
+//! still pending after [`PENDING_MS`].
 
 use std::fmt;
 
@@ -24,7 +25,8 @@ pub const PART_BYTES: usize = 16 * CHUNK_BYTES;
 /// How long an upload may stay unfinished.
 pub const PENDING_MS: u64 = 15 * 60 * 1_000;
 
-/// A hash of an image's bytes and its owner. So the content at a URL with this id never changes, and a repeated upload resumes the first.
+/// A hash of an image's bytes and its owner. So the content at a URL with this id never changes,
+/// and a repeated upload resumes the first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ImageId(pub [u8; 8]);
 

@@ -1,4 +1,5 @@
-//! Branding: the name, accent colour and logo of a cluster. [`image`] stores the logo and the pictures of halls.
+//! Branding: the name, accent colour and logo of a cluster. [`image`] stores the logo and the
+//! pictures of halls.
 
 pub mod image;
 
@@ -27,7 +28,8 @@ impl Branding {
     }
 }
 
-/// A change of the branding. `None` leaves a field unchanged, and `Some(None)` removes it. `Logo` is the type in which the new logo is given.
+/// A change of the branding. `None` leaves a field unchanged, and `Some(None)` removes it. `Logo`
+/// is the type in which the new logo is given.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrandingChange<Logo> {
     pub name: Option<Option<Name>>,
@@ -43,7 +45,8 @@ impl<Logo> Default for BrandingChange<Logo> {
     }
 }
 
-/// An sRGB colour: red, green and blue. As text it is `#0d6854`; the `#` may be left out, and `#abc` is `#aabbcc`.
+/// An sRGB colour: red, green and blue. As text it is `#0d6854`; the `#` may be left out, and
+/// `#abc` is `#aabbcc`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Color(pub [u8; 3]);
 

@@ -23,13 +23,15 @@ pub struct Envelope {
     pub fingerprint: Fingerprint,
     pub actor: Actor,
     pub command: Command,
-    /// The current month, with a command that [changes terms](Command::changes_terms): the latest that has begun in any space. Earlier
-    /// months keep their terms. Without it, the month in UTC counts.
+    /// The current month, with a command that [changes terms](Command::changes_terms): the latest
+    /// that has begun in any space. Earlier months keep their terms. Without it, the month in UTC
+    /// counts.
     pub month: Added<8, crate::statistics::Month>,
     /// With a command that [needs a date](Command::needs_date).
     pub timing: Added<9, ProposerCalendar>,
-    /// The source of the secrets that the caller is shown, if a retry must show them again. The draw of the attempt that is decided
-    /// is stored with the reply, and returned to every other attempt.
+    /// The source of the secrets that the caller is shown, if a retry must show them again. The
+    /// draw of the attempt that is decided is stored with the reply, and returned to every other
+    /// attempt.
     #[serde(skip)]
     pub draw: Option<Draw>,
 }
@@ -50,8 +52,9 @@ impl Envelope {
         codec::encode_with(self, self.draw.as_ref())
     }
 
-    /// Whether the output of [`Self::encode`] is within [`MAX_COMMAND_BYTES`]. Its length alone does not decide this: the
-    /// decoder counts each number at its full width, which is at most nine times its encoded size.
+    /// Whether the output of [`Self::encode`] is within [`MAX_COMMAND_BYTES`]. Its length alone
+    /// does not decide this: the decoder counts each number at its full width, which is at most
+    /// nine times its encoded size.
     #[must_use]
     pub fn is_readable(bytes: &[u8]) -> bool {
         bytes.len() <= MAX_COMMAND_BYTES / 16 || Self::decode(bytes).is_ok()
@@ -83,8 +86,8 @@ impl DedupKey {
         DedupKey::Client(first_half(&hasher.finalize()))
     }
 
-    /// The key of an `Idempotency-Key` sent without signing in. `scope` is the subject of the request (the email address of a
-    /// registration), so that anonymous callers' keys stay apart.
+    /// The key of an `Idempotency-Key` sent without signing in. `scope` is the subject of the
+    /// request (the email address of a registration), so that anonymous callers' keys stay apart.
     #[must_use]
     pub fn for_anonymous(scope: &str, client_key: &str) -> DedupKey {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 idempotency key of a stranger");
@@ -94,8 +97,8 @@ impl DedupKey {
         DedupKey::Client(first_half(&hasher.finalize()))
     }
 
-    /// Derives the key of one step of a multi-step request. It is stored for as long as this key. `step` identifies the step by
-    /// data that a retry also has.
+    /// Derives the key of one step of a multi-step request. It is stored for as long as this key.
+    /// `step` identifies the step by data that a retry also has.
     #[must_use]
     pub fn for_step(self, step: &[&[u8]]) -> DedupKey {
         let (DedupKey::Client(whole) | DedupKey::Node(whole)) = self;
@@ -121,7 +124,8 @@ impl DedupKey {
 pub struct Fingerprint([u8; 16]);
 
 impl Fingerprint {
-    /// The fingerprint of these parts, in this order. The boundaries between parts affect the result.
+    /// The fingerprint of these parts, in this order. The boundaries between parts affect the
+    /// result.
     #[must_use]
     pub fn of(parts: &[&[u8]]) -> Fingerprint {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 request fingerprint");

@@ -1,4 +1,5 @@
-//! The dry run of an import: what its batches would do, one after another, without changing the state.
+//! The dry run of an import: what its batches would do, one after another, without changing the
+//! state.
 
 use super::{
     Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
@@ -15,8 +16,9 @@ use crate::{
     store::Store,
 };
 
-/// Remembers the timetables that earlier rows would have changed, so that rows which conflict with each other are found. It does not
-/// find a member or a booking that is listed twice; the caller leaves such rows out.
+/// Remembers the timetables that earlier rows would have changed, so that rows which conflict with
+/// each other are found. It does not find a member or a booking that is listed twice; the caller
+/// leaves such rows out.
 #[derive(Debug, Default)]
 pub struct DryRun {
     /// The changes to timetables that earlier batches would have written.
@@ -69,7 +71,8 @@ impl DryRun {
         outcome
     }
 
-    /// Puts an admitted row on the timetables of its desk and its user, under an id that is made up.
+    /// Puts an admitted row on the timetables of its desk and its user, under an id that is made
+    /// up.
     fn occupy(&mut self, scratch: &mut ScratchStore<'_>, admitted: &Admitted) {
         self.bookings += 1;
         // Ids count up from the start of the log, so no stored booking has this one.

@@ -92,7 +92,8 @@ pub(crate) fn member(
     if new_role.is_some() && actor == Actor::Member(user.id) {
         return Err(Refusal::Forbidden);
     }
-    // Anybody can register an address without proving it, and would get the role that is meant for its owner.
+    // Anybody can register an address without proving it, and would get the role that is meant for
+    // its owner.
     let is_unproven =
         || user.email_verified_at.is_none() && keys::CREDENTIAL.get(store, user.id).is_some();
     if new_role.is_some_and(|role| role != Role::Member) && old_role != Role::Admin && is_unproven()
@@ -124,7 +125,8 @@ pub(crate) struct Importer {
 }
 
 impl Importer {
-    /// Judges a booking's row. A booking that is already stored passes regardless of the current rules.
+    /// Judges a booking's row. A booking that is already stored passes regardless of the current
+    /// rules.
     pub(crate) fn judge(
         self,
         view: View<'_>,
@@ -226,14 +228,16 @@ impl Importer {
                 admitted.desk.kind(),
             )
         {
-            // The sums of an anonymous month do not say which dates are paid, so this one might be charged twice.
+            // The sums of an anonymous month do not say which dates are paid, so this one might be
+            // charged twice.
             return Err(Refusal::Invalid(Invalid::AnonymousMonth));
         }
         Ok(admitted)
     }
 }
 
-/// Refuses an account whose address is unproven. A row is meant for the owner of its address, and an importer cannot vouch for each account in a file.
+/// Refuses an account whose address is unproven. A row is meant for the owner of its address, and
+/// an importer cannot vouch for each account in a file.
 fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
     if gate::WITHHOLDS_FROM_UNPROVEN.is_enabled(view.format) && is_stranger(view.store, user) {
         return Err(Refusal::EmailUnverified);
@@ -248,7 +252,8 @@ fn stored_booking(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<
     keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == row.user)
 }
 
-/// Whether a stored booking is for the row's guest. Fields that the row omits or that have been erased are not compared.
+/// Whether a stored booking is for the row's guest. Fields that the row omits or that have been
+/// erased are not compared.
 fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool {
     let Some(guest) = row.guest.as_ref() else {
         return true;

@@ -1,6 +1,7 @@
 //! Importing members and bookings in batches, and inviting imported members.
 //!
-//! Each row is judged by itself, and a row that is stored already changes nothing. So a batch can be sent any number of times.
+//! Each row is judged by itself, and a row that is stored already changes nothing. So a batch can
+//! be sent any number of times.
 
 mod dry_run;
 pub(crate) mod judge;
@@ -20,12 +21,14 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The maximum number of members in one batch. This many of the longest rows without phone numbers and teams fit into a command.
+/// The maximum number of members in one batch. This many of the longest rows without phone numbers
+/// and teams fit into a command.
 pub const MAX_MEMBER_ROWS: usize = 180;
-/// The maximum number of bookings in one batch. This many of the longest rows fit into a command, and this many refusals into a
-/// stored reply.
+/// The maximum number of bookings in one batch. This many of the longest rows fit into a command,
+/// and this many refusals into a stored reply.
 pub const MAX_BOOKING_ROWS: usize = 250;
-/// The longest row with a guest takes no more room in a command than this many of the longest without one.
+/// The longest row with a guest takes no more room in a command than this many of the longest
+/// without one.
 pub const ROWS_PER_GUEST: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,7 +36,8 @@ pub enum Batch {
     Members {
         /// At most [`MAX_MEMBER_ROWS`].
         rows: Vec<MemberRow>,
-        /// Whether members who cannot sign in yet are sent an invitation, unless they were sent one before.
+        /// Whether members who cannot sign in yet are sent an invitation, unless they were sent one
+        /// before.
         invite: bool,
     },
     /// As [`Command::ImportBookings`], with titles.
@@ -68,7 +72,8 @@ pub struct BookingRow {
     pub booking: ImportRow,
     /// `None` leaves the title of a stored booking unchanged.
     pub title: Option<Title>,
-    /// Set for a guest's booking, whose host the row's user is. `Some(None)` is a guest whose name has been erased.
+    /// Set for a guest's booking, whose host the row's user is. `Some(None)` is a guest whose name
+    /// has been erased.
     pub guest: Added<8, Option<Guest>>,
 }
 
@@ -102,8 +107,8 @@ pub enum RowOutcome {
     Refused(Refusal),
 }
 
-/// Whether an account is active and has never had a way to sign in: no password, and no identity provider, which would have verified
-/// its address.
+/// Whether an account is active and has never had a way to sign in: no password, and no identity
+/// provider, which would have verified its address.
 #[must_use]
 pub fn needs_invitation(store: &dyn Store, user: &User) -> bool {
     user.is_active()

@@ -1,4 +1,5 @@
-//! The blocks of a space in order of their end, so that those that ended long ago are found and removed.
+//! The blocks of a space in order of their end, so that those that ended long ago are found and
+//! removed.
 //!
 //! Key: `0x26`, space 8, end in milliseconds 8, block 8. Value: empty.
 
@@ -24,7 +25,8 @@ pub(crate) fn delete(store: &mut dyn StoreMut, block: &Block) {
     store.delete(&key(block.space, block.interval.ends(), block.id));
 }
 
-/// At most `limit` blocks of a space in order of their end, starting after the position `(moment, block)`.
+/// At most `limit` blocks of a space in order of their end, starting after the position `(moment,
+/// block)`.
 pub(crate) fn ending_after(
     store: &dyn Store,
     space: SpaceId,

@@ -1,10 +1,12 @@
 //! Block timetables: when a desk is blocked.
 //!
-//! Key: `0x25`, space 8, desk 8. Value: a timetable of [`Blocked`], sorted by start: the desk's blocks that had not ended when
-//! the timetable was last written. A desk without blocks has no timetable.
+//! Key: `0x25`, space 8, desk 8. Value: a timetable of [`Blocked`], sorted by start: the desk's
+//! blocks that had not ended when the timetable was last written. A desk without blocks has no
+//! timetable.
 //!
-//! So whether a desk is blocked is one read, however long the blocks are, and which desks of a space are is one scan. The
-//! timetable is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and adding one removes
+//! So whether a desk is blocked is one read, however long the blocks are, and which desks of a
+//! space are is one scan. The timetable is short: a desk has few blocks
+//! ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and adding one removes
 //! those that have ended.
 
 use super::table::Table;

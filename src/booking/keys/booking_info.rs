@@ -1,7 +1,7 @@
 //! The personal text of bookings: titles, guests and reasons for cancelling.
 //!
-//! Key: `0x78`, user 8, booking 8. Value: [`BookingInfo`]. The user comes first, so that erasing an account finds all of it.
-//! The longest texts are in `0xf1` to `0xf3` and `0xf8`, by booking.
+//! Key: `0x78`, user 8, booking 8. Value: [`BookingInfo`]. The user comes first, so that erasing an
+//! account finds all of it. The longest texts are in `0xf1` to `0xf3` and `0xf8`, by booking.
 
 use super::table::Table;
 use crate::{
@@ -64,7 +64,8 @@ pub(crate) fn of_user(store: &dyn Store, user: UserId, limit: usize) -> Vec<Book
     entries.into_iter().map(|(id, _)| id).collect()
 }
 
-/// At most `limit` texts of all users, starting after the key `after`. They lack the long texts, so storing one again would lose those.
+/// At most `limit` texts of all users, starting after the key `after`. They lack the long texts, so
+/// storing one again would lose those.
 pub(crate) fn after(
     store: &dyn Store,
     after: Option<(UserId, BookingId)>,

@@ -1,6 +1,7 @@
 //! Statistics of a desk's bookings in a local month.
 //!
-//! Key: `0x51`, space 8, month 4 (since January 1970), desk 8. Value: [`Counts`]. There is no record if all counts are zero.
+//! Key: `0x51`, space 8, month 4 (since January 1970), desk 8. Value: [`Counts`]. There is no
+//! record if all counts are zero.
 //!
 //! Reading a month of a space is one scan. [`Counts`] describes how they are kept up to date.
 

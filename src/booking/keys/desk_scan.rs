@@ -1,6 +1,8 @@
-//! A skip scan over the records of some desks, where keys are space, period, desk: desk timetables and monthly statistics.
+//! A skip scan over the records of some desks, where keys are space, period, desk: desk timetables
+//! and monthly statistics.
 //!
-//! Each step is one seek, and skips to the next wanted desk or period. So its caller bounds the work by counting steps.
+//! Each step is one seek, and skips to the next wanted desk or period. So its caller bounds the
+//! work by counting steps.
 
 use crate::{
     ids::{DeskId, SpaceId},
@@ -37,7 +39,8 @@ pub(crate) fn months<'a>(
     scan(store, super::desk_month::KIND, space, desks, 0)
 }
 
-/// The first month from this one on in which a booking of the space starts, or started before it moved.
+/// The first month from this one on in which a booking of the space starts, or started before it
+/// moved.
 pub(crate) fn first_month_from(store: &dyn Store, space: SpaceId, from: Month) -> Option<Month> {
     let mut found = scan(store, super::desk_month::KIND, space, None, from.number());
     found.next().map(|record| Month::from_number(record.period))

@@ -1,8 +1,9 @@
 //! Desk timetables: when a desk is taken on one UTC day.
 //!
-//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Timetable`] of [`Taken`]: the bookings, not cancelled, that touch the day,
-//! each with its whole interval. A booking across midnight is on both days' timetables. A desk without bookings on a day has no
-//! timetable. The approved time of a [waiting change](crate::meetings::approval) is on the timetables too, under its booking's id.
+//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Timetable`] of [`Taken`]: the bookings, not
+//! cancelled, that touch the day, each with its whole interval. A booking across midnight is on
+//! both days' timetables. A desk without bookings on a day has no timetable. The approved time of a
+//! [waiting change](crate::meetings::approval) is on the timetables too, under its booking's id.
 //!
 //! So whether a desk is free is one read for each day that the interval touches, and the
 //! availability of a whole space on a day is one scan.
@@ -26,7 +27,8 @@ pub struct Taken {
 }
 
 impl Taken {
-    /// Whether it keeps other users from the interval, given a buffer of `buffer_minutes` between two users.
+    /// Whether it keeps other users from the interval, given a buffer of `buffer_minutes` between
+    /// two users.
     #[must_use]
     pub fn hinders(&self, interval: Interval, buffer_minutes: u16) -> bool {
         let buffer_ms = u64::from(buffer_minutes) * MINUTE_MS;
@@ -59,7 +61,8 @@ fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> super::Key {
 /// The length of the key prefix that all of a space's timetables of one day share.
 pub(super) const DAY_PREFIX_BYTES: usize = 1 + 8 + 4;
 
-/// The key prefix that all of a space's timetables of one day share. It is also their [change mark](super::mark).
+/// The key prefix that all of a space's timetables of one day share. It is also their [change
+/// mark](super::mark).
 pub(crate) fn day_prefix(space: SpaceId, day: UtcDay) -> Vec<u8> {
     key(space, day, DeskId::from_number(0))[..DAY_PREFIX_BYTES].to_vec()
 }
@@ -127,7 +130,8 @@ pub(crate) fn days(
 /// Adds a booking to the timetable of every day that it touches.
 ///
 /// # Panics
-/// If another booking of the desk overlaps. A replica that is about to book a desk twice must stop rather than confirm it.
+/// If another booking of the desk overlaps. A replica that is about to book a desk twice must stop
+/// rather than confirm it.
 pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
         super::change_timetable(store, &key(space, day, desk), |timetable| {

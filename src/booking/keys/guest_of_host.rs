@@ -1,7 +1,7 @@
 //! The guest bookings of a host that hold or held a desk, in order of end.
 //!
-//! Key: `0x79`, host 8, end 8, booking 8. Value: the interval and the space. A host's guests may overlap, so they cannot be
-//! stored on the host's timetables.
+//! Key: `0x79`, host 8, end 8, booking 8. Value: the interval and the space. A host's guests may
+//! overlap, so they cannot be stored on the host's timetables.
 
 use crate::{
     bookings::booking::Booking,

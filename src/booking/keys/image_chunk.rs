@@ -1,6 +1,7 @@
 //! The bytes of images, in chunks.
 //!
-//! Key: `0x8f`, image 8, offset 8. Value: [`CHUNK_BYTES`] of the image as they are, or fewer in its last chunk.
+//! Key: `0x8f`, image 8, offset 8. Value: [`CHUNK_BYTES`] of the image as they are, or fewer in its
+//! last chunk.
 
 use crate::{
     branding::image::{CHUNK_BYTES, ImageId, ImagePart, ImageRecord},

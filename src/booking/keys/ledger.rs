@@ -29,8 +29,8 @@ pub(crate) fn before(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Led
     scan(store, &[KIND], &key(at), Order::Descending, limit)
 }
 
-/// Like [`from`], for verification: each record comes with the position in its key, and is `None` if it does not decode as a record of
-/// that position.
+/// Like [`from`], for verification: each record comes with the position in its key, and is `None`
+/// if it does not decode as a record of that position.
 pub(crate) fn unverified(
     store: &dyn Store,
     at: (u64, u16),
@@ -41,7 +41,8 @@ pub(crate) fn unverified(
     pairs.iter().map(row).collect()
 }
 
-/// Returns the position in a key, and the record if it decodes and names that position itself. A damaged pair does not panic here.
+/// Returns the position in a key, and the record if it decodes and names that position itself. A
+/// damaged pair does not panic here.
 pub(crate) fn read_unverified(key: &[u8], value: &[u8]) -> ((u64, u16), Option<LedgerRecord>) {
     let index = key.get(1..).and_then(<[u8]>::first_chunk);
     let ordinal = key.get(9..).and_then(<[u8]>::first_chunk);

@@ -1,8 +1,10 @@
-//! The state's keys. [`tables`] declares the plain kinds of record; each of the others has a file with its byte layout.
+//! The state's keys. [`tables`] declares the plain kinds of record; each of the others has a file
+//! with its byte layout.
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through
-//! [`codec`](crate::codec), except [timetables](crate::bookings::timetable), chunks of images, and the empty values of indexes.
+//! [`codec`](crate::codec), except [timetables](crate::bookings::timetable), chunks of images, and
+//! the empty values of indexes.
 //!
 //! | byte | record | layout of the key |
 //! |---|---|---|
@@ -81,11 +83,12 @@ use smallvec::SmallVec;
 /// The longest value that the store takes, in bytes.
 pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 
-/// The mark of all layout keys: spaces, halls, desks, rules and blocks. They change seldom, so one mark serves all spaces.
+/// The mark of all layout keys: spaces, halls, desks, rules and blocks. They change seldom, so one
+/// mark serves all spaces.
 pub(crate) const LAYOUT_MARK: &[u8] = &[SPACE.kind];
 
-/// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a result has changed. A space's desk
-/// timetables have one mark per day.
+/// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a
+/// result has changed. A space's desk timetables have one mark per day.
 #[must_use]
 pub fn mark(key: &[u8]) -> Option<&[u8]> {
     let kind = *key.first()?;
@@ -127,7 +130,8 @@ pub(crate) fn user_of_booking(key: &[u8], value: &[u8]) -> Option<UserId> {
     is_booking.then(|| read::<Booking>(key, value).user)
 }
 
-/// Keys up to this length are built on the stack. That includes all keys that a booking reads or writes.
+/// Keys up to this length are built on the stack. That includes all keys that a booking reads or
+/// writes.
 const INLINE_KEY_BYTES: usize = 32;
 
 pub(crate) type Key = SmallVec<[u8; INLINE_KEY_BYTES]>;
@@ -171,7 +175,8 @@ pub(super) fn number_at(key: &[u8], at: usize) -> u64 {
 /// The value under a key.
 ///
 /// # Panics
-/// If the stored bytes do not decode. This replica's state is then damaged, and it would decide differently from the others.
+/// If the stored bytes do not decode. This replica's state is then damaged, and it would decide
+/// differently from the others.
 pub(super) fn get<T: DeserializeOwned>(store: &dyn Store, key: &[u8]) -> Option<T> {
     let mut value = None;
     store.visit(key, &mut |bytes| value = Some(read(key, bytes)));
@@ -234,7 +239,8 @@ pub(super) fn put_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
     store.put(key, bytes);
 }
 
-/// Writes a value under a key that contains the index of the entry being applied, and so has no value yet.
+/// Writes a value under a key that contains the index of the entry being applied, and so has no
+/// value yet.
 pub(super) fn put_new<T: Serialize>(store: &mut dyn StoreMut, key: &[u8], value: &T) {
     put_new_bytes(store, key, codec::encode(value));
 }

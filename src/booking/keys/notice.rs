@@ -2,9 +2,9 @@
 //!
 //! Key: `0x54`, log index 8. Value: [`StoredNotice`].
 //!
-//! A cancelled booking's last change is its cancellation, so that index locates the notice, and bookings need no field for this
-//! rare value. The same entry may also end other bookings (an expired hold, a no-show) to which the notice does not apply, so
-//! the notice lists its bookings.
+//! A cancelled booking's last change is its cancellation, so that index locates the notice, and
+//! bookings need no field for this rare value. The same entry may also end other bookings (an
+//! expired hold, a no-show) to which the notice does not apply, so the notice lists its bookings.
 
 use crate::{
     bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS,

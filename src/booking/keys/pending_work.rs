@@ -1,8 +1,10 @@
 //! Pending work: unfinished waitlist promotion and settlement, lists to re-resolve, and recounts.
 //!
-//! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion that one log entry left to the
-//! next ones. A timer that is due at once names it. Kind 1 has a space's id and an empty value: the space's schedule has changed,
-//! and its waitlist must be re-resolved. Kind 2 has a space's id and the value [`RecountProgress`]: its time zone has changed.
+//! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion
+//! that one log entry left to the next ones. A timer that is due at once names it. Kind 1 has a
+//! space's id and an empty value: the space's schedule has changed, and its waitlist must be
+//! re-resolved. Kind 2 has a space's id and the value [`RecountProgress`]: its time zone has
+//! changed.
 
 use crate::{
     ids::{DeskId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId},

@@ -1,7 +1,7 @@
 //! Index from a refresh token, current or exchanged, to its session.
 //!
-//! Key: `0x05`, lineage of the token's hash 16. Value: [`SessionId`]. All tokens of a session have one lineage, so one that was
-//! exchanged is known for as long as its session lives.
+//! Key: `0x05`, lineage of the token's hash 16. Value: [`SessionId`]. All tokens of a session have
+//! one lineage, so one that was exchanged is known for as long as its session lives.
 
 use crate::{
     ids::SessionId,

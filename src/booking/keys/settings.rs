@@ -3,7 +3,8 @@
 use crate::{settings::Settings, store::Store};
 use std::cell::RefCell;
 
-/// Reads a part of the settings. They are decoded only if their stored bytes differ from the last ones, so no result depends on the cache.
+/// Reads a part of the settings. They are decoded only if their stored bytes differ from the last
+/// ones, so no result depends on the cache.
 pub(crate) fn read<T>(store: &dyn Store, part: impl Fn(&Settings) -> T) -> T {
     thread_local! {
         static CACHE: RefCell<Option<(Vec<u8>, Settings)>> = RefCell::default();

@@ -8,10 +8,11 @@ use crate::{
     store::Store,
 };
 
-/// Reads a space for the paths of every booking: a space is large and seldom changes, so each thread keeps a few decoded.
+/// Reads a space for the paths of every booking: a space is large and seldom changes, so each
+/// thread keeps a few decoded.
 ///
-/// A cached space is used only if the stored bytes are those that it was decoded from. So the cache is never stale, and no
-/// result depends on it.
+/// A cached space is used only if the stored bytes are those that it was decoded from. So the cache
+/// is never stale, and no result depends on it.
 pub(crate) fn get_shared(store: &dyn Store, id: SpaceId) -> Option<Arc<Space>> {
     const CACHED_SPACES: u8 = 17;
     type Decoded = Option<(Vec<u8>, Arc<Space>)>;

@@ -1,16 +1,18 @@
 //! Idempotency: stored replies, so that a repeated request gets the same reply.
 //!
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
-//! Value: [`StoredReply`]. A reply that is too long for one value, such as that of a year's series, is stored in parts: each under the key
-//! followed by the part's number. The key itself then holds [`IN_PARTS`].
+//! Value: [`StoredReply`]. A reply that is too long for one value, such as that of a year's series,
+//! is stored in parts: each under the key followed by the part's number. The key itself then holds
+//! [`IN_PARTS`].
 //!
-//! Time is divided into generations of one day. A reply is stored in the current generation and looked up in the current and
-//! the previous one, so it is found for one to two days. Older generations are at the front of their key space, where a few
-//! replies are removed every few commands.
+//! Time is divided into generations of one day. A reply is stored in the current generation and
+//! looked up in the current and the previous one, so it is found for one to two days. Older
+//! generations are at the front of their key space, where a few replies are removed every few
+//! commands.
 //!
-//! A node retries within seconds, but between two attempts a node whose clock is hours ahead may become the leader. A reply
-//! that expired then would cause a duplicate booking, or tell its owner that another user has the desk. So nodes' keys live as
-//! long as clients' keys.
+//! A node retries within seconds, but between two attempts a node whose clock is hours ahead may
+//! become the leader. A reply that expired then would cause a duplicate booking, or tell its owner
+//! that another user has the desk. So nodes' keys live as long as clients' keys.
 
 use crate::{
     Stamp, codec,
@@ -120,7 +122,8 @@ pub(crate) fn put_new(
     super::put_new_bytes(store, &key, value);
 }
 
-/// Returns the time at which all replies given up to `now` have expired: the end of the next generation.
+/// Returns the time at which all replies given up to `now` have expired: the end of the next
+/// generation.
 pub(crate) fn expiry(now: Instant) -> Instant {
     Instant::from_ms(u64::from(generation(now)) * GENERATION_MS).plus_ms(2 * GENERATION_MS)
 }

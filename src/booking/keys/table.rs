@@ -1,6 +1,7 @@
 //! Typed tables, indexes and single values over the ordered store.
 //!
-//! A key is the kind's byte and then the [parts](KeyPart) of the key type, in order. A value goes through the codec.
+//! A key is the kind's byte and then the [parts](KeyPart) of the key type, in order. A value goes
+//! through the codec.
 
 use std::{borrow::Borrow, marker::PhantomData};
 
@@ -53,7 +54,8 @@ fn key_of(kind: u8, parts: &impl KeyPart) -> Key {
     key
 }
 
-/// At most `limit` pairs under a prefix, in the given order. With `past`, the scan starts just beyond that key.
+/// At most `limit` pairs under a prefix, in the given order. With `past`, the scan starts just
+/// beyond that key.
 fn scan(
     store: &dyn Store,
     prefix: &[u8],
@@ -182,7 +184,8 @@ impl<K: KeyPart, V: Serialize + DeserializeOwned> Table<K, V> {
 }
 
 impl<A: KeyPart + Copy, B: KeyPart, V: Serialize + DeserializeOwned> Table<(A, B), V> {
-    /// At most `limit` values whose keys start with `first`, starting after the second part `after`.
+    /// At most `limit` values whose keys start with `first`, starting after the second part
+    /// `after`.
     pub(crate) fn list_of(
         &self,
         store: &dyn Store,
@@ -245,7 +248,8 @@ impl<A: KeyPart + Copy, B: KeyPart, V: Serialize + DeserializeOwned> Table<(A, B
         self.list_of(store, first, None, usize::MAX)
     }
 
-    /// Removes all values whose keys start with `first`. Use it only where `apply` limits their number.
+    /// Removes all values whose keys start with `first`. Use it only where `apply` limits their
+    /// number.
     pub(crate) fn delete_all_of(&self, store: &mut dyn StoreMut, first: A) {
         for (key, _) in self.scan(store, &first, None, Order::Ascending, usize::MAX) {
             store.delete(&key);
@@ -271,15 +275,17 @@ impl<A: KeyPart + Copy, B: KeyPart + Copy, C: Number, V: Serialize + Deserialize
     }
 }
 
-/// A history by month. Each value was in effect up to and including the month in its key; the present value is stored elsewhere.
+/// A history by month. Each value was in effect up to and including the month in its key; the
+/// present value is stored elsewhere.
 impl<A: KeyPart + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
-    /// The value that was in effect in a month: the first one stored under it or later. `None` if the present value applies.
+    /// The value that was in effect in a month: the first one stored under it or later. `None` if
+    /// the present value applies.
     pub(crate) fn first_from(&self, store: &dyn Store, owner: A, month: Month) -> Option<V> {
         self.list_of(store, owner, month.previous(), 1).pop()
     }
 
-    /// Stores the value that is being replaced, for the months before `current`. If last month has a value already, the replaced one was set
-    /// within `current`, and nothing is stored.
+    /// Stores the value that is being replaced, for the months before `current`. If last month has
+    /// a value already, the replaced one was set within `current`, and nothing is stored.
     pub(crate) fn keep_before(
         &self,
         store: &mut dyn StoreMut,
@@ -294,8 +300,8 @@ impl<A: KeyPart + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
         }
     }
 
-    /// Like [`Self::keep_before`], for a history that may have a value under `current` already. Last month gets a record of its own, with the
-    /// value that was in effect then.
+    /// Like [`Self::keep_before`], for a history that may have a value under `current` already.
+    /// Last month gets a record of its own, with the value that was in effect then.
     pub(crate) fn keep_last_month(
         &self,
         store: &mut dyn StoreMut,
@@ -340,12 +346,14 @@ impl<K: KeyPart> Index<K> {
 }
 
 impl<A: KeyPart + Copy, B: Number> Index<(A, B)> {
-    /// The last part of all keys that start with `first`. Use it only where `apply` limits their number.
+    /// The last part of all keys that start with `first`. Use it only where `apply` limits their
+    /// number.
     pub(crate) fn all_of(&self, store: &dyn Store, first: A) -> Vec<B> {
         self.last_parts(store, &first, None, Order::Ascending, usize::MAX)
     }
 
-    /// Like [`Self::all_of`], for at most `limit` keys in descending order, starting below `before`.
+    /// Like [`Self::all_of`], for at most `limit` keys in descending order, starting below
+    /// `before`.
     pub(crate) fn newest_of(
         &self,
         store: &dyn Store,

@@ -1,4 +1,5 @@
-//! The kinds of record that are plain tables, indexes or single values. The type of each is the layout of its key.
+//! The kinds of record that are plain tables, indexes or single values. The type of each is the
+//! layout of its key.
 
 use super::{
     Key,
@@ -90,11 +91,13 @@ pub(crate) const PROVIDER: Table<ProviderId, Provider> = Table::new(0x92);
 pub(crate) const CLIENT_SECRET: Table<ProviderId, Wrappable<PrivateKey>> = Table::new(0x93);
 /// The one-time tokens that administrators have copied for an imported member, oldest first.
 pub(crate) const COPIED_INVITATION: Table<UserId, Vec<TokenHash>> = Table::new(0xa4);
-/// The log index of an administrator's first copied link in this term. Deleting it ends all of their links in one write.
+/// The log index of an administrator's first copied link in this term. Deleting it ends all of
+/// their links in one write.
 pub(crate) const ADMIN_TERM: Table<UserId, u64> = Table::new(0xa5);
 /// The address that a user has asked for. It is stored as long as the token that confirms it.
 pub(crate) const REQUESTED_EMAIL: Table<UserId, Email> = Table::new(0xa6);
-/// The log index of the last event that has ended a lockout. Each node counts failed sign-ins under it.
+/// The log index of the last event that has ended a lockout. Each node counts failed sign-ins under
+/// it.
 pub(crate) const LOCKOUT_ENDED: Table<UserId, u64> = Table::new(0xd0);
 
 // Spaces.
@@ -109,7 +112,8 @@ pub(crate) const DESK: Table<DeskId, Desk> = Table::new(0x14);
 pub(crate) const DESK_OF_SPACE: Index<((SpaceId, HallId), DeskId)> = Index::new(0x15);
 /// Blocks that have ended are kept for a while, for people to look at.
 pub(crate) const BLOCK: Table<(SpaceId, BlockId), Block> = Table::new(0x24);
-/// The desks that a booking has moved away from. The statistics follow the booking, so only this shows that they had one.
+/// The desks that a booking has moved away from. The statistics follow the booking, so only this
+/// shows that they had one.
 pub(crate) const FORMER_DESK: Index<(SpaceId, DeskId)> = Index::new(0x82);
 pub(crate) const MEMBERSHIP_PLAN: Table<MembershipPlanId, MembershipPlan> = Table::new(0x7c);
 /// The desks that are assigned to a user.
@@ -159,13 +163,15 @@ pub(crate) const FORMER_MEMBER: Table<(TeamId, UserId), FormerMember> = Table::n
 pub(crate) const FUTURE_MEMBER: Index<(TeamId, UserId)> = Index::new(0xd9);
 /// The recent changes of a member's month that can be undone, oldest first.
 pub(crate) const RECENT_CHANGES: Table<(UserId, Month), Vec<SavedChange>> = Table::new(0xda);
-/// The charges that such a change has saved: by the member's month and the change's log index, and then by the user whose day it is.
+/// The charges that such a change has saved: by the member's month and the change's log index, and
+/// then by the user whose day it is.
 pub(crate) const SAVED_DAY: Table<(ChangeKey, (UserId, DateAndPerson)), SavedDay> =
     Table::new(0xdb);
 /// A member's anonymous bookings, until the month has no other.
 pub(crate) const ANONYMOUS_BOOKING: Table<((Month, UserId), BookingId), CountedBooking> =
     Table::new(0xdc);
-/// The sums that replace those bookings. [`UserId::NOBODY`] has those that became anonymous before format 9.
+/// The sums that replace those bookings. [`UserId::NOBODY`] has those that became anonymous before
+/// format 9.
 pub(crate) const ANONYMOUS_SUMS: Table<(Month, UserId), Sums> = Table::new(0xdd);
 
 // Statements.
@@ -201,7 +207,8 @@ pub(crate) const CORRECTION: Table<((Month, Payer), u64), Line> = Table::new(0xe
 pub(crate) const CHANGED_MONTH: Table<(Payer, Month), (Payer, Month)> = Table::new(0xee);
 /// A member's name when a month was closed, or when their account was erased before that.
 pub(crate) const INVOICE_NAME: Table<(UserId, Month), (Month, Contact)> = Table::new(0xef);
-/// The teams that a member has left in a month, in order, with the times. A membership that was a mistake is not among them.
+/// The teams that a member has left in a month, in order, with the times. A membership that was a
+/// mistake is not among them.
 pub(crate) const LEFT_TEAMS: Table<(Month, UserId), Vec<(TeamId, Instant)>> = Table::new(0xf0);
 
 type ChangeKey = ((UserId, Month), u64);
@@ -213,7 +220,8 @@ type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
 /// All bookings: active, past and cancelled ones.
 pub(crate) const BOOKING: Table<BookingId, Booking> = Table::new(0x20);
 pub(crate) const BOOKING_OF_USER: Index<(UserId, BookingId)> = Index::new(0x21);
-/// A user's bookings that are not on their timetables, by start: cancelled and released ones, and those of their guests.
+/// A user's bookings that are not on their timetables, by start: cancelled and released ones, and
+/// those of their guests.
 pub(crate) const HISTORY: Table<(UserId, StartCursor), StartCursor> = Table::new(0xd4);
 /// The last booking from before format 9 that was indexed; `None` once all are.
 pub(crate) const HISTORY_PROGRESS: Single<Option<BookingId>> = Single::new(0xd5);
@@ -229,7 +237,8 @@ pub(crate) const OPENED_DOOR: Index<BookingId> = Index::new(0xfb);
 pub(crate) const GROUP: Table<GroupId, Group> = Table::new(0x27);
 pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
 pub(crate) const WAIT: Table<WaitId, Wait> = Table::new(0x2c);
-/// Whether an entry was passed over because of its user's bookings. It is tried again when the user gives one up.
+/// Whether an entry was passed over because of its user's bookings. It is tried again when the user
+/// gives one up.
 pub(crate) const WAIT_OF_USER: Table<(UserId, WaitId), bool> = Table::new(0x2e);
 pub(crate) const FEED: Table<UserId, Feed> = Table::new(0x61);
 pub(crate) const FEED_BY_TOKEN: Table<TokenHash, UserId> = Table::new(0x62);
@@ -237,7 +246,8 @@ pub(crate) const ROOM_FEED: Table<(UserId, DeskId), RoomFeed> = Table::new(0xf4)
 pub(crate) const ROOM_FEED_BY_TOKEN: Table<TokenHash, RoomFeed> = Table::new(0xf5);
 
 // Meetings.
-/// The digests of the addresses that a member has invited on this UTC day, and whether each is a member's. A timer deletes them.
+/// The digests of the addresses that a member has invited on this UTC day, and whether each is a
+/// member's. A timer deletes them.
 pub(crate) const RECIPIENTS: Table<UserId, Vec<([u8; 32], bool)>> = Table::new(0xf6);
 /// The digests of the outside addresses that want no invitations.
 pub(crate) const OPTED_OUT: Index<[u8; 32]> = Index::new(0xf7);
@@ -246,17 +256,20 @@ pub(crate) const PENDING: Index<((), BookingId)> = Index::new(0xc0);
 /// The pending bookings that the public has asked for.
 pub(crate) const PUBLIC_PENDING: Index<(SpaceId, BookingId)> = Index::new(0xc1);
 pub(crate) const BOOKING_BY_REQUEST: Table<TokenHash, BookingId> = Table::new(0xc2);
-/// Every administrator and front desk user, and some former ones. It is filled when approval is first switched on.
+/// Every administrator and front desk user, and some former ones. It is filled when approval is
+/// first switched on.
 pub(crate) const STAFF: Index<((), UserId)> = Index::new(0xc3);
 pub(crate) const IS_STAFF_INDEXED: Single<()> = Single::new(0xc4);
-/// How many of a user's requests staff were emailed about on the last UTC day with any. [`UserId::NOBODY`] is the public.
+/// How many of a user's requests staff were emailed about on the last UTC day with any.
+/// [`UserId::NOBODY`] is the public.
 pub(crate) const ANNOUNCED_REQUESTS: Table<UserId, (u32, u16)> = Table::new(0xc5);
 pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
 /// The bookings that have an attendee with this account, in any state.
 pub(crate) const BOOKING_OF_ATTENDEE: Index<(UserId, BookingId)> = Index::new(0xc7);
 /// The keys of the attendees with this address and no account, newest first.
 pub(crate) const OUTSIDER: Table<Email, Vec<(BookingId, u16)>> = Table::new(0xcd);
-/// The answers of a waitlist entry. They are stored apart from it, because stored replies and lists hold the whole entry.
+/// The answers of a waitlist entry. They are stored apart from it, because stored replies and lists
+/// hold the whole entry.
 pub(crate) const WAIT_ANSWERS: Table<WaitId, Vec<Answer>> = Table::new(0xce);
 /// The erased accounts whose address is still being searched for.
 pub(crate) const ADDRESS_SEARCH: Table<UserId, AddressSearch> = Table::new(0xcf);
@@ -269,14 +282,16 @@ pub(crate) const DEVICE_BY_SECRET: Table<TokenHash, DeviceId> = Table::new(0xcc)
 
 // The cluster.
 pub(crate) const SETTINGS: Single<Settings> = Single::new(0x0d);
-/// Written with the first signing key, and again only by a rotation, because the codes are printed and hang on desks.
+/// Written with the first signing key, and again only by a rotation, because the codes are printed
+/// and hang on desks.
 pub(crate) const CHECK_IN_SECRET: Single<KeySecret> = Single::new(0x17);
 /// The head of the ledger and the totals are one record, because they change together.
 pub(crate) const HEAD: Single<LedgerHead> = Single::new(0x50);
 pub(crate) const MAIL_OUTBOX: Single<MailOutbox> = Single::new(0x63);
 pub(crate) const FAILED_EMAIL: Table<EmailId, FailedEmail> = Table::new(0x64);
 pub(crate) const WEBHOOK: Table<WebhookId, Webhook> = Table::new(0x65);
-/// Written with the first webhook or data key, and replaced only by a rotation, because receivers hold secrets that derive from it.
+/// Written with the first webhook or data key, and replaced only by a rotation, because receivers
+/// hold secrets that derive from it.
 pub(crate) const WEBHOOK_KEY: Single<Wrappable<KeySecret>> = Single::new(0x66);
 /// Absent if the cluster stores its keys in clear.
 pub(crate) const DATA_KEY: Single<ActiveDataKey> = Single::new(0x86);

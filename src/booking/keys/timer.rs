@@ -1,7 +1,7 @@
 //! Timers, in order of due time.
 //!
-//! Key: `0x60`, due in milliseconds 8, kind 1, id 8. Value: empty. Due timers are read from the front. The code that sets a timer
-//! knows its three parts, and so can remove it again.
+//! Key: `0x60`, due in milliseconds 8, kind 1, id 8. Value: empty. Due timers are read from the
+//! front. The code that sets a timer knows its three parts, and so can remove it again.
 
 use crate::{
     instant::Instant,
@@ -23,7 +23,8 @@ pub(crate) enum TimerKind {
     PendingWork = 4,
     /// Reminds a user of a booking. The id is the booking's.
     Reminder = 5,
-    /// Marks a booking that starts at this time as reminded. Firing it does nothing. The id is the booking's.
+    /// Marks a booking that starts at this time as reminded. Firing it does nothing. The id is the
+    /// booking's.
     Reminded = 6,
     /// Erases a guest's data if its time has come. The id is the booking's.
     GuestExpires = 16,

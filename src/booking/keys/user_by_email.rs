@@ -6,7 +6,8 @@ use crate::{
     text::Email,
 };
 
-/// At most `limit` users whose addresses start with `prefix`, in order of address, starting after the address `after`.
+/// At most `limit` users whose addresses start with `prefix`, in order of address, starting after
+/// the address `after`.
 pub(crate) fn starting_with(
     store: &dyn Store,
     prefix: &str,

@@ -1,7 +1,8 @@
 //! User timetables: where a user is expected on one UTC day.
 //!
-//! Key: `0x23` for desks, `0x74` for rooms or `0x75` for parking; user 8, UTC day 4. Value: a [`Timetable`] of [`Stay`]: the user's
-//! bookings of that kind, not cancelled, that touch the day, each with its whole interval.
+//! Key: `0x23` for desks, `0x74` for rooms or `0x75` for parking; user 8, UTC day 4. Value: a
+//! [`Timetable`] of [`Stay`]: the user's bookings of that kind, not cancelled, that touch the day,
+//! each with its whole interval.
 //!
 //! So whether a user is somewhere else is one read for each day that the interval touches, and
 //! limits of open bookings and of hours a week are one short scan.
@@ -30,11 +31,13 @@ pub struct Stay {
     pub space: SpaceId,
     /// The desk's zone, which may have quotas of its own.
     pub zone: Option<ZoneId>,
-    /// Whether it is approved time that a [waiting change](crate::meetings::approval) does not cover. Only the rules read those.
+    /// Whether it is approved time that a [waiting change](crate::meetings::approval) does not
+    /// cover. Only the rules read those.
     pub is_reserved: bool,
 }
 
-/// The bit of the space's number that holds [`Stay::is_reserved`]. It is the highest bit of the id's ordinal, and no log entry assigns that many ids.
+/// The bit of the space's number that holds [`Stay::is_reserved`]. It is the highest bit of the
+/// id's ordinal, and no log entry assigns that many ids.
 const RESERVED: u64 = 1 << 15;
 
 /// Represents no zone. No id has this number, because the first entry of a log is not a command.
@@ -73,7 +76,8 @@ pub(crate) fn get(store: &dyn Store, user: UserId, kind: DeskKind, day: UtcDay) 
     super::get_timetable(store, &key(user, kind, day))
 }
 
-/// A user's stays of all kinds from a day on, in order of start, without the reserved ones. It reads at most `max_days` timetables of each kind.
+/// A user's stays of all kinds from a day on, in order of start, without the reserved ones. It
+/// reads at most `max_days` timetables of each kind.
 pub(crate) fn from_day(
     store: &dyn Store,
     user: UserId,
@@ -87,7 +91,8 @@ pub(crate) fn from_day(
     stays
 }
 
-/// A user's stays of one kind from a day on, in order, each once, with the reserved ones. It reads at most `max_days` timetables.
+/// A user's stays of one kind from a day on, in order, each once, with the reserved ones. It reads
+/// at most `max_days` timetables.
 pub(crate) fn of_kind_from_day(
     store: &dyn Store,
     user: UserId,
@@ -111,7 +116,8 @@ pub(crate) fn of_kind_from_day(
     stays
 }
 
-/// A user's stays of one kind that start on `first` or beyond it in the direction of `order`, without the reserved ones. The timetables are read lazily.
+/// A user's stays of one kind that start on `first` or beyond it in the direction of `order`,
+/// without the reserved ones. The timetables are read lazily.
 pub(crate) fn by_start(
     store: &dyn Store,
     user: UserId,

@@ -1,7 +1,7 @@
 //! The waitlist of a space, in its order.
 //!
-//! Key: `0x2d`, space 8, wait 8. Value: [`ListedWait`], the part of an entry that promotion needs. A list is short, so promotion reads
-//! it whole, in one scan.
+//! Key: `0x2d`, space 8, wait 8. Value: [`ListedWait`], the part of an entry that promotion needs.
+//! A list is short, so promotion reads it whole, in one scan.
 
 use super::table::Table;
 use crate::{

@@ -1,7 +1,8 @@
 //! The rules of zones that have some of their own.
 //!
-//! Key: `0x16`, space 8, zone 8. Value: [`ZoneRules`]. A zone without rules of its own has no record. They are not part of
-//! the hall's record, since a booking reads one zone's rules, not a floor plan, and since all of them would not fit.
+//! Key: `0x16`, space 8, zone 8. Value: [`ZoneRules`]. A zone without rules of its own has no
+//! record. They are not part of the hall's record, since a booking reads one zone's rules, not a
+//! floor plan, and since all of them would not fit.
 
 use super::table::Table;
 use crate::format::Added;
@@ -22,7 +23,8 @@ pub(crate) fn get(store: &dyn Store, space: SpaceId, zone: ZoneId) -> Option<Zon
     TABLE.get(store, (space, zone))
 }
 
-/// The rules that override the space's at a desk: those of its zone, which a room's own rules override in turn.
+/// The rules that override the space's at a desk: those of its zone, which a room's own rules
+/// override in turn.
 pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
     let of_zone = desk.zone.and_then(|zone| get(store, desk.space, zone));
     let Some(room) = desk.room() else {

@@ -1,11 +1,12 @@
 //! Audit log: the hash-chained ledger, which is also the event stream and the outbox.
 //!
-//! It lists every change in log order, for three readers. Clients follow the events of a space; admins read who did what when;
-//! emails and webhooks are sent from it by a cursor, so that none is lost and none made up. Nothing is ever removed, and records
-//! name people by id only, so that erasing an account leaves the ledger whole.
+//! It lists every change in log order, for three readers. Clients follow the events of a space;
+//! admins read who did what when; emails and webhooks are sent from it by a cursor, so that none is
+//! lost and none made up. Nothing is ever removed, and records name people by id only, so that
+//! erasing an account leaves the ledger whole.
 //!
-//! Each record carries a hash of its content and of the previous hash. One known hash is enough to detect any change or
-//! omission up to that record: see [`Event::chained`].
+//! Each record carries a hash of its content and of the previous hash. One known hash is enough to
+//! detect any change or omission up to that record: see [`Event::chained`].
 
 mod walk;
 
@@ -42,7 +43,8 @@ pub struct Event {
     /// When, in replicated time.
     pub at: Instant,
     pub actor: Actor,
-    /// The event's space; `None` for an event that concerns no single space, such as an account event.
+    /// The event's space; `None` for an event that concerns no single space, such as an account
+    /// event.
     pub space: Option<SpaceId>,
     pub kind: EventKind,
 }
@@ -88,8 +90,8 @@ impl fmt::Debug for ChainHash {
 }
 
 impl Event {
-    /// The hash of this event, given the hash `before` of the previous one: BLAKE3, with a context of its own, over those
-    /// 32 bytes and the event's stored bytes.
+    /// The hash of this event, given the hash `before` of the previous one: BLAKE3, with a context
+    /// of its own, over those 32 bytes and the event's stored bytes.
     #[must_use]
     pub fn chained(&self, before: ChainHash) -> ChainHash {
         static START: LazyLock<blake3::Hasher> =
@@ -274,7 +276,8 @@ pub enum EventKind {
         desk: DeskId,
         interval: Interval,
     },
-    /// A space, hall or desk was archived. The event of its change comes just before, as for the next two.
+    /// A space, hall or desk was archived. The event of its change comes just before, as for the
+    /// next two.
     Archived(RemovalTarget),
     Restored(RemovalTarget),
     Deleted(RemovalTarget),
@@ -298,8 +301,8 @@ pub enum EventKind {
     Approved {
         booking: BookingId,
     },
-    /// Staff declined a booking, or nobody decided in time. The cancellation's event comes just after, or that of the
-    /// return to the approved place.
+    /// Staff declined a booking, or nobody decided in time. The cancellation's event comes just
+    /// after, or that of the return to the approved place.
     Declined {
         booking: BookingId,
     },
@@ -344,7 +347,8 @@ pub enum EventKind {
     DeviceUsed {
         device: DeviceId,
     },
-    /// A booking's desk has another label or kind, or has become unavailable at its time, or available again.
+    /// A booking's desk has another label or kind, or has become unavailable at its time, or
+    /// available again.
     PlaceChanged {
         booking: BookingId,
     },
@@ -440,7 +444,8 @@ impl EventKind {
         Self::NAMES.iter().chain(nested).copied()
     }
 
-    /// Whether the event concerns only one person and changes nothing for other viewers of the space.
+    /// Whether the event concerns only one person and changes nothing for other viewers of the
+    /// space.
     #[must_use]
     pub fn is_personal(&self) -> bool {
         matches!(
@@ -467,7 +472,8 @@ impl EventKind {
         )
     }
 
-    /// Returns the account that the event names, if any. A booking's user is in the booking itself: see [`Self::booking`].
+    /// Returns the account that the event names, if any. A booking's user is in the booking itself:
+    /// see [`Self::booking`].
     #[must_use]
     pub fn account(&self) -> Option<UserId> {
         match self {

@@ -1,8 +1,9 @@
-//! Audit log verification: walks the ledger and recomputes each hash from the record and the previous hash.
+//! Audit log verification: walks the ledger and recomputes each hash from the record and the
+//! previous hash.
 //!
-//! A record that was altered, omitted, added or moved breaks the chain at that point. A truncated ledger ends at a different
-//! place than the head says. A walk cannot detect a ledger that was rewritten completely with all its hashes; that takes a
-//! comparison with a hash kept elsewhere.
+//! A record that was altered, omitted, added or moved breaks the chain at that point. A truncated
+//! ledger ends at a different place than the head says. A walk cannot detect a ledger that was
+//! rewritten completely with all its hashes; that takes a comparison with a hash kept elsewhere.
 
 use super::{ChainHash, LedgerHead, LedgerRecord};
 use crate::{codec, keys};
@@ -64,7 +65,8 @@ impl Walked {
         let index = event.index;
         let ordinal = event.ordinal;
 
-        // An entry's records are numbered from 0 without gaps. Indexes may have gaps, because not every entry writes a record.
+        // An entry's records are numbered from 0 without gaps. Indexes may have gaps, because not
+        // every entry writes a record.
         let (last_index, last_ordinal) = self.place;
         let is_next = match ordinal {
             0 => index > last_index || self.records == 0,

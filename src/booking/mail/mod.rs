@@ -1,10 +1,12 @@
 //! The mail outbox: how far the emails of the ledger have been sent.
 //!
-//! There is no queue of waiting emails. The ledger is the queue: a cursor says how far it has been processed, and [`notification()`]
-//! says for each later record who must be notified. So a booking writes nothing for its email, and none can be lost or made up. Only
-//! an email that could not be handed over is stored, as a [`FailedEmail`], so that the cursor can move on.
+//! There is no queue of waiting emails. The ledger is the queue: a cursor says how far it has been
+//! processed, and [`notification()`] says for each later record who must be notified. So a booking
+//! writes nothing for its email, and none can be lost or made up. Only an email that could not be
+//! handed over is stored, as a [`FailedEmail`], so that the cursor can move on.
 //!
-//! An email is named by the record that causes it: the same [`EmailId`] on every node, at every attempt.
+//! An email is named by the record that causes it: the same [`EmailId`] on every node, at every
+//! attempt.
 
 mod notification;
 
@@ -42,8 +44,8 @@ pub const MAX_REMINDER_MINUTES: u16 = 10_080;
 /// In place of a reply code: the mail server has not replied, or the email was not offered to it.
 pub const NO_REPLY: u16 = 0;
 
-/// The most failed emails that wait for a retry; further ones are given up at once. The same number of given-up emails is kept; further ones push out the
-/// oldest.
+/// The most failed emails that wait for a retry; further ones are given up at once. The same number
+/// of given-up emails is kept; further ones push out the oldest.
 #[must_use]
 pub const fn max_failed_emails(format: u32) -> u16 {
     if gate::HAS_LARGE_OUTBOX.is_enabled(format) { 4_096 } else { 256 }
@@ -199,7 +201,8 @@ pub enum MailFailure {
     },
     /// The mail server has refused it.
     Refused {
-        /// Its reply code; [`NO_REPLY`] if Mesto itself refused, because too many emails wait that are over a rate limit.
+        /// Its reply code; [`NO_REPLY`] if Mesto itself refused, because too many emails wait that
+        /// are over a rate limit.
         code: u16,
     },
     /// No email can be built for it, because the address is unusable.
@@ -237,7 +240,8 @@ pub struct SendAttempt {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MailCommand {
-    /// Advances the mail cursor. If it is not at `from`, nothing happens and the reply says where it is. System only.
+    /// Advances the mail cursor. If it is not at `from`, nothing happens and the reply says where
+    /// it is. System only.
     AdvanceMail {
         from: u64,
         to: u64,

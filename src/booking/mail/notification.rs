@@ -34,8 +34,9 @@ pub enum Addressee {
     HostOf(u16),
 }
 
-/// Emails of one thread say the same about the same thing to the same person. Each describes the state at the time when it is
-/// written, so a later one makes an earlier one that is still unsent needless.
+/// Emails of one thread say the same about the same thing to the same person. Each describes the
+/// state at the time when it is written, so a later one makes an earlier one that is still unsent
+/// needless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Thread {
     pub subject: Subject,
@@ -50,7 +51,8 @@ impl Thread {
         let (topic, mut subject) = subject(kind)?;
         let addressee = match *kind {
             EventKind::SeriesEmailDue { series, number, .. } => {
-                // The series' first booking, whose id follows the series' own, stands for the series.
+                // The series' first booking, whose id follows the series' own, stands for the
+                // series.
                 subject = Subject::Booking(BookingId::from_number(series.number() + 1));
                 number.map_or(Addressee::User, Addressee::Attendee)
             }
@@ -216,14 +218,15 @@ fn attendee_recipient(
     Some(Recipient::outsider(booking, address))
 }
 
-/// The account that gets an email about a booking. A suspended member keeps their bookings and must be notified of changes to them, but
-/// gets no reminders.
+/// The account that gets an email about a booking. A suspended member keeps their bookings and must
+/// be notified of changes to them, but gets no reminders.
 fn account_to_tell(store: &dyn Store, user: UserId, topic: Topic) -> Option<User> {
     keys::USER.get(store, user).filter(|account| account.is_active() || topic != Topic::Reminder)
 }
 
-/// Whether an email about a meeting is still true. `is_on` says whether the date that the email names takes place, and `is_any_on` whether
-/// any date does. A later change that makes the email untrue has its own.
+/// Whether an email about a meeting is still true. `is_on` says whether the date that the email
+/// names takes place, and `is_any_on` whether any date does. A later change that makes the email
+/// untrue has its own.
 fn is_still_true(topic: Topic, is_on: bool, is_any_on: bool) -> bool {
     if topic == Topic::Cancelled { !is_on } else { is_any_on }
 }
@@ -234,7 +237,8 @@ fn address_for(store: &dyn Store, account: User, topic: Topic) -> Option<Email> 
     if preferences.silent.contains(&topic) { None } else { account.email }
 }
 
-/// The attendee with this number, unless a later change has made this email untrue. That change has its own email.
+/// The attendee with this number, unless a later change has made this email untrue. That change has
+/// its own email.
 fn attendee_to_tell(
     store: &dyn Store,
     booking: &Booking,
@@ -260,7 +264,8 @@ fn attendee_to_tell(
     is_still_true(topic, is_on, is_any_on).then_some(attendee)
 }
 
-/// The member to whom an event sends an invitation, if they still need one. It has no age limit: nothing else lets them know.
+/// The member to whom an event sends an invitation, if they still need one. It has no age limit:
+/// nothing else lets them know.
 #[must_use]
 pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
     let EventKind::Identity(AccountEvent::Invited { user }) = event.kind else {
@@ -269,8 +274,8 @@ pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
     keys::USER.get(store, user).filter(|user| crate::imports::needs_invitation(store, user))
 }
 
-/// Whether the booking's user is told. Each booking of a series from before format 9 has an email of its own, because
-/// calendar programs take one event from an email.
+/// Whether the booking's user is told. Each booking of a series from before format 9 has an email
+/// of its own, because calendar programs take one event from an email.
 fn is_news_for_user(
     store: &dyn Store,
     event: &Event,
@@ -279,7 +284,8 @@ fn is_news_for_user(
     now: Instant,
 ) -> bool {
     match event.kind {
-        // A booking that moves to another space is cancelled in one and booked in the other; its user is notified once.
+        // A booking that moves to another space is cancelled in one and booked in the other; its
+        // user is notified once.
         EventKind::Cancelled { .. } if booking.cancelled_at.is_none() => false,
         // A desk change leaves the past part at the old desk, as a booking that has already ended.
         EventKind::Booked { interval, .. } if interval.ends() <= event.at => false,
@@ -288,7 +294,8 @@ fn is_news_for_user(
                 && booking.interval == interval
                 && interval.starts() > now
         }
-        // No email asks to confirm a hold that has ended or was extended: another email gives the new deadline.
+        // No email asks to confirm a hold that has ended or was extended: another email gives the
+        // new deadline.
         EventKind::HeldFor { until, .. } => {
             until > now && booking.hold.is_some_and(|hold| hold.until == until)
         }
@@ -296,15 +303,16 @@ fn is_news_for_user(
     }
 }
 
-/// Whether the email of the adjacent record already covers this one: a booking that came from the waitlist, a hold that ended, or a
-/// hold that was moved.
+/// Whether the email of the adjacent record already covers this one: a booking that came from the
+/// waitlist, a hold that ended, or a hold that was moved.
 fn is_covered_by_adjacent(
     store: &dyn Store,
     event: &Event,
     topic: Topic,
     booking: BookingId,
 ) -> bool {
-    // A promotion or a hold is recorded just after its booking, and a hold's expiry just before its cancellation.
+    // A promotion or a hold is recorded just after its booking, and a hold's expiry just before its
+    // cancellation.
     let adjacent_ordinal = match topic {
         Topic::Booked => event.ordinal.checked_add(1),
         Topic::Cancelled => event.ordinal.checked_sub(1),

@@ -1,10 +1,12 @@
 //! The approval of a booking by staff.
 //!
-//! A pending booking holds its desk and is charged like any other. Only [`Approve`](super::MeetingCommand::Approve) approves it: no
-//! move, check-in or outage does. It expires when it would start, so a booking never runs while it is pending.
+//! A pending booking holds its desk and is charged like any other. Only
+//! [`Approve`](super::MeetingCommand::Approve) approves it: no move, check-in or outage does. It
+//! expires when it would start, so a booking never runs while it is pending.
 //!
-//! A change of a booking that was certain keeps that booking's place as [`ApprovedAs`]. The time that the change does not cover stays on
-//! the timetables of the desk and the user, so every rule finds it, and a return to it needs no rule.
+//! A change of a booking that was certain keeps that booking's place as [`ApprovedAs`]. The time
+//! that the change does not cover stays on the timetables of the desk and the user, so every rule
+//! finds it, and a return to it needs no rule.
 
 use crate::{
     bookings::{booking::Booking, review::Unavailable},
@@ -17,12 +19,14 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The most pending requests from the public in one space, and the most of those that have one address.
+/// The most pending requests from the public in one space, and the most of those that have one
+/// address.
 pub const MAX_PUBLIC_REQUESTS: usize = 50;
 pub const MAX_REQUESTS_PER_ADDRESS: usize = 3;
 /// The most staff who are emailed about one request.
 pub const MAX_STAFF_EMAILED: usize = 20;
-/// The most requests on a UTC day that staff are emailed about: of one member, and of the public together.
+/// The most requests on a UTC day that staff are emailed about: of one member, and of the public
+/// together.
 pub const MAX_ANNOUNCED_PER_MEMBER: u16 = 20;
 pub const MAX_ANNOUNCED_OF_PUBLIC: u16 = 100;
 
@@ -30,7 +34,8 @@ pub const MAX_ANNOUNCED_OF_PUBLIC: u16 = 100;
 pub enum Approval {
     /// A new booking awaits a decision. Its user can withdraw it at any time.
     Pending,
-    /// A booking that was certain awaits a decision about a change. The cancellation deadline still binds its user.
+    /// A booking that was certain awaits a decision about a change. The cancellation deadline still
+    /// binds its user.
     PendingAgain,
     Approved,
     Declined,
@@ -147,8 +152,9 @@ impl Booking {
 
 /// The part of a waiting change that is charged, and whether its approved place is.
 ///
-/// A return to the approved place is never refused, so its date and its length stay charged. Within one allowance, the change is
-/// charged only for the length that it adds, so that a member who has used everything can still ask for another time.
+/// A return to the approved place is never refused, so its date and its length stay charged. Within
+/// one allowance, the change is charged only for the length that it adds, so that a member who has
+/// used everything can still ask for another time.
 pub(crate) fn charged_while_waiting(
     new: CountedBooking,
     approved: CountedBooking,

@@ -1,7 +1,8 @@
 //! The people who are invited to a room.
 //!
-//! An organiser must not learn whether an address has an account. So a member and an outsider look the same to them: the stored name
-//! and address, the time of erasure, and `emailed` once the daily limit is reached. Only outsiders use that limit up.
+//! An organiser must not learn whether an address has an account. So a member and an outsider look
+//! the same to them: the stored name and address, the time of erasure, and `emailed` once the daily
+//! limit is reached. Only outsiders use that limit up.
 
 use crate::{
     format::Added,
@@ -14,7 +15,8 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 pub const MAX_ATTENDEES: usize = 50;
-/// The most people that one booking has ever listed. A removed attendee is kept, to be told of the removal.
+/// The most people that one booking has ever listed. A removed attendee is kept, to be told of the
+/// removal.
 pub const MAX_ATTENDEES_EVER: usize = 100;
 
 /// An attendee as the organiser names them: by address, by name, or by both.
@@ -27,7 +29,8 @@ pub struct Person {
 }
 
 impl Person {
-    /// Whether both mean the same person: by address, or by name if the organiser knows neither's address.
+    /// Whether both mean the same person: by address, or by name if the organiser knows neither's
+    /// address.
     #[must_use]
     pub fn is(&self, other: &Person) -> bool {
         match (&self.email, &other.email) {
@@ -47,13 +50,16 @@ impl Person {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attendee {
-    /// Its number within the booking, which never changes. All dates of a recurring event give a person the same one.
+    /// Its number within the booking, which never changes. All dates of a recurring event give a
+    /// person the same one.
     pub number: u16,
     pub person: Person,
-    /// The account that had the address when it was invited, or has verified it since. The organiser is never shown this.
+    /// The account that had the address when it was invited, or has verified it since. The
+    /// organiser is never shown this.
     pub user: Option<UserId>,
     pub state: Attendance,
-    /// Whether the invitation was within the organiser's limit on emails. A member is emailed in any case.
+    /// Whether the invitation was within the organiser's limit on emails. A member is emailed in
+    /// any case.
     pub emailed: bool,
     /// Whether that limit was reached at the last change.
     pub missed_change: bool,
@@ -100,7 +106,8 @@ impl Attendee {
     }
 }
 
-/// Checks that a list of attendees is not too long, and that each has a name or an address and is listed once.
+/// Checks that a list of attendees is not too long, and that each has a name or an address and is
+/// listed once.
 pub(crate) fn check_people(people: &[Person]) -> Result<(), Refusal> {
     let is_good = |(index, person): (usize, &Person)| {
         !person.label().is_empty() && !people[..index].iter().any(|other| other.is(person))

@@ -1,4 +1,5 @@
-//! Devices: displays at rooms and in the lobby, and doors. Each has a token that is good for nothing else.
+//! Devices: displays at rooms and in the lobby, and doors. Each has a token that is good for
+//! nothing else.
 
 use crate::{
     authorization::require_admin,
@@ -44,8 +45,8 @@ pub struct DeviceSettings {
     pub name: Name,
     pub kind: DeviceKind,
     pub space: SpaceId,
-    /// The rooms that a display shows and acts on; without any, it shows all rooms and has no buttons. A door with desks admits only
-    /// the people who have one of them.
+    /// The rooms that a display shows and acts on; without any, it shows all rooms and has no
+    /// buttons. A door with desks admits only the people who have one of them.
     pub desks: BTreeSet<DeskId>,
     pub shows_titles: bool,
 }

@@ -1,4 +1,5 @@
-//! Meetings: approval, questions, attendees, visitors, requests from the public, and devices. All of it is from format 8 on.
+//! Meetings: approval, questions, attendees, visitors, requests from the public, and devices. All
+//! of it is from format 8 on.
 
 pub mod approval;
 pub mod attendee;
@@ -30,13 +31,15 @@ pub enum MeetingCommand {
         booking: BookingId,
         expected_version: Option<u32>,
     },
-    /// Declines a pending booking, which cancels it or takes its change back; a declined one stays as it is. Staff of its space.
+    /// Declines a pending booking, which cancels it or takes its change back; a declined one stays
+    /// as it is. Staff of its space.
     Decline {
         booking: BookingId,
         expected_version: Option<u32>,
         reason: Option<Notice>,
     },
-    /// Changes the details of a booking, and may move it in the same step. Its user, or staff of its space.
+    /// Changes the details of a booking, and may move it in the same step. Its user, or staff of
+    /// its space.
     ChangeDetails {
         booking: BookingId,
         change: DetailsChange,
@@ -67,7 +70,8 @@ pub enum MeetingCommand {
     RemoveVisitor {
         visitor: VisitorId,
     },
-    /// Makes a pending booking for a person who has confirmed their address. A token makes one booking only. System only.
+    /// Makes a pending booking for a person who has confirmed their address. A token makes one
+    /// booking only. System only.
     ConfirmRequest {
         token: TokenHash,
         desk: DeskId,

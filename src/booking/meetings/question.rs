@@ -1,7 +1,8 @@
 //! Questions that a space or zone asks of a booking, and the answers.
 //!
-//! The proposer checks answers against the questions, as it checks an interval against the grid. A change of the questions raises the
-//! schedule's revision, so answers to older questions are refused as stale.
+//! The proposer checks answers against the questions, as it checks an interval against the grid. A
+//! change of the questions raises the schedule's revision, so answers to older questions are
+//! refused as stale.
 
 use crate::{
     codec, keys,
@@ -56,8 +57,8 @@ impl Question {
         self.is(&answer.key, &answer.label)
     }
 
-    /// Whether a key and a label mean this question. A generated key with one or two digits is unique
-    /// only within its space or zone, so its label must match too.
+    /// Whether a key and a label mean this question. A generated key with one or two digits is
+    /// unique only within its space or zone, so its label must match too.
     #[must_use]
     pub fn is(&self, key: &QuestionKey, label: &Title) -> bool {
         let number = self.key.as_str().strip_prefix(GENERATED_KEY_PREFIX);

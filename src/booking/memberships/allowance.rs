@@ -1,4 +1,5 @@
-//! Allowances: an amount of hours or days for some kinds of desks. Plans and teams grant one each month, and a pass grants one once.
+//! Allowances: an amount of hours or days for some kinds of desks. Plans and teams grant one each
+//! month, and a pass grants one once.
 
 use crate::{reply::Invalid, spaces::desk_kind::DeskKind};
 use serde::{Deserialize, Serialize};
@@ -25,7 +26,8 @@ impl Unit {
         }
     }
 
-    /// The quantity that makes one of this unit. Quantities are whole numbers: minutes for hours, and days for days.
+    /// The quantity that makes one of this unit. Quantities are whole numbers: minutes for hours,
+    /// and days for days.
     #[must_use]
     pub const fn scale(self) -> u32 {
         match self {

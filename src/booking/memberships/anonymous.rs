@@ -1,7 +1,7 @@
 //! What a member's month keeps of its anonymous bookings, so that its statement stays the same.
 //!
-//! While the month has other bookings, it keeps the times, because a waiver or an import settles the month again. With its last booking,
-//! they and the charged dates are reduced to sums.
+//! While the month has other bookings, it keeps the times, because a waiver or an import settles
+//! the month again. With its last booking, they and the charged dates are reduced to sums.
 
 use super::{
     allowance::Unit,
@@ -77,7 +77,8 @@ impl Sums {
     }
 }
 
-/// Whether a month is reduced to sums that have days charged for a kind. The sums do not say which dates those are.
+/// Whether a month is reduced to sums that have days charged for a kind. The sums do not say which
+/// dates those are.
 pub(crate) fn hides_paid_dates(
     store: &dyn Store,
     user: UserId,
@@ -124,7 +125,8 @@ pub(crate) fn keep(
     }
 }
 
-/// Makes a month that format 8 has frozen fit to be settled: the dates without a booking are reduced to sums.
+/// Makes a month that format 8 has frozen fit to be settled: the dates without a booking are
+/// reduced to sums.
 pub(super) fn unfreeze(
     store: &mut dyn StoreMut,
     user: UserId,

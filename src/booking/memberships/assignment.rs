@@ -66,7 +66,8 @@ impl Desk {
         self.assignment.as_ref().map_or(&[], |assignment| &assignment.releases)
     }
 
-    /// Whether the desk is reserved for anyone other than `user` during any part of an interval. Time before `now` does not count.
+    /// Whether the desk is reserved for anyone other than `user` during any part of an interval.
+    /// Time before `now` does not count.
     #[must_use]
     pub fn is_reserved_from(&self, now: Instant, user: Option<UserId>, interval: Interval) -> bool {
         let is_kept = |ahead| !self.releases().iter().any(|release| release.covers(ahead));

@@ -24,7 +24,8 @@ use crate::{
 pub struct Balance {
     pub source: AllowanceSource,
     pub allowance: Allowance,
-    /// By the whole team for a team's allowance, and in all months for a pass. It does not include overage.
+    /// By the whole team for a team's allowance, and in all months for a pass. It does not include
+    /// overage.
     pub used: u32,
     pub overage: u32,
     /// The last date of a pass.
@@ -70,7 +71,8 @@ pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
     sums.charges
 }
 
-/// Whether a booking's user, or their guests for a guest's booking, have overage for its kind on one of its dates.
+/// Whether a booking's user, or their guests for a guest's booking, have overage for its kind on
+/// one of its dates.
 #[must_use]
 pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
     let booked = CountedBooking::from(booking);
@@ -125,7 +127,8 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
     all
 }
 
-/// The days and minutes that a member can still book of a kind on a date without overage; `None` if no allowance limits the kind.
+/// The days and minutes that a member can still book of a kind on a date without overage; `None` if
+/// no allowance limits the kind.
 #[must_use]
 pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate) -> Option<Left> {
     let month = Month::of(date);
@@ -140,7 +143,8 @@ pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate)
     Some(settlement::budget(store, month, &terms, &passes, &own).left(kind, date))
 }
 
-/// The most minutes of a kind that a member can add on a date before a booking is refused; `None` if the allowances set no limit.
+/// The most minutes of a kind that a member can add on a date before a booking is refused; `None`
+/// if the allowances set no limit.
 #[must_use]
 pub fn minutes_that_fit(
     store: &dyn Store,

@@ -46,7 +46,8 @@ impl CountedBooking {
     /// Whether it takes the place of this no-show, so that their common time is charged once.
     fn replaces(&self, no_show: &CountedBooking) -> bool {
         let is_later = match (no_show.is_guest, self.released_index) {
-            // Several guests can be there at one time, so only a booking after the release is the same guest's.
+            // Several guests can be there at one time, so only a booking after the release is the
+            // same guest's.
             (true, _) => Some(index_of(self.id.number())) >= no_show.released_index,
             (false, None) => true,
             (false, Some(_)) => self.id > no_show.id,
@@ -58,7 +59,8 @@ impl CountedBooking {
     }
 }
 
-/// The charged parts of one member's bookings in a month, in order of booking's start. Waived time is left out.
+/// The charged parts of one member's bookings in a month, in order of booking's start. Waived time
+/// is left out.
 #[must_use]
 pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Vec<ChargedPart> {
     bookings.sort_unstable_by_key(|booking| (booking.interval, booking.id));
@@ -166,8 +168,9 @@ pub(crate) fn wanted_days(
     days
 }
 
-/// Gives a guest the lowest [number](DayCharges::person) that is free at their arrival, so that one who comes after another has
-/// left takes the same number. `leave_at` holds when the last guest with each number leaves.
+/// Gives a guest the lowest [number](DayCharges::person) that is free at their arrival, so that one
+/// who comes after another has left takes the same number. `leave_at` holds when the last guest
+/// with each number leaves.
 fn number_guest(leave_at: &mut Vec<Instant>, stay: Interval) -> u16 {
     let free = leave_at.iter().position(|end| *end <= stay.starts()).unwrap_or(leave_at.len());
     match leave_at.get_mut(free) {

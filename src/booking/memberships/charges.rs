@@ -1,7 +1,9 @@
-//! Charges: which allowance pays for one person's bookings on one local date. Nothing here reads the store.
+//! Charges: which allowance pays for one person's bookings on one local date. Nothing here reads
+//! the store.
 //!
-//! The plan pays first, then the team, then the pass that expires first. Hours can come from several of them. A day pays for the whole
-//! date, so the hours that earlier allowances would have given stay with them.
+//! The plan pays first, then the team, then the pass that expires first. Hours can come from
+//! several of them. A day pays for the whole date, so the hours that earlier allowances would have
+//! given stay with them.
 
 use super::allowance::{Allowance, DeskKinds, Unit};
 use crate::{
@@ -61,7 +63,8 @@ pub enum Cover {
     Included,
     /// Overage that the allowance permits.
     Overage,
-    /// Overage that no allowance permits. A booking that would add any is refused, but an import or a lower amount can cause it.
+    /// Overage that no allowance permits. A booking that would add any is refused, but an import or
+    /// a lower amount can cause it.
     Excess,
 }
 
@@ -84,11 +87,14 @@ pub struct DayCharges {
     /// 0 for the member. Guests who are there at the same time have different numbers.
     pub person: u16,
     pub charges: Vec<Charge>,
-    /// The minutes that may spend a pass: those that were booked while an allowance limited them, and not imported.
+    /// The minutes that may spend a pass: those that were booked while an allowance limited them,
+    /// and not imported.
     pub(crate) pass_minutes: MinutesByKind,
-    /// The log index at which such minutes were last added. A pass that was given later is not spent on them.
+    /// The log index at which such minutes were last added. A pass that was given later is not
+    /// spent on them.
     pub(crate) booked_index: u64,
-    /// Whether a pass has ever paid for it. It then may again, whatever the member's terms were in between.
+    /// Whether a pass has ever paid for it. It then may again, whatever the member's terms were in
+    /// between.
     pub(crate) had_pass: bool,
 }
 
@@ -177,8 +183,9 @@ pub(crate) struct DayStanding {
 }
 
 impl MonthAllowances {
-    /// Whether a charge stays where it is: it was made to a team that the member has left, or to a pass that was removed, has paid for
-    /// a day that is over, or is for a kind that has no limit any more.
+    /// Whether a charge stays where it is: it was made to a team that the member has left, or to a
+    /// pass that was removed, has paid for a day that is over, or is for a kind that has no limit
+    /// any more.
     pub(crate) fn is_final(
         &self,
         charge: &Charge,
@@ -218,8 +225,8 @@ impl MonthAllowances {
         self.replace(day, kept);
     }
 
-    /// Whether what is left can pay for these charges. A pass that was removed can pay only if it has one of the day's `present`
-    /// charges, or is among `removed_passes`.
+    /// Whether what is left can pay for these charges. A pass that was removed can pay only if it
+    /// has one of the day's `present` charges, or is among `removed_passes`.
     pub(crate) fn has_room(
         &self,
         charges: &[Charge],
@@ -250,7 +257,8 @@ impl MonthAllowances {
         day.had_pass |= day.spends_a_pass();
     }
 
-    /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends up worse than it was.
+    /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends
+    /// up worse than it was.
     pub(crate) fn charge(
         &mut self,
         day: &mut DayCharges,
@@ -307,7 +315,8 @@ impl MonthAllowances {
         mut for_passes: u16,
         charges: &mut Vec<Charge>,
     ) {
-        // A kind that neither the plan nor the team limits is not charged, even if a pass includes it.
+        // A kind that neither the plan nor the team limits is not charged, even if a pass includes
+        // it.
         let is_for_kind = |available: &&Available| available.key.kinds.includes(kind);
         let Some(first) = self.0.iter().find(is_for_kind) else {
             return;
@@ -380,8 +389,8 @@ impl MonthAllowances {
     }
 }
 
-/// Fits the charges that a day keeps to its minutes, and returns the minutes that they leave uncharged. Hours can only shrink,
-/// and a day covers all that remain of its kind.
+/// Fits the charges that a day keeps to its minutes, and returns the minutes that they leave
+/// uncharged. Hours can only shrink, and a day covers all that remain of its kind.
 fn fit_to_minutes(kept: &mut Vec<Charge>, minutes: MinutesByKind) -> MinutesByKind {
     let mut rest = minutes;
     kept.retain_mut(|charge| {

@@ -1,4 +1,5 @@
-//! The charges to a team that a member has left. Their time stays with that team, and its allowance says how much is overage.
+//! The charges to a team that a member has left. Their time stays with that team, and its allowance
+//! says how much is overage.
 
 use super::{
     allowance::Unit,
@@ -33,8 +34,9 @@ fn former_allowances(
     former.collect()
 }
 
-/// Frees a former team from the dates that have not begun. A membership that lasted at most [`UNDO_TERMS_WITHIN_MS`] counts as a
-/// mistake, and does not pay for the bookings from before it either, unless an earlier membership did.
+/// Frees a former team from the dates that have not begun. A membership that lasted at most
+/// [`UNDO_TERMS_WITHIN_MS`] counts as a mistake, and does not pay for the bookings from before it
+/// either, unless an earlier membership did.
 pub(super) fn release(
     store: &dyn Store,
     (user, month): (UserId, Month),
@@ -63,8 +65,8 @@ pub(super) fn release(
     }
 }
 
-/// Charges time that is added afterwards, by the booking of this log index, to the team that the member was in then. Returns whether
-/// there is any.
+/// Charges time that is added afterwards, by the booking of this log index, to the team that the
+/// member was in then. Returns whether there is any.
 pub(super) fn charge_late(
     store: &dyn Store,
     month: Month,
@@ -107,7 +109,8 @@ pub(super) fn charge_late(
             stamp,
         );
 
-        // The old charges are put back, so that `replace` carries the difference into the present budget.
+        // The old charges are put back, so that `replace` carries the difference into the present
+        // budget.
         let after = std::mem::replace(&mut wanted.day.charges, before);
         budget.replace(&mut wanted.day, after);
         has_any = true;
@@ -115,7 +118,8 @@ pub(super) fn charge_late(
     has_any
 }
 
-/// A budget with the plan and the passes as they are now, and between them the team of `former_terms` in place of the present one.
+/// A budget with the plan and the passes as they are now, and between them the team of
+/// `former_terms` in place of the present one.
 fn with_former_team(
     store: &dyn Store,
     month: Month,
@@ -140,7 +144,8 @@ fn with_former_team(
     budget
 }
 
-/// Divides the time again into what the team's amount includes and overage. `own` is the member's part of the stored sums.
+/// Divides the time again into what the team's amount includes and overage. `own` is the member's
+/// part of the stored sums.
 pub(super) fn cover(
     store: &dyn Store,
     month: Month,

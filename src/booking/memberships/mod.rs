@@ -1,4 +1,5 @@
-//! Memberships: plans, teams and passes with their allowances, and desks that are assigned to one member.
+//! Memberships: plans, teams and passes with their allowances, and desks that are assigned to one
+//! member.
 
 pub mod allowance;
 pub(crate) mod anonymous;
@@ -26,7 +27,8 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Commands about memberships. A user gets a plan or a team through [`Command::ChangeUser`](crate::Command::ChangeUser).
+/// Commands about memberships. A user gets a plan or a team through
+/// [`Command::ChangeUser`](crate::Command::ChangeUser).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MembershipCommand {
     /// Creates a plan or changes one. Existing bookings stay. Operator and admins.
@@ -48,7 +50,8 @@ pub enum MembershipCommand {
     },
     /// Lets others book an assigned desk during an interval. The owner, or staff of the space.
     ReleaseDesk { desk: DeskId, interval: Interval },
-    /// Withdraws the releases within an interval, unless another user has booked the desk then. As [`Self::ReleaseDesk`].
+    /// Withdraws the releases within an interval, unless another user has booked the desk then. As
+    /// [`Self::ReleaseDesk`].
     TakeBackDesk { desk: DeskId, interval: Interval },
     /// Creates a team or changes one. Existing bookings stay. Operator and admins.
     SaveTeam {
@@ -65,7 +68,8 @@ pub enum MembershipCommand {
     InviteToTeam { since: Since<8>, email: Email },
     /// Joins a team. The user with the invited address.
     AcceptTeamInvitation { since: Since<8>, invitation: TeamInvitationId },
-    /// Declines or withdraws an invitation. The user with the invited address, or the team's manager.
+    /// Declines or withdraws an invitation. The user with the invited address, or the team's
+    /// manager.
     DeleteTeamInvitation { since: Since<8>, invitation: TeamInvitationId },
     /// Removes a member who is not a manager from the caller's team. A team's manager.
     RemoveFromTeam { since: Since<8>, user: UserId },
@@ -77,7 +81,7 @@ pub enum MembershipCommand {
         expires_on: Option<LocalDate>,
         details: Added<9, PassDetails>,
     },
-    /// Takes what is left of a pass away. The bookings that it covers stay covered. If it is unused and has not expired, its
-    /// sale is taken back too. As [`Self::GivePass`].
+    /// Takes what is left of a pass away. The bookings that it covers stay covered. If it is unused
+    /// and has not expired, its sale is taken back too. As [`Self::GivePass`].
     RemovePass { since: Since<8>, user: UserId, pass: PassId },
 }

@@ -1,7 +1,8 @@
 //! A user's bookings in a local month.
 //!
-//! The state machine has no time-zone data, but every booking records its local start. Its days and months are measured from there, so
-//! a booking across the end of a month counts in both. The judge, the member's page and the usage report all use this.
+//! The state machine has no time-zone data, but every booking records its local start. Its days and
+//! months are measured from there, so a booking across the end of a month counts in both. The
+//! judge, the member's page and the usage report all use this.
 
 use crate::{
     bookings::booking::Booking,
@@ -64,7 +65,8 @@ impl CountedBooking {
     }
 }
 
-/// The bookings that are charged to a user in a local month: their own, their guests', and no-shows where the space charges them.
+/// The bookings that are charged to a user in a local month: their own, their guests', and no-shows
+/// where the space charges them.
 #[must_use]
 pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBooking> {
     let Some(around) = in_utc(month).map(|utc| utc.widened(DAY_MS)) else {
@@ -95,7 +97,8 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
     all
 }
 
-/// Adds what a booking is charged as. One with a waiting change can be found several times, and is added once.
+/// Adds what a booking is charged as. One with a waiting change can be found several times, and is
+/// added once.
 fn add_charged(all: &mut Vec<CountedBooking>, booking: Booking) {
     if booking.approved_as.is_none() {
         all.push(CountedBooking::from(&booking));
@@ -152,7 +155,8 @@ fn booking_of(store: &dyn Store, stay: &Stay) -> Booking {
     booking.expect("a timetable names bookings that exist")
 }
 
-/// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends within a day of it.
+/// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends
+/// within a day of it.
 #[must_use]
 pub fn in_utc(month: Month) -> Option<Interval> {
     let midnight = |days: u32| Instant::from_ms(u64::from(days) * DAY_MS);

@@ -25,11 +25,13 @@ pub struct MembershipPlan {
     pub id: MembershipPlanId,
     /// Unique among plans.
     pub name: Name,
-    /// A removed space stays in the list, so that a removal never widens a plan. The same holds for zones.
+    /// A removed space stays in the list, so that a removal never widens a plan. The same holds for
+    /// zones.
     pub spaces: BTreeSet<SpaceId>,
     pub zones: BTreeSet<ZoneId>,
     pub kinds: BTreeSet<DeskKind>,
-    /// A cap for all spaces and kinds together, which no team, pass or overage lifts; `None` is unlimited.
+    /// A cap for all spaces and kinds together, which no team, pass or overage lifts; `None` is
+    /// unlimited.
     pub hours_per_month: Option<u16>,
     /// Never empty if it is set.
     pub allowances: Added<8, Vec<Allowance>>,
@@ -62,7 +64,8 @@ impl MembershipPlan {
             && (self.kinds.is_empty() || self.kinds.contains(&desk.kind()))
     }
 
-    /// Returns the monthly allowance that remains after `booked_ms`, or `None` if there is no limit.
+    /// Returns the monthly allowance that remains after `booked_ms`, or `None` if there is no
+    /// limit.
     #[must_use]
     pub fn left_ms(&self, booked_ms: u64) -> Option<u64> {
         let allowance_ms = u64::from(self.hours_per_month?) * HOUR_MS;

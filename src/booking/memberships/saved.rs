@@ -1,7 +1,9 @@
-//! Charges as they were before a change of terms, a waiver or a cancellation, so that an Undo restores them exactly.
+//! Charges as they were before a change of terms, a waiver or a cancellation, so that an Undo
+//! restores them exactly.
 //!
-//! Settling again would not do that: who pays depends on the order in which things happened. A change saves the days of its member, and
-//! of the colleagues who take over time that the team gets back. A later change is its Undo if it returns to the same terms.
+//! Settling again would not do that: who pays depends on the order in which things happened. A
+//! change saves the days of its member, and of the colleagues who take over time that the team gets
+//! back. A later change is its Undo if it returns to the same terms.
 
 use super::{
     charged_time::DayToCharge,
@@ -44,19 +46,21 @@ pub(crate) struct SavedDay {
     /// The booked minutes, whether they were charged or not.
     pub(crate) minutes: MinutesByKind,
     pub(crate) day: DayCharges,
-    /// The passes that paid for it although they were removed. One that is removed later may have been refunded.
+    /// The passes that paid for it although they were removed. One that is removed later may have
+    /// been refunded.
     pub(crate) removed_passes: Vec<PassId>,
 }
 
-/// Gives back their former charges to the days that have the same bookings and terms as then, as far as the allowances have room.
-/// Returns whether the whole month is as it was.
+/// Gives back their former charges to the days that have the same bookings and terms as then, as
+/// far as the allowances have room. Returns whether the whole month is as it was.
 pub(super) fn restore(
     budget: &mut MonthAllowances,
     days: &mut [DayToCharge],
     terms: &Terms,
     saved: &[SavedDay],
 ) -> bool {
-    // All days that may be restored give back what they have first, so that their former charges find room.
+    // All days that may be restored give back what they have first, so that their former charges
+    // find room.
     let mut found = Vec::new();
     for (at, wanted) in days.iter_mut().enumerate() {
         let former = saved.iter().find(|former| {

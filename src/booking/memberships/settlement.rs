@@ -1,7 +1,8 @@
 //! Settlement: brings the charges of one member's month into line with that member's bookings.
 //!
-//! The judge settles on a scratch store to learn whether a booking fits, and `apply` settles on the state after it has written one.
-//! The work depends on the member's own month and passes, never on the size of the team, whose use is one stored sum.
+//! The judge settles on a scratch store to learn whether a booking fits, and `apply` settles on the
+//! state after it has written one. The work depends on the member's own month and passes, never on
+//! the size of the team, whose use is one stored sum.
 
 use super::{
     allowance::{Allowance, Unit},
@@ -31,13 +32,15 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SettledMonth {
     pub(crate) terms: Terms,
-    /// Set by format 8 once one of its bookings is anonymous. That format cannot work the charges out again then.
+    /// Set by format 8 once one of its bookings is anonymous. That format cannot work the charges
+    /// out again then.
     pub(crate) is_frozen: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SettlementCause {
-    /// The rules allowed a booking or a change at this log index. The time that it adds may spend passes.
+    /// The rules allowed a booking or a change at this log index. The time that it adds may spend
+    /// passes.
     Booked(u64),
     /// Bookings were imported, given back or moved to another time zone.
     Other,
@@ -90,7 +93,8 @@ pub(crate) fn terms_by_history(store: &dyn Store, user: UserId, month: Month) ->
     user.map_or_else(Terms::default, |user| Terms::of(store, &user, month))
 }
 
-/// Settles a member's month. `edit` changes the list of the stored bookings, for a booking that is only being judged.
+/// Settles a member's month. `edit` changes the list of the stored bookings, for a booking that is
+/// only being judged.
 pub(crate) fn settle(
     store: &mut dyn StoreMut,
     (user, month): (UserId, Month),
@@ -166,7 +170,8 @@ pub(crate) fn settle(
     store_days(store, (user, month), &old, &days);
     let after = quantities(days.iter().map(|wanted| &wanted.day));
 
-    // An erased account's month does not follow later edits of its plan, so its terms stay even without charges.
+    // An erased account's month does not follow later edits of its plan, so its terms stay even
+    // without charges.
     let has_own_terms =
         || is_by_date && stored.is_some() && terms != terms_by_history(store, user, month);
     let keeps_terms = has_sums || !after.is_empty() || has_own_terms();
@@ -283,8 +288,8 @@ pub(crate) fn budget(
 
 /// Charges the days of a month to a budget.
 ///
-/// Days that lose time give it back first, so that a moved booking finds what it had. Then the days that gain time are charged, and
-/// then the others move to what has become free.
+/// Days that lose time give it back first, so that a moved booking finds what it had. Then the days
+/// that gain time are charged, and then the others move to what has become free.
 pub(super) fn charge_all(
     budget: &mut MonthAllowances,
     days: &mut [DayToCharge],
@@ -326,7 +331,8 @@ pub(super) fn charge_all(
         || is_undone_in_part
         || matches!(cause, SettlementCause::NewTerms | SettlementCause::Refund)
     {
-        // Days with a pass come last, so that the plan covers overage before it frees a pass. The second round uses what the first freed.
+        // Days with a pass come last, so that the plan covers overage before it frees a pass. The
+        // second round uses what the first freed.
         days.sort_by_key(|wanted| {
             (wanted.day.spends_a_pass(), cause == SettlementCause::NewTerms && !wanted.is_over)
         });
@@ -389,7 +395,8 @@ fn update_pass_minutes(
     }
 }
 
-/// Gives back a day's charges to the plan and the present team, and decides whether it may spend passes under the new terms.
+/// Gives back a day's charges to the plan and the present team, and decides whether it may spend
+/// passes under the new terms.
 fn release_for_new_terms(
     budget: &mut MonthAllowances,
     wanted: &mut DayToCharge,
@@ -443,7 +450,8 @@ fn update_sums(
     }
 }
 
-/// The days and minutes that a member can still book of a kind on a date without overage, beyond the day's own charges.
+/// The days and minutes that a member can still book of a kind on a date without overage, beyond
+/// the day's own charges.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Left {
     pub days: u32,

@@ -84,7 +84,8 @@ pub struct FormerMember {
     pub ended: Option<(TeamMembership, Instant)>,
 }
 
-/// A manager's invitation. It admits nobody to the cluster: only an account with this address can accept it.
+/// A manager's invitation. It admits nobody to the cluster: only an account with this address can
+/// accept it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TeamInvitation {
     pub id: TeamInvitationId,
@@ -117,7 +118,8 @@ impl User {
     }
 }
 
-/// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs in any zone.
+/// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs
+/// in any zone.
 #[must_use]
 pub fn is_reserved_for_other_teams(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
     let Some(zone) = desk.zone else {

@@ -1,8 +1,10 @@
-//! A member's terms in one month: the plan and team of that month, with the allowances that they had then.
+//! A member's terms in one month: the plan and team of that month, with the allowances that they
+//! had then.
 //!
-//! A change of plan, team or allowances holds from the start of the current month. The former value is stored under the month before,
-//! so the value for any month is the first one stored under that month or a later one, and else the present one. New
-//! terms that begin with the next month leave the former ones under the current month.
+//! A change of plan, team or allowances holds from the start of the current month. The former value
+//! is stored under the month before, so the value for any month is the first one stored under that
+//! month or a later one, and else the present one. New terms that begin with the next month leave
+//! the former ones under the current month.
 
 use super::{allowance::Allowance, plan::MembershipPlan, team::Team};
 use crate::{
@@ -103,8 +105,8 @@ impl Grant {
         (&self.allowances, self.charges_guests) == (&other.allowances, other.charges_guests)
     }
 
-    /// Takes over a change from `old` to `new` that leaves allowances and kinds alone, so that it does not bring the next month's
-    /// forward. Returns whether it is such a change.
+    /// Takes over a change from `old` to `new` that leaves allowances and kinds alone, so that it
+    /// does not bring the next month's forward. Returns whether it is such a change.
     pub(crate) fn take_other_changes(&mut self, old: &Grant, new: &Grant) -> bool {
         let before = old.access.cloned().unwrap_or_default();
         let after = new.access.cloned().unwrap_or_default();
@@ -169,8 +171,8 @@ pub struct Terms {
 }
 
 impl Terms {
-    /// The terms by the history of the user, the plan and the team. Months before the account was made, which only an import can
-    /// fill, have the terms of its first month.
+    /// The terms by the history of the user, the plan and the team. Months before the account was
+    /// made, which only an import can fill, have the terms of its first month.
     #[must_use]
     pub fn of(store: &dyn Store, user: &User, month: Month) -> Terms {
         let month = month.max(user.first_month());
@@ -190,7 +192,8 @@ impl Terms {
         }
     }
 
-    /// Whether the plan or the team has an allowance for this kind. Otherwise it is unlimited, and spends no pass.
+    /// Whether the plan or the team has an allowance for this kind. Otherwise it is unlimited, and
+    /// spends no pass.
     #[must_use]
     pub fn limits(&self, kind: DeskKind) -> bool {
         let mut all = self.plan_allowances.iter().chain(&self.team_allowances);
@@ -249,7 +252,8 @@ pub fn plan_grant(store: &dyn Store, id: MembershipPlanId, month: Month) -> Opti
     former.or_else(|| keys::MEMBERSHIP_PLAN.get(store, id).map(Grant::from))
 }
 
-/// The plan that decides what can be booked in the current month or a later one. New terms may wait for the next month.
+/// The plan that decides what can be booked in the current month or a later one. New terms may wait
+/// for the next month.
 pub(crate) fn plan_in_force(
     store: &dyn Store,
     id: MembershipPlanId,

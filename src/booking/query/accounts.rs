@@ -39,7 +39,8 @@ pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
     keys::CREDENTIAL.get(store, user)
 }
 
-/// Invitations, oldest first, including those that were recently used or expired; `after` is the last one of the page before.
+/// Invitations, oldest first, including those that were recently used or expired; `after` is the
+/// last one of the page before.
 #[must_use]
 pub fn invites(store: &dyn Store, after: Option<InviteId>, limit: usize) -> Page<Invite, InviteId> {
     page(limit, |limit| keys::INVITE.list(store, after, limit), |invite| invite.id)
@@ -114,7 +115,8 @@ pub fn one_time_token(store: &dyn Store, hash: TokenHash) -> Option<OneTimeToken
     keys::ONE_TIME_TOKEN.get(store, hash)
 }
 
-/// The invitation links of a member that `maker` has copied and still backs, whether or not they have expired.
+/// The invitation links of a member that `maker` has copied and still backs, whether or not they
+/// have expired.
 #[must_use]
 pub fn copied_invitations(
     store: &dyn Store,
@@ -134,7 +136,8 @@ pub fn copied_invitations(
         .collect()
 }
 
-/// Whether a token still has its maker's backing. A copied link works only while its maker could copy it: the maker has been an administrator ever since, and the member is not one.
+/// Whether a token still has its maker's backing. A copied link works only while its maker could
+/// copy it: the maker has been an administrator ever since, and the member is not one.
 fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
     let has_right = match token.copied_by.get() {
         None => return true,

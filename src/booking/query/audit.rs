@@ -49,7 +49,8 @@ fn account_of(store: &dyn Store, kind: &EventKind) -> Option<UserId> {
 /// A place in the ledger: log index and ordinal.
 pub type LedgerPosition = (u64, u16);
 
-/// The records that match a filter, newest first; `before` is the last one examined for the page before.
+/// The records that match a filter, newest first; `before` is the last one examined for the page
+/// before.
 #[must_use]
 pub fn audit(
     store: &dyn Store,
@@ -87,8 +88,8 @@ pub fn audit(
     Page { items, next: Some(cursor) }
 }
 
-/// Continues a walk, recomputing the chain over at most `limit` records. Returns the new position and whether it is the end,
-/// which is checked against the head.
+/// Continues a walk, recomputing the chain over at most `limit` records. Returns the new position
+/// and whether it is the end, which is checked against the head.
 pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bool), Break> {
     let limit = limit.clamp(1, MAX_WALKED);
     let mut walked = from;

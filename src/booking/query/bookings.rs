@@ -16,7 +16,8 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// Returns a user's stays within a span of time, in order of start. Stays of different kinds may overlap.
+/// Returns a user's stays within a span of time, in order of start. Stays of different kinds may
+/// overlap.
 #[must_use]
 pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     let mut stays: Vec<Stay> = Vec::new();
@@ -65,8 +66,8 @@ pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec
     keys::GROUP_OF_ORGANISER.list_of(store, user, Some(past), MAX_PAGE_ITEMS)
 }
 
-/// The booking behind a row of a desk's timetable. If the row is approved time that a waiting change keeps reserved, the booking is returned
-/// with its approved place and the row's interval.
+/// The booking behind a row of a desk's timetable. If the row is approved time that a waiting
+/// change keeps reserved, the booking is returned with its approved place and the row's interval.
 #[must_use]
 pub fn booking_on_timetable(
     store: &dyn Store,
@@ -137,7 +138,8 @@ pub fn bookings_of_user(
     Page { items, next: cursor }
 }
 
-/// A page of a user's active bookings. They are few among many, so they are found on the user's timetables from today on and in the list of their guests.
+/// A page of a user's active bookings. They are few among many, so they are found on the user's
+/// timetables from today on and in the list of their guests.
 fn active_bookings(
     store: &dyn Store,
     user: UserId,
@@ -162,7 +164,8 @@ fn active_bookings(
     into_page(items, |id| oldest.is_some_and(|oldest| oldest < id))
 }
 
-/// Makes a page of bookings. It has a cursor if `more_after` says that more follow its last booking.
+/// Makes a page of bookings. It has a cursor if `more_after` says that more follow its last
+/// booking.
 fn into_page(
     items: Vec<Booking>,
     more_after: impl FnOnce(BookingId) -> bool,

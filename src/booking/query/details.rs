@@ -24,13 +24,15 @@ use crate::{
 pub enum DetailsReader {
     /// An account or the operator, with the rights that it has in this state.
     Account(Actor),
-    /// An account or the operator, reading the reply to its own command at this log index. The reply may be an old one.
+    /// An account or the operator, reading the reply to its own command at this log index. The
+    /// reply may be an old one.
     Proposer { actor: Actor, index: u64 },
     /// The booking's guest, or the person who has requested it.
     Guest,
     /// A room's display.
     Display { shows_titles: bool },
-    /// An attendee, in an email or by its link. `is_verified` says that the address is proven to be a member's.
+    /// An attendee, in an email or by its link. `is_verified` says that the address is proven to be
+    /// a member's.
     Invitee { is_verified: bool },
     /// Anybody else without an account.
     Outsider,
@@ -82,7 +84,8 @@ pub struct BookingDetails {
     pub attendees: Vec<Attendee>,
 }
 
-/// A booking as `reader` may see it now. The booking may be newer than the state, so the result is `None` if the state lacks its desk or space.
+/// A booking as `reader` may see it now. The booking may be newer than the state, so the result is
+/// `None` if the state lacks its desk or space.
 #[must_use]
 pub fn booking_details(
     store: &dyn Store,
@@ -136,7 +139,8 @@ pub fn booking_details(
         _ => None,
     };
 
-    // Only a holder sees the attendees, and only staff see the address of a member who was picked by name.
+    // Only a holder sees the attendees, and only staff see the address of a member who was picked
+    // by name.
     attendees.retain(|attendee| is(Holder) && attendee.state != Attendance::Removed);
     for attendee in &mut attendees {
         if attendee.person.is_picked.is_some() && !reader.is_staff_of(store, &booking) {

@@ -12,7 +12,8 @@ use crate::{
 /// The events of a space after a log index, as far as one scan of the ledger reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpaceEvents {
-    /// The space's events in order. The events of one log entry are never split between two results.
+    /// The space's events in order. The events of one log entry are never split between two
+    /// results.
     pub events: Vec<Event>,
     /// The log index up to which the ledger was examined. The next scan begins after it.
     pub upto: u64,
@@ -20,8 +21,9 @@ pub struct SpaceEvents {
     pub more: bool,
 }
 
-/// Returns the events of a space after a log index, except for personal events. Examines `limit` ledger records of any space,
-/// plus the remaining records at the last one's index, whose number is bounded for one entry.
+/// Returns the events of a space after a log index, except for personal events. Examines `limit`
+/// ledger records of any space, plus the remaining records at the last one's index, whose number is
+/// bounded for one entry.
 #[must_use]
 pub fn changes_of(
     store: &dyn Store,
@@ -89,7 +91,8 @@ pub fn events_of_entry(store: &dyn Store, index: u64) -> impl Iterator<Item = Ev
     events.take_while(move |event| event.index == index)
 }
 
-/// Whether a person has changed something after this log index. What timers and background work do by themselves does not count.
+/// Whether a person has changed something after this log index. What timers and background work do
+/// by themselves does not count.
 #[must_use]
 pub fn is_used_after(store: &dyn Store, index: u64) -> bool {
     const PAGE_RECORDS: usize = 256;

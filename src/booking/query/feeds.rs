@@ -50,8 +50,9 @@ pub fn may_follow_room(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
     account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
 }
 
-/// Returns a user's bookings that overlap a window, in order of start: those that hold a desk, and those of the newest cancelled bookings that would
-/// have. `limit` applies separately to the user's own bookings, those of their guests, and the cancelled ones.
+/// Returns a user's bookings that overlap a window, in order of start: those that hold a desk, and
+/// those of the newest cancelled bookings that would have. `limit` applies separately to the user's
+/// own bookings, those of their guests, and the cancelled ones.
 #[must_use]
 pub fn bookings_within(
     store: &dyn Store,

@@ -1,7 +1,7 @@
 //! A user's bookings in order of start.
 //!
-//! A plain booking writes nothing for this list: it is on its user's timetables already. Only the others have an index, and a page
-//! merges the two.
+//! A plain booking writes nothing for this list: it is on its user's timetables already. Only the
+//! others have an index, and a page merges the two.
 
 use super::{BookingFilter, MAX_EXAMINED, MAX_PAGE_ITEMS, Page, StartCursor, booking};
 use crate::{
@@ -25,7 +25,8 @@ pub fn is_history_indexed(store: &dyn Store) -> bool {
     keys::HISTORY_PROGRESS.get(store) == Some(None)
 }
 
-/// A page of the bookings of the filter's user, cancelled ones too. `past` is the last one that was examined for the page before.
+/// A page of the bookings of the filter's user, cancelled ones too. `past` is the last one that was
+/// examined for the page before.
 #[must_use]
 pub fn history(
     store: &dyn Store,
@@ -46,7 +47,8 @@ pub fn history(
     let mut cursor = past;
     let mut examined = 0;
     loop {
-        // Without the index, each chunk reads all of the user's bookings, so one chunk takes them all.
+        // Without the index, each chunk reads all of the user's bookings, so one chunk takes them
+        // all.
         let chunk = if is_history_indexed(store) { CHUNK.max(limit + 1) } else { usize::MAX };
         let positions = remaining.next_positions(store, user, filter.status, chunk);
         let is_last = positions.len() < chunk;
@@ -89,7 +91,8 @@ impl RemainingRange {
             Some(BookingStatus::Cancelled) | None => {}
         }
 
-        // `from` limits a booking's end, so its start may be earlier by the length of the longest booking.
+        // `from` limits a booking's end, so its start may be earlier by the length of the longest
+        // booking.
         let least_id = BookingId::from_number(0);
         Self { low: (from.minus_ms(MAX_BOOKING_MS), least_id), high: (to, least_id), order }
     }
@@ -125,8 +128,8 @@ impl RemainingRange {
         positions
     }
 
-    /// The next `limit` positions from the index, and as many from the timetables of each kind. They are not merged, and may lie beyond the
-    /// far end of the range.
+    /// The next `limit` positions from the index, and as many from the timetables of each kind.
+    /// They are not merged, and may lie beyond the far end of the range.
     fn next_of_each_source(
         &self,
         store: &dyn Store,
@@ -146,7 +149,8 @@ impl RemainingRange {
             return positions;
         }
 
-        // Timetables are read by whole days, so the first may begin with positions that are already passed.
+        // Timetables are read by whole days, so the first may begin with positions that are already
+        // passed.
         let is_passed = |position: &StartCursor| match order {
             Order::Ascending => *position <= edge,
             Order::Descending => *position >= edge,

@@ -69,7 +69,8 @@ fn dates_with_number(store: &dyn Store, meeting: Meeting, number: u16) -> Vec<In
     dates_of(store, meeting).into_iter().filter_map(listed).collect()
 }
 
-/// The dates that list the holder of a link, in any state. There are none for a forged link, or for a suspended member's.
+/// The dates that list the holder of a link, in any state. There are none for a forged link, or for
+/// a suspended member's.
 #[must_use]
 pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate> {
     let Some(secret) = keys::CHECK_IN_SECRET.get(store) else {
@@ -85,7 +86,8 @@ pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate>
     dates
 }
 
-/// The attendee to whom an email is due, in any state. The result must not be shown to anybody else.
+/// The attendee to whom an email is due, in any state. The result must not be shown to anybody
+/// else.
 #[must_use]
 pub fn recipient(
     store: &dyn Store,
@@ -121,8 +123,8 @@ pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
     keys::OPTED_OUT.contains(store, digest(address))
 }
 
-/// Whether outsiders may be sent a host's own text. Anybody can register, so only staff may send it, and verified members whom staff gave a plan or
-/// a team.
+/// Whether outsiders may be sent a host's own text. Anybody can register, so only staff may send
+/// it, and verified members whom staff gave a plan or a team.
 #[must_use]
 pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
     super::user(store, host).is_some_and(|user| {

@@ -1,7 +1,7 @@
 //! The admin's booking list and user list, with filters and paging.
 //!
-//! A filter may match few records, and a page must still take bounded time. So each page examines a bounded number of records
-//! and returns a cursor, even if it found nothing.
+//! A filter may match few records, and a page must still take bounded time. So each page examines a
+//! bounded number of records and returns a cursor, even if it found nothing.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, booking, user};
 use crate::{
@@ -17,7 +17,8 @@ use crate::{
 
 /// How many records are read at once while a page is put together.
 const CHUNK: usize = 100;
-/// Once a page of bookings in order of start has examined this many desk timetables, it ends after the current day.
+/// Once a page of bookings in order of start has examined this many desk timetables, it ends after
+/// the current day.
 const MAX_TIMETABLES_EXAMINED: usize = 10_000;
 
 /// A filter for bookings. A `None` field matches everything.
@@ -54,7 +55,8 @@ impl BookingFilter {
     }
 }
 
-/// Bookings, newest first, the cancelled ones too; `before` is the last one looked at for the page before.
+/// Bookings, newest first, the cancelled ones too; `before` is the last one looked at for the page
+/// before.
 #[must_use]
 pub fn bookings_newest(
     store: &dyn Store,
@@ -88,7 +90,8 @@ pub fn bookings_newest(
     Page { items, next: cursor }
 }
 
-/// The next [`CHUNK`] of bookings before a cursor, newest first, from the narrowest index that the filter allows.
+/// The next [`CHUNK`] of bookings before a cursor, newest first, from the narrowest index that the
+/// filter allows.
 fn newest_candidates(
     store: &dyn Store,
     filter: &BookingFilter,
@@ -104,11 +107,13 @@ fn newest_candidates(
     ids.into_iter().filter_map(|id| booking(store, id)).collect()
 }
 
-/// A position in a list of bookings in order of start. With the id 0, it lies before all bookings that start at that instant.
+/// A position in a list of bookings in order of start. With the id 0, it lies before all bookings
+/// that start at that instant.
 pub type StartCursor = (Instant, BookingId);
 
-/// Lists the bookings of a space that hold a desk, in order of start; cancelled bookings are excluded. `after` is the last
-/// booking examined for the previous page. The filter's space is ignored.
+/// Lists the bookings of a space that hold a desk, in order of start; cancelled bookings are
+/// excluded. `after` is the last booking examined for the previous page. The filter's space is
+/// ignored.
 #[must_use]
 pub fn bookings_by_start(
     store: &dyn Store,
@@ -139,7 +144,8 @@ pub fn bookings_by_start(
         let timetables = timetables(store, space, filter, day);
         timetables_examined += timetables.len();
 
-        // A booking is on the timetable of every day that it touches. It is listed on the day of its start, or on the first day if it is running by then.
+        // A booking is on the timetable of every day that it touches. It is listed on the day of
+        // its start, or on the first day if it is running by then.
         let is_listed_today =
             |starts: Instant| starts.day() == day || (day == first.day() && starts < first);
         let mut positions: Vec<StartCursor> = timetables
@@ -159,7 +165,8 @@ pub fn bookings_by_start(
             examined += 1;
             cursor = Some((starts, id));
 
-            // A waiting change also keeps its approved time on the timetables. Such a row does not list the booking again.
+            // A waiting change also keeps its approved time on the timetables. Such a row does not
+            // list the booking again.
             let booking = booking(store, id).expect("a timetable names bookings that exist");
             let is_reserved_time = (booking.space, booking.interval.starts()) != (space, starts);
             if !is_reserved_time && filter.takes(&booking, now) {
@@ -215,8 +222,9 @@ pub enum UserCursor {
     Email(Email),
 }
 
-/// The accounts that match a filter: by address if the filter has a prefix, else oldest first. `after` is the last one examined for
-/// the page before; a cursor from a list in the other order starts at the beginning.
+/// The accounts that match a filter: by address if the filter has a prefix, else oldest first.
+/// `after` is the last one examined for the page before; a cursor from a list in the other order
+/// starts at the beginning.
 #[must_use]
 pub fn users_filtered(
     store: &dyn Store,

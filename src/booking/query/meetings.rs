@@ -33,7 +33,8 @@ use super::Page;
 /// The most invitations of one member that are read at once.
 pub const MAX_ATTENDED: usize = 1_000;
 
-/// All attendees of a booking, including the removed ones, in order of number. Only a booking with details costs a read.
+/// All attendees of a booking, including the removed ones, in order of number. Only a booking with
+/// details costs a read.
 #[must_use]
 pub fn attendees(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
     if booking.info.is_none() {
@@ -59,7 +60,8 @@ pub fn attendee(store: &dyn Store, booking: BookingId, number: u16) -> Option<At
     keys::ATTENDEE.get(store, (booking, number))
 }
 
-/// The bookings that a user is invited to and has not declined, newest first. A page may be short though more follow.
+/// The bookings that a user is invited to and has not declined, newest first. A page may be short
+/// though more follow.
 #[must_use]
 pub fn attended_by(
     store: &dyn Store,
@@ -132,7 +134,8 @@ pub fn is_open_to_requests(store: &dyn Store, desk: &Desk) -> bool {
         && !is_kept_for_teams(store, desk)
 }
 
-/// Admits a request from the public. With an address, the limit on its pending requests applies too.
+/// Admits a request from the public. With an address, the limit on its pending requests applies
+/// too.
 pub(crate) fn admit_request(
     view: View<'_>,
     desk: DeskId,
@@ -162,14 +165,16 @@ pub(crate) fn admit_request(
     Ok(admitted)
 }
 
-/// Whether a booking's guest has this address. A `+tag` is ignored, so it does not get round the limit for one address.
+/// Whether a booking's guest has this address. A `+tag` is ignored, so it does not get round the
+/// limit for one address.
 fn is_requested_by(store: &dyn Store, id: BookingId, address: &Email) -> bool {
     super::booking(store, id)
         .and_then(|booking| keys::booking_info::get(store, &booking).guest?.person.email)
         .is_some_and(|email| email.mailbox() == address.mailbox())
 }
 
-/// Whether a request could be confirmed. Without an address, its limit is not checked, so nobody learns who has asked for a room.
+/// Whether a request could be confirmed. Without an address, its limit is not checked, so nobody
+/// learns who has asked for a room.
 ///
 /// # Errors
 /// The refusal that `apply` would give.
@@ -202,8 +207,8 @@ pub fn device_by_token(store: &dyn Store, token: TokenHash) -> Option<Device> {
     (device.token == token && has_space && device.is_active(store)).then_some(device)
 }
 
-/// Whether a display may extend a booking. It is judged as its user's own change. Anybody can stand at a display, so it may not spend a
-/// pass or cause overage.
+/// Whether a display may extend a booking. It is judged as its user's own change. Anybody can stand
+/// at a display, so it may not spend a pass or cause overage.
 ///
 /// # Errors
 /// The refusal that `apply` would give.

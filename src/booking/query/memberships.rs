@@ -46,7 +46,8 @@ pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
     desks.filter_map(|id| keys::DESK.get(store, id)).collect()
 }
 
-/// The plan that a user books under in the current month or a later one: their own, their next or the default plan.
+/// The plan that a user books under in the current month or a later one: their own, their next or
+/// the default plan.
 #[must_use]
 pub fn plan_in_month(
     store: &dyn Store,

@@ -1,7 +1,7 @@
 //! Queries: read-only functions over one consistent view of a [`Store`].
 //!
-//! Queries decide nothing. They see the whole state; the layer above decides what the caller may see.
-//! Every list is bounded, by a `limit` or by the limits that `apply` enforces.
+//! Queries decide nothing. They see the whole state; the layer above decides what the caller may
+//! see. Every list is bounded, by a `limit` or by the limits that `apply` enforces.
 
 mod accounts;
 mod audit;
@@ -142,7 +142,8 @@ pub fn settings(store: &dyn Store) -> Settings {
     keys::SETTINGS.get_or_default(store)
 }
 
-/// The settings with the defaults of a new cluster. A cluster is new if it has format 7 before it has an account.
+/// The settings with the defaults of a new cluster. A cluster is new if it has format 7 before it
+/// has an account.
 #[must_use]
 pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
     let mut settings = keys::SETTINGS.get_or_default(store);
@@ -157,8 +158,8 @@ pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
     settings
 }
 
-/// The reply that a command under this key would get without being decided: the stored one, or a refusal if the key was used for
-/// another request. `None` if the command would be decided.
+/// The reply that a command under this key would get without being decided: the stored one, or a
+/// refusal if the key was used for another request. `None` if the command would be decided.
 #[must_use]
 pub fn stored_reply(
     store: &dyn Store,
@@ -170,7 +171,8 @@ pub fn stored_reply(
     Some(stored.replay(fingerprint, stamp))
 }
 
-/// Returns the counts of each desk of a space for a local month, ordered by desk. Desks without counts are omitted.
+/// Returns the counts of each desk of a space for a local month, ordered by desk. Desks without
+/// counts are omitted.
 #[must_use]
 pub fn desk_months(store: &dyn Store, space: SpaceId, month: Month) -> Vec<(DeskId, Counts)> {
     keys::desk_month::of_month(store, space, month)

@@ -1,6 +1,7 @@
 //! The state as strangers see it: a view of a store without the records of private spaces.
 //!
-//! Every query gives the same result over this view as over a state in which those spaces do not exist.
+//! Every query gives the same result over this view as over a state in which those spaces do not
+//! exist.
 
 use crate::{
     ids::{SpaceId, UserId},
@@ -24,7 +25,8 @@ impl<'a> PublicStore<'a> {
         PublicStore { under, user: None, last: Cell::new(None) }
     }
 
-    /// Keeps the records of this user's own bookings, because the user's timetables name them. Their places stay hidden.
+    /// Keeps the records of this user's own bookings, because the user's timetables name them.
+    /// Their places stay hidden.
     #[must_use]
     pub fn for_user(self, user: UserId) -> Self {
         PublicStore { user: Some(user), ..self }

@@ -141,15 +141,16 @@ pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
     desks.into_iter().filter_map(|id| desk(store, id)).collect()
 }
 
-/// Returns the taken intervals of a space's desks within a span, ordered by desk and then by start. Each booking appears once,
-/// with its whole interval. Costs one scan for each UTC day that the span touches.
+/// Returns the taken intervals of a space's desks within a span, ordered by desk and then by start.
+/// Each booking appears once, with its whole interval. Costs one scan for each UTC day that the
+/// span touches.
 #[must_use]
 pub fn occupied(store: &dyn Store, space: SpaceId, span: Interval) -> BTreeMap<DeskId, Vec<Taken>> {
     occupied_among(store, space, &keys::desk_timetable::ALL_DESKS, span)
 }
 
-/// Like [`occupied`], for the desks in a range of ids. Desks that were created together, as most of a hall's are, have adjacent
-/// ids.
+/// Like [`occupied`], for the desks in a range of ids. Desks that were created together, as most of
+/// a hall's are, have adjacent ids.
 #[must_use]
 pub fn occupied_among(
     store: &dyn Store,
@@ -172,8 +173,8 @@ pub fn occupied_among(
     occupied
 }
 
-/// Returns the log index of the last change that affects a space's availability `around` some time, or a later index. Returns
-/// `None` if the store does not track changes.
+/// Returns the log index of the last change that affects a space's availability `around` some time,
+/// or a later index. Returns `None` if the store does not track changes.
 #[must_use]
 pub fn free_desks_changed_at(
     store: &dyn Store,
@@ -186,7 +187,8 @@ pub fn free_desks_changed_at(
     timetables.fold(layouts_changed_at(store), |latest, changed| Some(latest?.max(changed?)))
 }
 
-/// Returns the log index of the last change to the layout of any space, or a later index. Returns `None` if the store does not track changes.
+/// Returns the log index of the last change to the layout of any space, or a later index. Returns
+/// `None` if the store does not track changes.
 #[must_use]
 pub fn layouts_changed_at(store: &dyn Store) -> Option<u64> {
     store.changed_at(keys::LAYOUT_MARK)
@@ -208,7 +210,8 @@ pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Take
     rows
 }
 
-/// Returns the blocked intervals of a space's desks, in order of start. Blocks that have ended may be included.
+/// Returns the blocked intervals of a space's desks, in order of start. Blocks that have ended may
+/// be included.
 #[must_use]
 pub fn blocked(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
     keys::block_timetable::of_space(store, space)
@@ -220,7 +223,8 @@ pub fn block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<Block> {
     keys::BLOCK.get(store, (space, id))
 }
 
-/// The blocks of a space, oldest first, including those that ended recently; `after` is the last one of the page before.
+/// The blocks of a space, oldest first, including those that ended recently; `after` is the last
+/// one of the page before.
 #[must_use]
 pub fn blocks(
     store: &dyn Store,
@@ -231,7 +235,8 @@ pub fn blocks(
     page(limit, |limit| keys::BLOCK.list_of(store, space, after, limit), |block| block.id)
 }
 
-/// The blocks of a space that have not ended, in order of end; `after` is the last one of the page before.
+/// The blocks of a space that have not ended, in order of end; `after` is the last one of the page
+/// before.
 #[must_use]
 pub fn blocks_by_end(
     store: &dyn Store,
@@ -251,8 +256,8 @@ pub fn blocks_by_end(
     page(limit, list, |block| (block.interval.ends(), block.id))
 }
 
-/// A desk's space, zone rules and neighbouring desks, all read from the same state. A hall has hundreds of desks, so frequent
-/// callers should cache these.
+/// A desk's space, zone rules and neighbouring desks, all read from the same state. A hall has
+/// hundreds of desks, so frequent callers should cache these.
 #[derive(Clone, Copy, Debug)]
 pub struct Surroundings<'a> {
     pub space: &'a Space,
@@ -262,8 +267,9 @@ pub struct Surroundings<'a> {
     pub desks: &'a [Desk],
 }
 
-/// Desks of the same hall and kind that are active, open at the same times, not blocked, and free in the interval with their buffers around it:
-/// the nearest first. Their timetables are read lazily.
+/// Desks of the same hall and kind that are active, open at the same times, not blocked, and free
+/// in the interval with their buffers around it: the nearest first. Their timetables are read
+/// lazily.
 pub fn alternatives<'a>(
     store: &'a dyn Store,
     desk: &Desk,

@@ -24,7 +24,8 @@ pub enum SsoAccount {
     SameAddress {
         user: User,
         email: Email,
-        /// Whether another person may have registered the address, so that the account's credentials must be removed.
+        /// Whether another person may have registered the address, so that the account's
+        /// credentials must be removed.
         is_unproven: bool,
     },
     New {
@@ -34,8 +35,9 @@ pub enum SsoAccount {
 }
 
 impl SsoAccount {
-    /// Returns the account whose second factor must be proven. An unproven member's second factor may belong to a stranger, so
-    /// it is removed instead. Staff are exempt, because a person who knew them gave them their role.
+    /// Returns the account whose second factor must be proven. An unproven member's second factor
+    /// may belong to a stranger, so it is removed instead. Staff are exempt, because a person who
+    /// knew them gave them their role.
     #[must_use]
     pub fn guarded_by_second_factor(&self) -> Option<&User> {
         match self {
@@ -112,7 +114,8 @@ pub fn sso_account(
         return account_with_address(store, &settings.issuer, assertion, user, email);
     }
 
-    // The invitation with which the sign-in began comes first, and then the newest one to this address.
+    // The invitation with which the sign-in began comes first, and then the newest one to this
+    // address.
     let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
     let invite = assertion
         .invite

@@ -1,6 +1,8 @@
-//! How long a sign-in through a provider counts: for its session, and for the user's API tokens and calendar feed.
+//! How long a sign-in through a provider counts: for its session, and for the user's API tokens and
+//! calendar feed.
 //!
-//! A provider does not report when it removes a user, so access must end unless the person signs in there again.
+//! A provider does not report when it removes a user, so access must end unless the person signs in
+//! there again.
 
 use crate::{
     accounts::{account::Session, sso::ProviderSettings},
@@ -10,7 +12,8 @@ use crate::{
     store::Store,
 };
 
-/// The time at which a session ends, however often it is refreshed; `None` if no provider limits it.
+/// The time at which a session ends, however often it is refreshed; `None` if no provider limits
+/// it.
 pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Instant> {
     let ends_at = |settings: &ProviderSettings| settings.sign_in_ends_at(session.created_at);
     if let Some(id) = session.provider.get() {
@@ -19,7 +22,8 @@ pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Inst
         return Some(provider.map_or(session.expires_at, |provider| ends_at(&provider.settings)));
     }
 
-    // Sessions of older formats do not name their provider. If no password works, only a provider can vouch for the user.
+    // Sessions of older formats do not name their provider. If no password works, only a provider
+    // can vouch for the user.
     let linked = last_sign_ins(store, session.user);
     let limit = linked.iter().map(|(settings, _)| ends_at(settings)).max()?;
     let can_use_password =
@@ -27,7 +31,8 @@ pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Inst
     (!can_use_password).then_some(limit)
 }
 
-/// Whether a user's API tokens and calendar feed are refused until the next sign-in through a provider.
+/// Whether a user's API tokens and calendar feed are refused until the next sign-in through a
+/// provider.
 #[must_use]
 pub fn have_tokens_lapsed(store: &dyn Store, now: Instant, user: UserId) -> bool {
     let linked = last_sign_ins(store, user);

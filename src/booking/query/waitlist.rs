@@ -56,7 +56,8 @@ pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
     keys::pending_work::stale(store, MAX_OUTDATED_LISTS)
 }
 
-/// Returns the first waitlist entries of a space that need a new placement, few enough for one command. The list may be empty.
+/// Returns the first waitlist entries of a space that need a new placement, few enough for one
+/// command. The list may be empty.
 #[must_use]
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
     let space = keys::SPACE.get(store, space)?;

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 
 /// The most desks of one block.
 pub const MAX_DESKS_PER_BLOCK: usize = 64;
-/// The maximum of a block's desks multiplied by its UTC days. It bounds the number of timetables that are searched for conflicting
-/// bookings.
+/// The maximum of a block's desks multiplied by its UTC days. It bounds the number of timetables
+/// that are searched for conflicting bookings.
 pub const MAX_BLOCKED_DESK_DAYS: u64 = 2_048;
 /// The most blocks of one desk that haven't ended.
 pub const MAX_BLOCKS_PER_DESK: usize = 32;
@@ -58,7 +58,8 @@ impl BlockDraft {
             return Err(Invalid::BlockDesks);
         }
 
-        // An interval that starts in the middle of a day can touch one day more than its length, rounded up.
+        // An interval that starts in the middle of a day can touch one day more than its length,
+        // rounded up.
         let days = self.interval.length_ms().div_ceil(DAY_MS) + 1;
         if days * self.desks.len() as u64 > MAX_BLOCKED_DESK_DAYS {
             return Err(Invalid::BlockLength);

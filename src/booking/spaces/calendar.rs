@@ -95,7 +95,8 @@ impl LocalDate {
             return Some(self);
         }
 
-        // The inverse of `days_since_epoch`. The calendar repeats in eras of 400 years, or 146,097 days.
+        // The inverse of `days_since_epoch`. The calendar repeats in eras of 400 years, or 146,097
+        // days.
         let number = self.days_since_epoch().checked_add(days)? + EPOCH_DAY_NUMBER;
         let era = number / 146_097;
         let day_of_era = number % 146_097;
@@ -135,8 +136,9 @@ impl LocalDate {
     }
 }
 
-/// A moment in a space's local time, to the minute. Two moments may have the same local time when the clocks go back, so it
-/// is for counting by date, weekday and hour, never for telling one moment from another.
+/// A moment in a space's local time, to the minute. Two moments may have the same local time when
+/// the clocks go back, so it is for counting by date, weekday and hour, never for telling one
+/// moment from another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "StoredStart", into = "StoredStart")]
 pub struct LocalStart {

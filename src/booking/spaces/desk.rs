@@ -1,6 +1,8 @@
-//! A desk's attributes: the stored record, the draft that commands carry, and the conversions between the two.
+//! A desk's attributes: the stored record, the draft that commands carry, and the conversions
+//! between the two.
 //!
-//! Other modules build both through these conversions and [`DeskDraft::new`], so a new attribute does not concern them.
+//! Other modules build both through these conversions and [`DeskDraft::new`], so a new attribute
+//! does not concern them.
 
 use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
@@ -71,11 +73,12 @@ pub struct DeskDraft<Z = ZoneId> {
     pub active: bool,
 }
 
-/// A desk of a floor. Its zone may be new and have no id yet, so it is a position among the floor's zones, counted from 0.
+/// A desk of a floor. Its zone may be new and have no id yet, so it is a position among the floor's
+/// zones, counted from 0.
 pub type FloorDesk = DeskDraft<u8>;
 
-/// Changes of a desk's optional attributes. A field that is `None` stays as it is, so a client that does not know these fields
-/// cannot erase them.
+/// Changes of a desk's optional attributes. A field that is `None` stays as it is, so a client that
+/// does not know these fields cannot erase them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskSpec {
     pub kind: Added<7, DeskKind>,
@@ -88,7 +91,8 @@ pub struct DeskSpec {
 }
 
 impl Desk {
-    /// Builds the record from a draft. `old` is the desk that the draft changes, or `None` for a new one.
+    /// Builds the record from a draft. `old` is the desk that the draft changes, or `None` for a
+    /// new one.
     #[must_use]
     pub fn from_draft(
         id: DeskId,
@@ -149,7 +153,8 @@ impl Desk {
         self.kind.unwrap_or_default()
     }
 
-    /// Its description, photo and own rules, if it is a room that has any. A desk of another kind keeps them stored, but they have no effect.
+    /// Its description, photo and own rules, if it is a room that has any. A desk of another kind
+    /// keeps them stored, but they have no effect.
     #[must_use]
     pub fn room(&self) -> Option<&Room> {
         if self.kind() == DeskKind::Room { self.room.as_deref() } else { None }
@@ -220,7 +225,8 @@ impl DeskSpec {
         }
     }
 
-    /// Drops the fields that would not change the desk `old`, or a new one. Naming the defaults therefore needs no new format.
+    /// Drops the fields that would not change the desk `old`, or a new one. Naming the defaults
+    /// therefore needs no new format.
     pub fn retain_changes(&mut self, old: Option<&Desk>) {
         // No `..`, so that a new field must be compared too.
         let DeskSpec { kind, capacity, size, room } = self;

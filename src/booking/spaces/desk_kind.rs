@@ -1,7 +1,8 @@
 //! Desks, rooms and parking spaces: the kind of a desk, its capacity and its size on the plan.
 //!
-//! A room or a parking space is a [`Desk`](super::desk::Desk) of another kind. A user has one booking of each kind at a time, and quotas
-//! count each kind separately. A booking keeps the kind that its desk had when the booking was made or last moved.
+//! A room or a parking space is a [`Desk`](super::desk::Desk) of another kind. A user has one
+//! booking of each kind at a time, and quotas count each kind separately. A booking keeps the kind
+//! that its desk had when the booking was made or last moved.
 
 use crate::format::Added;
 use serde::{Deserialize, Serialize};
@@ -46,7 +47,8 @@ impl DeskKind {
         Size { width, height }
     }
 
-    /// The field of a record. A plain desk stores nothing, so that its records keep the bytes of format 6.
+    /// The field of a record. A plain desk stores nothing, so that its records keep the bytes of
+    /// format 6.
     #[must_use]
     pub fn stored(self) -> Added<7, DeskKind> {
         Added((self != DeskKind::Desk).then_some(self))

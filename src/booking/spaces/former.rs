@@ -1,7 +1,8 @@
 //! Former opening hours, desks and zones, by which the statistics of past days stay as they were.
 //!
-//! An edit stores the state that it replaces. The layout of a past day is the present one with all later edits taken back. Nothing is
-//! stored until a space has a booking, so its setup also holds for the history that is imported into it.
+//! An edit stores the state that it replaces. The layout of a past day is the present one with all
+//! later edits taken back. Nothing is stored until a space has a booking, so its setup also holds
+//! for the history that is imported into it.
 
 use super::layout::{Desk, Hall, SpaceDetails, ZoneRules};
 use crate::{

@@ -1,8 +1,9 @@
 //! The layout: spaces, halls and zones, and the floors that hold their [desks](super::desk).
 //!
-//! A change of a space, or of a zone's rules, raises its `schedule_revision`. The proposer names the revision by which
-//! it placed an interval on the grid; a booking placed by an older one is refused and placed
-//! again. Nothing that has had a booking is ever deleted: see [`removal`](super::removal).
+//! A change of a space, or of a zone's rules, raises its `schedule_revision`. The proposer names
+//! the revision by which it placed an interval on the grid; a booking placed by an older one is
+//! refused and placed again. Nothing that has had a booking is ever deleted: see
+//! [`removal`](super::removal).
 
 pub use super::desk::{Desk, DeskDraft, DeskSpec, FloorDesk};
 pub use super::desk_kind::{DeskKind, Size};
@@ -41,8 +42,9 @@ pub const MAX_WALLS: usize = 160;
 pub const MAX_PLAN_LABELS: usize = 30;
 /// The most zones in a hall.
 pub const MAX_ZONES: usize = 20;
-/// The most bytes that a hall's name, the labels of its plan and the names of its zones take together, so that the hall
-/// fits one value of the store. All of them at full length and two bytes a character just fit.
+/// The most bytes that a hall's name, the labels of its plan and the names of its zones take
+/// together, so that the hall fits one value of the store. All of them at full length and two bytes
+/// a character just fit.
 pub const MAX_HALL_TEXT_BYTES: usize = 3_960;
 /// The most halls in a space.
 pub const MAX_HALLS_PER_SPACE: usize = 64;
@@ -56,7 +58,8 @@ pub const MAX_FEATURES: usize = 12;
 pub struct Space {
     pub id: SpaceId,
     pub details: SpaceDetails,
-    /// Starts at 1, and is raised by every change that a placement depends on: of `details`, of a zone's rules, and of which rules a desk is under.
+    /// Starts at 1, and is raised by every change that a placement depends on: of `details`, of a
+    /// zone's rules, and of which rules a desk is under.
     pub schedule_revision: u32,
     pub created_at: Instant,
     pub archived: Added<7, Archived>,
@@ -81,7 +84,8 @@ pub struct SpaceDetails {
     pub open: bool,
     /// `None` is public; see [`Visibility::stored`].
     pub visibility: Added<7, Visibility>,
-    /// The questions that a booking answers; `None` if there are none. They are a rule, but [`Rules`] is `Copy`.
+    /// The questions that a booking answers; `None` if there are none. They are a rule, but
+    /// [`Rules`] is `Copy`.
     pub questions: Added<8, Vec<Question>>,
     /// The postal address, which invitations name.
     pub address: Added<9, StreetAddress>,
@@ -96,7 +100,8 @@ pub enum Visibility {
 }
 
 impl Visibility {
-    /// The value of [`SpaceDetails::visibility`]. A public space stores nothing, so it needs no new format.
+    /// The value of [`SpaceDetails::visibility`]. A public space stores nothing, so it needs no new
+    /// format.
     #[must_use]
     pub fn stored(self) -> Added<7, Visibility> {
         Added((self != Visibility::Public).then_some(self))
@@ -115,7 +120,8 @@ impl Space {
         self.details.visibility.get() == Some(Visibility::Members)
     }
 
-    /// The space as it applies to the desks of a zone with these rules: with the zone's limits, slots, hours and questions.
+    /// The space as it applies to the desks of a zone with these rules: with the zone's limits,
+    /// slots, hours and questions.
     #[must_use]
     pub fn for_zone(mut self, zone: Option<&ZoneRules>) -> Space {
         let Some(zone) = zone else {
@@ -296,7 +302,8 @@ impl FloorPlan {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FloorDraft {
     pub hall: HallDraft,
-    /// Desks to make or change, at most [`MAX_DESKS_PER_HALL`]; those that are left out stay as they are.
+    /// Desks to make or change, at most [`MAX_DESKS_PER_HALL`]; those that are left out stay as
+    /// they are.
     pub desks: Vec<FloorDesk>,
 }
 

@@ -1,8 +1,10 @@
 //! The recount after a change of a space's time zone.
 //!
-//! Allowances, usage and statistics find a booking's month by its stored local start, which a new time zone makes wrong for those that have not begun.
-//! `apply` has no time-zone data, so it only notes that a recount is due. A proposer then goes through all bookings in order of id, and
-//! sends the new local starts in steps. A step that repeats another, or that belongs to an earlier change, does nothing.
+//! Allowances, usage and statistics find a booking's month by its stored local start, which a new
+//! time zone makes wrong for those that have not begun. `apply` has no time-zone data, so it only
+//! notes that a recount is due. A proposer then goes through all bookings in order of id, and sends
+//! the new local starts in steps. A step that repeats another, or that belongs to an earlier
+//! change, does nothing.
 
 use super::calendar::LocalStart;
 use crate::{
@@ -39,6 +41,7 @@ pub struct RecountStep {
     pub from: RecountProgress,
     /// The last booking that it looked at; `None` if there are no more.
     pub reached: Option<BookingId>,
-    /// Bookings with their starts, and those starts in the new local time. At most [`MAX_STEP_BOOKINGS`].
+    /// Bookings with their starts, and those starts in the new local time. At most
+    /// [`MAX_STEP_BOOKINGS`].
     pub starts: Vec<(BookingId, Instant, LocalStart)>,
 }

@@ -1,7 +1,7 @@
 //! Removing spaces, halls and desks: the request, its progress, and the mark of an archived record.
 //!
-//! A record that never had a booking is deleted. Any other is archived, because bookings refer to it for ever. `apply/removal.rs`
-//! carries a removal out.
+//! A record that never had a booking is deleted. Any other is archived, because bookings refer to
+//! it for ever. `apply/removal.rs` carries a removal out.
 
 use crate::{
     ids::{DeskId, HallId, SpaceId, UserId},
@@ -30,7 +30,8 @@ pub struct Archived {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Removal {
     pub target: RemovalTarget,
-    /// Whether bookings that have not started are cancelled. Otherwise any booking that has not ended refuses the removal.
+    /// Whether bookings that have not started are cancelled. Otherwise any booking that has not
+    /// ended refuses the removal.
     pub cancel_bookings: bool,
     /// The message for the users who lose a booking.
     pub notice: Option<Notice>,
@@ -50,7 +51,8 @@ pub struct RemovalProgress {
 /// The state of a removal after one log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RemovalState {
-    /// The target is only archived at this point. Repeating the command with this progress continues the removal.
+    /// The target is only archived at this point. Repeating the command with this progress
+    /// continues the removal.
     Unfinished(RemovalProgress),
     Archived,
     Deleted,

@@ -1,7 +1,8 @@
 //! Room details: a description, a photo, and the room's own rules for requests.
 //!
-//! The rules are the room's and not those of a new zone, because plans, teams and quotas name zones: opening one room to the public
-//! must not take it out of theirs. The description is short, so that it can lie in the record that each booking of the room reads.
+//! The rules are the room's and not those of a new zone, because plans, teams and quotas name
+//! zones: opening one room to the public must not take it out of theirs. The description is short,
+//! so that it can lie in the record that each booking of the room reads.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +14,8 @@ pub struct Room {
     pub photo: Option<ImageId>,
     /// In place of [`Rules::approval`](super::rules::Rules::approval) of its zone or space.
     pub approval: Option<bool>,
-    /// In place of [`Rules::public_requests`](super::rules::Rules::public_requests) of its zone or space.
+    /// In place of [`Rules::public_requests`](super::rules::Rules::public_requests) of its zone or
+    /// space.
     pub public_requests: Option<bool>,
 }
 

@@ -18,7 +18,8 @@ pub const DEFAULT_DAYS_AHEAD: u16 = 30;
 pub const MAX_DAYS_AHEAD: u16 = 366;
 /// The most that `minimum_notice_minutes` and `cancel_notice_minutes` can be (31 days).
 pub const MAX_NOTICE_MINUTES: u32 = 31 * 1440;
-/// The maximum of `buffer_minutes` (one day). It bounds the number of timetables that a buffer reaches.
+/// The maximum of `buffer_minutes` (one day). It bounds the number of timetables that a buffer
+/// reaches.
 pub const MAX_BUFFER_MINUTES: u16 = 1440;
 
 /// The most that the minutes of [`CheckIn`] can be (one day).
@@ -28,7 +29,8 @@ pub const MAX_CHECK_IN_MINUTES: u16 = 1440;
 pub const MAX_GUESTS_PER_MEMBER: u16 = 100;
 /// The most closures that a space, or a zone, holds.
 pub const MAX_CLOSURES: usize = 50;
-/// The most bytes that the reasons in one record take together, so that it fits one value of the store.
+/// The most bytes that the reasons in one record take together, so that it fits one value of the
+/// store.
 pub const MAX_REASONS_BYTES: usize = 6_000;
 
 /// The limits of booking (rule 5 of the contract, and the settings for rule 6 and for cancelling).
@@ -44,14 +46,16 @@ pub struct Rules {
     pub open_bookings_per_user: Option<u16>,
     /// The most hours of one user in a local week, counted by where they start.
     pub hours_per_week: Option<u16>,
-    /// The most guest bookings of one member in the space that have not ended. Unset or 0: only staff book for guests.
+    /// The most guest bookings of one member in the space that have not ended. Unset or 0: only
+    /// staff book for guests.
     pub guests_per_member: Added<7, u16>,
     /// The fewest slots in one booking; `None` is one.
     pub shortest_slots: Option<u16>,
-    /// How long a desk stays empty between the bookings of two users. One user's bookings may touch: nobody else sits
-    /// down in between, and one longer booking would be allowed as well.
+    /// How long a desk stays empty between the bookings of two users. One user's bookings may
+    /// touch: nobody else sits down in between, and one longer booking would be allowed as well.
     pub buffer_minutes: u16,
-    /// How long before its start a booking can still be cancelled by its user, or be moved away from where it is.
+    /// How long before its start a booking can still be cancelled by its user, or be moved away
+    /// from where it is.
     pub cancel_notice_minutes: u32,
     /// The check-in window; `None` if no check-in is needed.
     pub check_in: Option<CheckIn>,
@@ -115,7 +119,8 @@ impl Default for Rules {
 }
 
 impl Rules {
-    /// Whether members may book the slot that is running. No notice can be given for it, so a minimum notice forbids it, and so does approval.
+    /// Whether members may book the slot that is running. No notice can be given for it, so a
+    /// minimum notice forbids it, and so does approval.
     #[must_use]
     pub fn offers_running_slot(&self) -> bool {
         self.book_running_slot.get() == Some(true)
@@ -143,7 +148,8 @@ impl Rules {
     }
 }
 
-/// The rules that a zone has instead of its space's: each one that is set takes the place of the space's, whole.
+/// The rules that a zone has instead of its space's: each one that is set takes the place of the
+/// space's, whole.
 ///
 /// For a rule whose value is optional (no limit), `Some(None)` lifts the space's limit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -156,8 +162,8 @@ pub struct ZoneRules {
     pub longest_slots: Option<Option<u16>>,
     /// See [`Rules::shortest_slots`].
     pub shortest_slots: Option<Option<u16>>,
-    /// See [`Rules::open_bookings_per_user`]. A zone that sets it has a separate quota: its bookings count towards that quota
-    /// instead of the space's.
+    /// See [`Rules::open_bookings_per_user`]. A zone that sets it has a separate quota: its
+    /// bookings count towards that quota instead of the space's.
     pub open_bookings_per_user: Option<Option<u16>>,
     /// See [`Rules::hours_per_week`]. A zone that sets it has a separate quota, as above.
     pub hours_per_week: Option<Option<u16>>,
@@ -169,7 +175,8 @@ pub struct ZoneRules {
     pub cancel_notice_minutes: Option<u32>,
     /// See [`Rules::check_in`].
     pub check_in: Option<Option<CheckIn>>,
-    /// The length of the zone's slots; `Some(None)` is the space's. See [`Self::over`] for `None` in a request.
+    /// The length of the zone's slots; `Some(None)` is the space's. See [`Self::over`] for `None`
+    /// in a request.
     pub slot_minutes: Added<7, Option<u16>>,
     /// See [`Rules::book_running_slot`]; `Some(None)` and `None` as for the slot length.
     pub book_running_slot: Added<7, Option<bool>>,
@@ -177,7 +184,8 @@ pub struct ZoneRules {
     pub opening_hours: Option<OpeningHours>,
     /// Dates on which the zone doesn't open: these, not the space's.
     pub closures: Option<Vec<Closure>>,
-    /// See [`Rules::approval`]; `Some(None)` and `None` as for the slot length, also in the next two.
+    /// See [`Rules::approval`]; `Some(None)` and `None` as for the slot length, also in the next
+    /// two.
     pub approval: Added<8, Option<bool>>,
     pub public_requests: Added<8, Option<bool>>,
     /// These questions, not the space's.
@@ -188,7 +196,8 @@ impl ZoneRules {
     /// The limits in the zone, given those of the space.
     #[must_use]
     pub fn limits(&self, space: Rules) -> Rules {
-        // A zone turns a rule on or off with a `bool`, while `Rules` has a field that is set or not.
+        // A zone turns a rule on or off with a `bool`, while `Rules` has a field that is set or
+        // not.
         let switch = |own: Added<8, Option<bool>>, of_space| {
             own.flatten().map_or(of_space, |is_on| Added(is_on.then_some(())))
         };
@@ -234,8 +243,9 @@ impl ZoneRules {
         self.questions.as_ref()?.as_ref()
     }
 
-    /// The rules to store when a request replaces `old` with these. A field that came with format 7 or later keeps its old value if the request does not
-    /// name it, because older clients do not know it. `guests_per_member` is always replaced.
+    /// The rules to store when a request replaces `old` with these. A field that came with format 7
+    /// or later keeps its old value if the request does not name it, because older clients do not
+    /// know it. `guests_per_member` is always replaced.
     #[must_use]
     pub fn over(self, old: Option<&ZoneRules>) -> ZoneRules {
         /// Takes the new value if there is one, and else the old. `Some(None)` means the space's

@@ -118,7 +118,8 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
     }
 }
 
-/// A payer's part of a month's statement: the stored one, or else the lines now, with corrections in the first open month.
+/// A payer's part of a month's statement: the stored one, or else the lines now, with corrections
+/// in the first open month.
 #[must_use]
 pub fn payer_month(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     let months = ClosedMonths::get(view.store);
@@ -171,7 +172,8 @@ fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     }
 }
 
-/// The difference between a closed month's lines now and all that was invoiced for it. Lines that are counted in months, such as a plan, are never corrected.
+/// The difference between a closed month's lines now and all that was invoiced for it. Lines that
+/// are counted in months, such as a plan, are never corrected.
 fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     let now = lines_now(view, payer, month).into_iter().flat_map(|found| found.lines);
     // The corrections among its stored lines belong to earlier months.
@@ -207,7 +209,8 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     changed.map(with_amount).collect()
 }
 
-/// Deletes the stored lines of this month and later ones, for a cluster whose time is set back. Their corrections are due again.
+/// Deletes the stored lines of this month and later ones, for a cluster whose time is set back.
+/// Their corrections are due again.
 pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
     let old = ClosedMonths::get(store);
     let last = old.closing.map(|closing| closing.until).max(old.last);
@@ -216,7 +219,8 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
     };
     let first = first.min(old.first_open());
 
-    // A month without a time was closed with the next one that has one, whose time may be deleted below.
+    // A month without a time was closed with the next one that has one, whose time may be deleted
+    // below.
     if let Some(previous) = first.previous().filter(|month| old.has(*month)) {
         let at = closed_at(store, previous).expect("a closed month has its time");
         keys::CLOSED_AT.put(store, ((), previous), &at);
@@ -246,7 +250,8 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
     keys::CLOSED_MONTHS.put(store, &ClosedMonths { last, closing: None });
 }
 
-/// The number of a correction among those of the month that it corrects, from its month and its number there.
+/// The number of a correction among those of the month that it corrects, from its month and its
+/// number there.
 pub(crate) fn correction_number(month: Month, line: u64) -> u64 {
     (u64::from(month.number()) << u32::BITS) | line
 }

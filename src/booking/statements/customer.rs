@@ -1,4 +1,5 @@
-//! Outside customers: walk-ins, public requests and bookings at a display. Guests without a host who have the same name and address are one.
+//! Outside customers: walk-ins, public requests and bookings at a display. Guests without a host
+//! who have the same name and address are one.
 
 use super::{
     line::{Item, Line, Payer, PayerMonth},
@@ -40,7 +41,8 @@ pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<
     lines_of(view, id, month, &bookings)
 }
 
-/// A customer's lines for these bookings; `None` if none of them has time in the month. A request that waits for approval is booked time, but has no line yet.
+/// A customer's lines for these bookings; `None` if none of them has time in the month. A request
+/// that waits for approval is booked time, but has no line yet.
 #[must_use]
 pub fn lines_of(
     view: View<'_>,

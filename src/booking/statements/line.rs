@@ -100,7 +100,8 @@ named! { Item:
     Item::OutsideGuest => "outside_guest",
 }
 
-/// One thing to invoice. Quantities are minutes, days or months, and are differences in a correction.
+/// One thing to invoice. Quantities are minutes, days or months, and are differences in a
+/// correction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
     pub item: Item,

@@ -20,7 +20,8 @@ use crate::{
     store::Store,
 };
 
-/// A member's lines; `None` if the account did not exist then, and has nothing in that month. `unrecorded` are passes from before format 9.
+/// A member's lines; `None` if the account did not exist then, and has nothing in that month.
+/// `unrecorded` are passes from before format 9.
 #[must_use]
 pub fn lines_now(
     view: View<'_>,
@@ -85,7 +86,8 @@ pub fn lines_now(
     })
 }
 
-/// Whether an account existed in a month. An erased one counts while its history names a plan, the default plan or a team.
+/// Whether an account existed in a month. An erased one counts while its history names a plan, the
+/// default plan or a team.
 fn was_member(store: &dyn Store, user: &User, month: Month) -> bool {
     let had_terms = || {
         let former = keys::FORMER_MEMBERSHIP.first_from(store, user.id, month);
@@ -94,7 +96,8 @@ fn was_member(store: &dyn Store, user: &User, month: Month) -> bool {
     user.first_month() <= month && (user.status != UserStatus::Erased || had_terms())
 }
 
-/// The plan of the month, after those that the member gave up within it. Terms hold by whole months, so those count no month.
+/// The plan of the month, after those that the member gave up within it. Terms hold by whole
+/// months, so those count no month.
 fn plan_lines(
     store: &dyn Store,
     user: &User,

@@ -7,9 +7,10 @@
 //!                                     corrections, in the first open month
 //! ```
 //!
-//! The lines of an open month are worked out from stored facts, one payer at a time. Closing stores them. A later change only marks the
-//! payer's month, and its correction is the difference between the lines now and all that was invoiced for it. So whichever side of
-//! the closing a change falls on, it is counted once.
+//! The lines of an open month are worked out from stored facts, one payer at a time. Closing stores
+//! them. A later change only marks the payer's month, and its correction is the difference between
+//! the lines now and all that was invoiced for it. So whichever side of the closing a change falls
+//! on, it is counted once.
 
 pub mod closed;
 pub mod customer;
@@ -39,7 +40,8 @@ use serde::{Deserialize, Serialize};
     reason = "it lives only inside a `Command`, which is as large"
 )]
 pub enum StatementCommand {
-    /// Begins to close a month and the earlier ones. The proposer has checked that it has ended in every space. Operator and admins.
+    /// Begins to close a month and the earlier ones. The proposer has checked that it has ended in
+    /// every space. Operator and admins.
     Close { month: Month },
     /// Stores the lines of some more payers. System only.
     ContinueClosing,
@@ -47,7 +49,8 @@ pub enum StatementCommand {
     Waive { booking: BookingId, reason: Notice },
     /// As [`Self::Waive`].
     RemoveWaiver { booking: BookingId },
-    /// As [`Command::CreateBookingWithInfo`], beyond the allowances if need be. Staff of the desk's space.
+    /// As [`Command::CreateBookingWithInfo`], beyond the allowances if need be. Staff of the desk's
+    /// space.
     Book {
         /// Whether it records a visit that has begun, and was not booked.
         is_visit: bool,
@@ -56,7 +59,8 @@ pub enum StatementCommand {
         placement: Placement,
         info: Option<NewInfo>,
     },
-    /// Records the sales from before format 9 of the next [`sales::USERS_PER_STEP`] users. System only.
+    /// Records the sales from before format 9 of the next [`sales::USERS_PER_STEP`] users. System
+    /// only.
     RecordSales {
         after: UserId,
         /// The local dates on which their passes were given.

@@ -1,4 +1,5 @@
-//! The names on a statement. They are stored apart from the lines, so that erasing one leaves the figures.
+//! The names on a statement. They are stored apart from the lines, so that erasing one leaves the
+//! figures.
 
 use super::line::{Contact, Payer, PayerMonth};
 use crate::{
@@ -20,7 +21,8 @@ pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
     !keys::NAMED_BOOKING.newest_of(store, id, None, 1).is_empty()
 }
 
-/// The payer's name and address for these lines of a month. A correction may have them from the month that it corrects.
+/// The payer's name and address for these lines of a month. A correction may have them from the
+/// month that it corrects.
 #[must_use]
 pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contact {
     let corrected = payer_month.lines.iter().filter_map(|line| line.corrects);

@@ -1,4 +1,5 @@
-//! Sales: passes, the dates of plans, assigned desks and teams. Their records outlive the things that were sold.
+//! Sales: passes, the dates of plans, assigned desks and teams. Their records outlive the things
+//! that were sold.
 
 use super::line::{Item, Line};
 use crate::{
@@ -13,7 +14,8 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// How many users one step of recording the sales from before format 9 covers. The dates of their passes fit into a command.
+/// How many users one step of recording the sales from before format 9 covers. The dates of their
+/// passes fit into a command.
 pub const USERS_PER_STEP: usize = 50;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,4 +1,5 @@
-//! The data key in `mesto verify`: finds the keys that a restore needs, and says whether this machine has them.
+//! The data key in `mesto verify`: finds the keys that a restore needs, and says whether this
+//! machine has them.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -85,7 +86,8 @@ impl KeyReport {
         }
     }
 
-    /// The last line for a backup without damage. A missing key is no failure: backups are often checked away from the keys.
+    /// The last line for a backup without damage. A missing key is no failure: backups are often
+    /// checked away from the keys.
     pub(super) fn verdict(&self) -> String {
         if self.missing.is_empty() {
             return "sound".to_owned();

@@ -1,4 +1,5 @@
-//! The destination of a backup: a file that is replaced atomically, or a stream that is written once.
+//! The destination of a backup: a file that is replaced atomically, or a stream that is written
+//! once.
 
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, IsTerminal as _, Write as _};
@@ -86,7 +87,8 @@ impl Destination {
         Ok(())
     }
 
-    /// Discards the written data, so that another node's backup can take its place. This is impossible for a stream.
+    /// Discards the written data, so that another node's backup can take its place. This is
+    /// impossible for a stream.
     pub(super) fn restart(&mut self) -> anyhow::Result<()> {
         match &self.kind {
             DestinationKind::File(partial) => self.file = partial.create()?,
@@ -101,7 +103,8 @@ impl Destination {
         Ok(())
     }
 
-    /// Syncs and checks the backup, and gives a file its name. Returns the backup's header and its number of pairs.
+    /// Syncs and checks the backup, and gives a file its name. Returns the backup's header and its
+    /// number of pairs.
     pub(super) fn finish(self) -> anyhow::Result<(BackupInfo, u64)> {
         match self.file.sync_all() {
             // Pipes and most devices cannot be synced.
@@ -132,8 +135,8 @@ fn is_same_file(found: &Metadata, file: &File) -> bool {
     file.metadata().is_ok_and(|other| (other.dev(), other.ino()) == (found.dev(), found.ino()))
 }
 
-/// Whether `path` names an open descriptor, as `/dev/stderr` and `/dev/fd/3` do. It may lead to a regular file, but a rename
-/// would replace the link.
+/// Whether `path` names an open descriptor, as `/dev/stderr` and `/dev/fd/3` do. It may lead to a
+/// regular file, but a rename would replace the link.
 fn is_descriptor(path: &Path) -> bool {
     let directory = directory_of(path).canonicalize().unwrap_or_default();
     let is_special = directory == Path::new("/dev") || directory.starts_with("/proc");

@@ -9,7 +9,8 @@ use super::{local_s3_options, show_time};
 use crate::archive::{Archive, Base, Catalog, FolderName, Identities, Location, Segment};
 use crate::cli::say;
 
-/// If a moved node has written for this much longer than the node at its recorded addresses, it may be the real one.
+/// If a moved node has written for this much longer than the node at its recorded addresses, it may
+/// be the real one.
 const MOVED_LEAD_MS: u64 = 24 * 3_600_000;
 
 /// One folder of an archive, which has at least one base.
@@ -44,9 +45,9 @@ impl ArchiveFolder {
         Ok(found)
     }
 
-    /// Chooses the history that contains the requested time. With several clusters, that is the last one to begin before that
-    /// time, provided that it was restored after the others had ended. Otherwise, as with a test copy beside a live cluster,
-    /// the operator must choose.
+    /// Chooses the history that contains the requested time. With several clusters, that is the
+    /// last one to begin before that time, provided that it was restored after the others had
+    /// ended. Otherwise, as with a test copy beside a live cluster, the operator must choose.
     pub(super) fn choose(location: &Location, until: Option<Until>) -> anyhow::Result<Self> {
         let mut found = Self::find(location)?;
         if found.len() == 1 {
@@ -101,8 +102,8 @@ impl ArchiveFolder {
         })
     }
 
-    /// The files from the base number `first` on: one catalog, or one for each writer if two have shipped to this folder at once.
-    /// Also returns the index at which those differ.
+    /// The files from the base number `first` on: one catalog, or one for each writer if two have
+    /// shipped to this folder at once. Also returns the index at which those differ.
     pub(super) fn branches(
         &self,
         first: usize,
@@ -133,7 +134,8 @@ impl ArchiveFolder {
         Ok((branches, fork))
     }
 
-    /// The files that lead to the moment, beginning with the base to restore. `branch` counts from 1.
+    /// The files that lead to the moment, beginning with the base to restore. `branch` counts
+    /// from 1.
     pub(super) fn catalog_for(
         &self,
         until: Option<Until>,
@@ -210,7 +212,8 @@ impl Span<'_> {
         (self.name.zip(other.name)).is_some_and(|(own, other)| own.cluster == other.cluster)
     }
 
-    /// Whether this is the history of a node that had moved, and `other` went on at the recorded addresses.
+    /// Whether this is the history of a node that had moved, and `other` went on at the recorded
+    /// addresses.
     fn is_copy_of(&self, other: &Self) -> bool {
         let moved_at = |span: &Self| span.name?.moved_at;
         self.is_same_cluster(other)
@@ -272,7 +275,8 @@ mod tests {
         let moved = Some(INDEX_LEAP + 49);
         for (other, chosen) in [
             (span(moved, 90, (300, 400)), Some(0)),
-            // The original has not written since, or not for a day. The node may have moved for good.
+            // The original has not written since, or not for a day. The node may have moved for
+            // good.
             (span(Some(INDEX_LEAP + 50), 90, (300, 400)), None),
             (span(moved, 90, (300, 2 * MOVED_LEAD_MS)), None),
             (span(None, 90, (300, 400)), None),

@@ -102,8 +102,8 @@ fn print_summary(info: &BackupInfo, print: fn(&str)) {
     print(&format!("written by mesto {}, format {}", info.version, info.format));
 }
 
-/// Fetches the backup from whichever node gives it, and tells which did. Only a node's failure is retried; a failure of the
-/// destination ends the command at once.
+/// Fetches the backup from whichever node gives it, and tells which did. Only a node's failure is
+/// retried; a failure of the destination ends the command at once.
 async fn fetch<'a>(
     client: &'a Client,
     path: &str,

@@ -1,4 +1,5 @@
-//! Progress bars for backup, restore, verify and import. They are drawn on standard error, and only if that is a terminal.
+//! Progress bars for backup, restore, verify and import. They are drawn on standard error, and only
+//! if that is a terminal.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,7 +1,8 @@
-//! The source of a restore: a backup file, or a chain of an archive. All of it is fetched, decrypted and checked before a node's
-//! directory is touched.
+//! The source of a restore: a backup file, or a chain of an archive. All of it is fetched,
+//! decrypted and checked before a node's directory is touched.
 //!
-//! Decrypted data goes into temporary files without a name, which the system removes however the command ends.
+//! Decrypted data goes into temporary files without a name, which the system removes however the
+//! command ends.
 
 use std::fmt::Display;
 use std::fs::File;
@@ -183,7 +184,8 @@ impl Source {
         Ok(source)
     }
 
-    /// Fetches the segments that follow the base, and moves `last` to their end. With `time_ms`, it stops before the first entry after that time, and returns whether it met one.
+    /// Fetches the segments that follow the base, and moves `last` to their end. With `time_ms`, it
+    /// stops before the first entry after that time, and returns whether it met one.
     pub(super) fn add_segments(
         &mut self,
         archive: &Archive,
@@ -234,7 +236,8 @@ impl Source {
         Ok(first_later_index.is_some())
     }
 
-    /// Checks that a fetched segment has the entries that its name says, and is of the base's cluster.
+    /// Checks that a fetched segment has the entries that its name says, and is of the base's
+    /// cluster.
     fn check_segment(&self, segment: &LogSegment, listed: &Segment) -> anyhow::Result<()> {
         ensure!(
             (segment.first(), segment.last()) == (listed.first, listed.last),
@@ -244,7 +247,8 @@ impl Source {
         Ok(())
     }
 
-    /// The digest that the restored state must have, if nothing is replayed. Segments bring their own.
+    /// The digest that the restored state must have, if nothing is replayed. Segments bring their
+    /// own.
     pub(in crate::cli) fn digest(&self) -> Option<String> {
         (self.last == self.info.index).then(|| self.info.digest.clone())
     }
@@ -261,7 +265,8 @@ impl Source {
 
         let mut bar = None;
         let next_segment = move || {
-            // The bar is made for the first segment and not earlier, or two bars would share a line.
+            // The bar is made for the first segment and not earlier, or two bars would share a
+            // line.
             let bar: &ProgressBar = bar.get_or_insert_with(|| progress::bytes("replaying", total));
             (bar.position() < total).then(|| read_spooled(&mut bar.wrap_read(&mut file)))
         };
@@ -322,7 +327,8 @@ fn fetch_all(archive: &Archive, batch: &[&Segment], identities: &Identities) -> 
     })
 }
 
-/// Reports a failure to decrypt as damage. Failures of the store have the kind `Other`; the rest are age's.
+/// Reports a failure to decrypt as damage. Failures of the store have the kind `Other`; the rest
+/// are age's.
 fn name_damage(error: io::Error) -> anyhow::Error {
     match error.kind() {
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => {
@@ -347,7 +353,8 @@ pub(super) fn no_room() -> String {
     format!("cannot write to {}; TMPDIR names another place for temporary files", folder.display())
 }
 
-/// A copy of standard input for `-`, or of the pipe at `path`, because a backup is read twice. `None` for anything else.
+/// A copy of standard input for `-`, or of the pipe at `path`, because a backup is read twice.
+/// `None` for anything else.
 fn copy_pipe(path: &Path) -> io::Result<Option<File>> {
     let mut pipe: Box<dyn Read> = if path == Path::new("-") && !path.exists() {
         Box::new(io::stdin())

@@ -31,7 +31,8 @@ pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Resu
 
     let mut keys = KeyReport::new();
     if gate::HAS_DATA_KEY.is_enabled(source.info.format) {
-        // The file is sound even where this machine has no room for the trial, or this build is too old for it.
+        // The file is sound even where this machine has no room for the trial, or this build is too
+        // old for it.
         let tried = check_format(&name, &source.info)
             .and_then(|()| client_runtime()?.block_on(Box::pin(try_restore(source))));
         match tried {
@@ -81,7 +82,8 @@ struct Branch {
     label: String,
 }
 
-/// Lists the branches of every folder at `location`. With `is_latest_only`, each keeps only its newest base.
+/// Lists the branches of every folder at `location`. With `is_latest_only`, each keeps only its
+/// newest base.
 fn find_branches(
     location: &Location,
     identities: &Identities,
@@ -145,7 +147,8 @@ async fn verify_chains(branch: &Branch, identities: &Identities, keys: &mut KeyR
     failed
 }
 
-/// Restores the chain from `base` to the index `last`. `previous` is the digest at the end of the chain before this one.
+/// Restores the chain from `base` to the index `last`. `previous` is the digest at the end of the
+/// chain before this one.
 async fn try_chain(
     archive: &Archive,
     catalog: &Catalog,

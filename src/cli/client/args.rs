@@ -40,7 +40,8 @@ impl ClusterArgs {
         Ok(Config::load(&self.config)?)
     }
 
-    /// Returns the nodes' addresses: those from the command line, or else those from the configuration.
+    /// Returns the nodes' addresses: those from the command line, or else those from the
+    /// configuration.
     pub fn addresses(&self) -> anyhow::Result<Vec<Address>> {
         if self.server.is_empty() {
             let known = self.load_config()?.known_nodes();
@@ -52,7 +53,8 @@ impl ClusterArgs {
 
     /// Plain HTTP or HTTPS, as the flags or the configuration say.
     pub fn transport(&self) -> anyhow::Result<Transport> {
-        // With --server no configuration is needed. But one that exists may have `[tls]`, and then the token must not go in clear.
+        // With --server no configuration is needed. But one that exists may have `[tls]`, and then
+        // the token must not go in clear.
         let needs_scheme = self.server.iter().any(|server| server.is_https.is_none());
         let config = match Config::load(&self.config) {
             Err(ConfigError::Read { source, .. }) if source.kind() == ErrorKind::NotFound => None,

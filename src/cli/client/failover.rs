@@ -1,7 +1,9 @@
-//! Failover for one request: which node to try next, when to leave a hung node, and what to report when none serves.
+//! Failover for one request: which node to try next, when to leave a hung node, and what to report
+//! when none serves.
 //!
-//! A slow node and a hung node both stay silent for a while. `/livez` tells them apart, because a node responds to it however
-//! busy it is. The client waits for a slow node, and leaves a hung one if another node is alive.
+//! A slow node and a hung node both stay silent for a while. `/livez` tells them apart, because a
+//! node responds to it however busy it is. The client waits for a slow node, and leaves a hung one
+//! if another node is alive.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -106,8 +108,8 @@ impl<'a> RequestAttempts<'a> {
         Ok(())
     }
 
-    /// Builds the error. Nodes that responded are listed first, because they say more about the cause than a refused connection
-    /// does.
+    /// Builds the error. Nodes that responded are listed first, because they say more about the
+    /// cause than a refused connection does.
     fn error(&self, no_majority: Option<String>) -> ClientError {
         let mut failures: Vec<_> = self.failures.iter().collect();
         failures.sort_by_key(|(_, failure)| matches!(failure, NodeFailure::NoAnswer(_)));
@@ -123,8 +125,8 @@ impl<'a> RequestAttempts<'a> {
 }
 
 impl Client {
-    /// Waits for `work`, which depends on `node`. Gives up when the node has missed `probes` probes in a row and another
-    /// node is alive.
+    /// Waits for `work`, which depends on `node`. Gives up when the node has missed `probes` probes
+    /// in a row and another node is alive.
     pub(crate) async fn unless_hung<T>(
         &self,
         node: &Address,
@@ -175,7 +177,8 @@ impl Client {
         }
     }
 
-    /// Describes the missing majority, if every node that shows its view of the cluster reaches too few voters.
+    /// Describes the missing majority, if every node that shows its view of the cluster reaches too
+    /// few voters.
     pub(super) async fn missing_majority(&self) -> Option<String> {
         // Only operators may see the view.
         self.token.as_ref()?;

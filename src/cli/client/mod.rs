@@ -1,9 +1,10 @@
 //! A client of the HTTP API, for commands.
 //!
-//! The client knows several nodes and needs one of them. A request goes to each in turn until one responds. After a retryable
-//! response or a broken connection, the client pauses and tries another node, until the timeout. Retrying writes is safe
-//! because each carries an idempotency key: a retry of a write that took effect gets the first response. `client/failover.rs`
-//! decides when to move to the next node.
+//! The client knows several nodes and needs one of them. A request goes to each in turn until one
+//! responds. After a retryable response or a broken connection, the client pauses and tries another
+//! node, until the timeout. Retrying writes is safe because each carries an idempotency key: a
+//! retry of a write that took effect gets the first response. `client/failover.rs` decides when to
+//! move to the next node.
 //!
 //! It never follows redirections and uses no proxy: the operator token goes to the nodes that were
 //! named, and nowhere else.
@@ -220,8 +221,8 @@ impl Client {
         &self.nodes
     }
 
-    /// Sends a request to the first node that responds, and returns the response regardless of its status. `path` begins with a
-    /// slash and may hold a query.
+    /// Sends a request to the first node that responds, and returns the response regardless of its
+    /// status. `path` begins with a slash and may hold a query.
     pub async fn send(
         &self,
         method: Method,
@@ -258,7 +259,8 @@ impl Client {
         }
 
         let mut error = answer.refused(&method, path);
-        // A leader that has lost its majority refuses a change by itself, and names only the nodes that this change needs.
+        // A leader that has lost its majority refuses a change by itself, and names only the nodes
+        // that this change needs.
         if let ClientError::Refused { code, detail, .. } = &mut error
             && code == "cluster_refused"
             && let Some(cause) = Box::pin(self.missing_majority()).await
@@ -321,7 +323,8 @@ impl Client {
         Ok(NodeResponse { status, body: serde_json::from_slice(&bytes).unwrap_or(Value::Null) })
     }
 
-    /// Requests a large body from one node, to be read as a stream. An unsuccessful response is returned as the inner error.
+    /// Requests a large body from one node, to be read as a stream. An unsuccessful response is
+    /// returned as the inner error.
     pub(crate) async fn open(
         &self,
         node: &Address,

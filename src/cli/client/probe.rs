@@ -14,7 +14,8 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The status that an HTTPS port returns for a plain HTTP request.
 const NEEDS_HTTPS: u16 = 400;
 
-/// Returns a client for `node` if it is ready. The client has the operator token, unless that would travel in the clear against `[tls]`.
+/// Returns a client for `node` if it is ready. The client has the operator token, unless that would
+/// travel in the clear against `[tls]`.
 pub(crate) async fn client_if_ready(
     config: &Config,
     node: &Address,

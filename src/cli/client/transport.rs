@@ -1,4 +1,5 @@
-//! Plain HTTP or HTTPS to the nodes: the values of `--server`, and how a node's certificate is verified.
+//! Plain HTTP or HTTPS to the nodes: the values of `--server`, and how a node's certificate is
+//! verified.
 
 use std::path::PathBuf;
 use std::str::FromStr;
@@ -71,7 +72,8 @@ fn dns_name(text: &str) -> Result<String, &'static str> {
 }
 
 impl TlsArgs {
-    /// The transport to `servers`, or to the nodes of `config` if there are none. A server with a scheme is independent of `config`.
+    /// The transport to `servers`, or to the nodes of `config` if there are none. A server with a
+    /// scheme is independent of `config`.
     pub(crate) fn transport(
         &self,
         servers: &[Server],
@@ -107,8 +109,8 @@ impl TlsArgs {
     }
 }
 
-/// Returns the trust settings that a configuration implies for its nodes' certificate. A machine that is not a node may lack
-/// the files.
+/// Returns the trust settings that a configuration implies for its nodes' certificate. A machine
+/// that is not a node may lack the files.
 pub(super) fn trust_of(config: &Config) -> Trust {
     let mut trust = Trust { names: config.tls.names(), ..Trust::default() };
     let site = config.mail.public_url.as_deref().map(url::Url::parse);

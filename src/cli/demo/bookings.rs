@@ -1,4 +1,5 @@
-//! The bookings of the large example: a year in which the space fills up, a busy today, and the next two weeks.
+//! The bookings of the large example: a year in which the space fills up, a busy today, and the
+//! next two weeks.
 
 use jiff::{ToSpan, civil::Date};
 use rand::{RngExt, SeedableRng, rngs::StdRng, seq::SliceRandom};
@@ -17,7 +18,8 @@ const MEETINGS: [&str; 6] =
 /// From one full hour to another, in local time.
 pub(super) type Hours = (i8, i8);
 
-/// A random meeting starts at one of these hours, and lasts up to two. That leaves the three times below free in every room.
+/// A random meeting starts at one of these hours, and lasts up to two. That leaves the three times
+/// below free in every room.
 const MEETING_STARTS: [i8; 4] = [9, 11, 14, 16];
 const MORNING: Hours = (8, 9);
 pub(super) const LUNCH: Hours = (13, 14);
@@ -26,7 +28,8 @@ pub(super) const EVENING: Hours = (18, 20);
 /// The days of each team's meeting, counted from today.
 const TEAM_MEETING_DAYS: [i32; 6] = [-28, -21, -14, -7, 0, 7];
 
-/// The days of the example member's desk. The next days are free: a newcomer books one first, and so do the examples in the docs.
+/// The days of the example member's desk. The next days are free: a newcomer books one first, and
+/// so do the examples in the docs.
 const OWN_DESK_DAYS: [i32; 8] = [-15, -13, -8, -6, -2, -1, 4, 6];
 const OWN_DESK_HOURS: Hours = (9, 17);
 /// The example member's weekly meeting, in the room with the display. Today's is still to come.
@@ -52,7 +55,8 @@ fn occupancy(date: Date, days: i32) -> usize {
         1.. => 90 - 5 * days,
         -30.. => 100,
         -62.. => 45,
-        // Each booking costs an unoptimised node some milliseconds, and few people look further back than last month.
+        // Each booking costs an unoptimised node some milliseconds, and few people look further
+        // back than last month.
         _ => 5 + (DAYS_BACK + days) / 15,
     };
     usual * usize::try_from(growth).unwrap_or(0) / 100
@@ -106,7 +110,8 @@ pub(super) fn of_members(today: Date, members: &[DemoMember], desks: &[&str]) ->
     file
 }
 
-/// Meetings that use each team's hours, even on the first of a month. The boardroom stays free for requests.
+/// Meetings that use each team's hours, even on the first of a month. The boardroom stays free for
+/// requests.
 fn team_meetings(today: Date, members: &[DemoMember]) -> String {
     let rooms = ROOMS.iter().filter(|(room, _)| *room != BOARDROOM);
     let times = rooms.flat_map(|(room, _)| [(room, LUNCH), (room, MORNING)]);

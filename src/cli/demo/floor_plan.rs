@@ -7,7 +7,8 @@ use super::{SPACE, SPACE_NAME, TIME_ZONE};
 /// The distance between two desks in a row, in plan units (centimetres).
 const ROW_STEP: u32 = 150;
 
-/// The example space, as `PUT /admin/spaces/{slug}` takes it: 44 desks, three meeting rooms and a car park.
+/// The example space, as `PUT /admin/spaces/{slug}` takes it: 44 desks, three meeting rooms and a
+/// car park.
 pub fn space() -> Value {
     let mut space = space_of_desks();
     space["rules"]["book_running_slot"] = true.into();
@@ -16,8 +17,8 @@ pub fn space() -> Value {
     space
 }
 
-/// The part of the example that format 6 can hold. It has no holidays, so that every example of the guides, most of which book for
-/// tomorrow, works on every day of the year.
+/// The part of the example that format 6 can hold. It has no holidays, so that every example of the
+/// guides, most of which book for tomorrow, works on every day of the year.
 pub(super) fn space_of_desks() -> Value {
     json!({
         "slug": SPACE,

@@ -1,6 +1,8 @@
-//! The large example: a space of a real size, with 300 members, 200 desks, rooms, teams, a year of bookings and a busy today.
+//! The large example: a space of a real size, with 300 members, 200 desks, rooms, teams, a year of
+//! bookings and a busy today.
 //!
-//! Nobody can sign in as one of its members: they have no password, or a random one that is not kept.
+//! Nobody can sign in as one of its members: they have no password, or a random one that is not
+//! kept.
 
 use anyhow::Context as _;
 use jiff::{Timestamp, ZonedDateTime, civil::Date};
@@ -45,7 +47,8 @@ const TIME_ZONES: [&str; 12] = [
 const SHOWN: usize = 12;
 const ASSIGNED: usize = 8;
 
-/// Adds the space unless it exists, and returns lines of text that describe the actions. `scale` multiplies members and floors.
+/// Adds the space unless it exists, and returns lines of text that describe the actions. `scale`
+/// multiplies members and floors.
 pub async fn fill(
     client: &Client,
     mailbox: Option<Mailbox>,
@@ -108,7 +111,8 @@ pub async fn fill(
     Ok(lines)
 }
 
-/// Does what only members can do for themselves: agree to be shown, and request a room. Returns the number of requests.
+/// Does what only members can do for themselves: agree to be shown, and request a room. Returns the
+/// number of requests.
 async fn act_as_members(
     client: &Client,
     shown: &[DemoMember],
@@ -150,7 +154,8 @@ async fn assign(
     Ok(())
 }
 
-/// Imports the bookings, and returns their number. The first desk is the example member's usual one.
+/// Imports the bookings, and returns their number. The first desk is the example member's usual
+/// one.
 async fn book(
     client: &Client,
     today: Date,
@@ -178,8 +183,8 @@ async fn add_displays(client: &Client, room_id: &str) -> Result<(), ClientError>
 
 /// `now` in a time zone where some members have come and others are still expected.
 ///
-/// Its date is that of the small example. Plans and teams hold from the latest month that has begun in any space, so a space that is
-/// still in the month before would show no used hours.
+/// Its date is that of the small example. Plans and teams hold from the latest month that has begun
+/// in any space, so a space that is still in the month before would show no used hours.
 fn late_morning(now: Timestamp) -> anyhow::Result<ZonedDateTime> {
     let today = now.in_tz(super::TIME_ZONE)?.date();
     let zones = TIME_ZONES.iter().filter_map(|name| now.in_tz(name).ok());
@@ -202,7 +207,8 @@ fn space(now: &ZonedDateTime, scale: usize) -> Value {
     })
 }
 
-/// Long tables with a row of desks on each side. A wider floor has fewer of them. `wing` numbers the copies of a floor in a scaled example.
+/// Long tables with a row of desks on each side. A wider floor has fewer of them. `wing` numbers
+/// the copies of a floor in a scaled example.
 fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
     let zones: &[(&str, &str, &[&str])] = &[
         ("Window seats", "window", &["window"]),
@@ -293,7 +299,8 @@ pub(super) async fn sign_out(own: &Client) -> Result<(), ClientError> {
     own.expect(Method::DELETE, "/api/v1/sessions/current", None).await.map(drop)
 }
 
-/// Registers a member with a random password, and signs in. `None` if the account exists or cannot be made.
+/// Registers a member with a random password, and signs in. `None` if the account exists or cannot
+/// be made.
 async fn register(client: &Client, member: &DemoMember) -> Result<Option<Client>, ClientError> {
     let password = new_key();
     let account =

@@ -1,4 +1,5 @@
-//! Reads the emails that nodes on this machine write to files, because a request from the public is confirmed by an emailed token.
+//! Reads the emails that nodes on this machine write to files, because a request from the public is
+//! confirmed by an emailed token.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -19,7 +20,8 @@ pub struct Mailbox {
 }
 
 impl Mailbox {
-    /// `None` unless this process can read the folder of every node, since any node may get a request.
+    /// `None` unless this process can read the folder of every node, since any node may get a
+    /// request.
     pub fn of(config: &Config) -> Option<Self> {
         let spool = &config.mail.spool;
         let folder = |node| spool.clone().unwrap_or(config.data_dir(node).join("mail"));
@@ -35,7 +37,8 @@ impl Mailbox {
         paths.filter(|path| path.extension().is_some_and(|extension| extension == "eml")).collect()
     }
 
-    /// Waits for an email to `address` that is not among the `earlier` ones, and returns the token that confirms its request.
+    /// Waits for an email to `address` that is not among the `earlier` ones, and returns the token
+    /// that confirms its request.
     pub(super) async fn request_token(
         &self,
         address: &str,

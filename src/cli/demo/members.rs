@@ -1,6 +1,7 @@
 //! The members of the large example. Their names are made up by combining common ones.
 
-/// The end of every member's address. The domain is reserved for examples, so no email can reach anybody.
+/// The end of every member's address. The domain is reserved for examples, so no email can reach
+/// anybody.
 pub(super) const DOMAIN: &str = "@foundry.example";
 /// The smallest plan.
 pub(super) const SMALL_PLAN: &str = "Flex 40";
@@ -35,7 +36,8 @@ pub(super) struct DemoMember {
     pub(super) team: &'static str,
 }
 
-/// `count` members with different addresses. The lengths of the lists have no common factor, so a name repeats only after thousands.
+/// `count` members with different addresses. The lengths of the lists have no common factor, so a
+/// name repeats only after thousands.
 pub(super) fn members(count: usize) -> Vec<DemoMember> {
     let names = FIRST_NAMES.split_whitespace().cycle().zip(LAST_NAMES.split_whitespace().cycle());
     let distinct = FIRST_NAMES.split_whitespace().count() * LAST_NAMES.split_whitespace().count();

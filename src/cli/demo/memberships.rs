@@ -13,7 +13,8 @@ fn allowance(kind: &str, amount: Option<u32>, unit: &str) -> Value {
     json!({ "kinds": [kind], "amount": amount, "unit": unit, "overage": amount.is_some() })
 }
 
-/// Creates the plans and teams that are not there. They come before the bookings, so that past months are charged by them.
+/// Creates the plans and teams that are not there. They come before the bookings, so that past
+/// months are charged by them.
 pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()> {
     let rooms = |hours| allowance("room", Some(hours), "hours");
     let plans = [
@@ -27,7 +28,8 @@ pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()
     });
     let desks_only = json!({ "name": TEAM_PLAN, "allowances": [allowance("desk", None, "days")] });
 
-    // The example member's team has hours left even at the end of a month, so that he can book a room without a warning.
+    // The example member's team has hours left even at the end of a month, so that he can book a
+    // room without a warning.
     let hours = |name| if name == TEAMS[0] { 50 } else { 20 };
     let teams =
         TEAMS.map(|name| ("teams", json!({ "name": name, "allowances": [rooms(hours(name))] })));
@@ -41,7 +43,8 @@ pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()
     Ok(())
 }
 
-/// Gives each team a manager, some members a pass, and some another plan from next month. The example's own member manages a team too.
+/// Gives each team a manager, some members a pass, and some another plan from next month. The
+/// example's own member manages a team too.
 pub(super) async fn fill(
     client: &Client,
     today: Date,
@@ -54,7 +57,8 @@ pub(super) async fn fill(
         changes.push((manager.email.as_str(), json!({ "manages_team": true })));
     }
 
-    // A month has begun once it has in any space, and midnight may have passed in the small example by now.
+    // A month has begun once it has in any space, and midnight may have passed in the small example
+    // by now.
     let from = today.saturating_add(1.day()).first_of_month().saturating_add(1.month());
     let next = json!({ "next_plan": { "plan": "Flex 100", "from": from.to_string() } });
     let on_small_plan = || members.iter().filter(|member| member.plan == SMALL_PLAN);

@@ -1,7 +1,7 @@
 //! `mesto demo`: creates the example space and the example accounts.
 //!
-//! The example data is created through the public API, as an administrator would create it, so it also tests that API. Existing
-//! data is left unchanged, because a visitor may have moved a desk.
+//! The example data is created through the public API, as an administrator would create it, so it
+//! also tests that API. Existing data is left unchanged, because a visitor may have moved a desk.
 //!
 //! The passwords are public. `mesto demo` is the only way to these accounts; no node creates them
 //! by itself, and the command refuses a cluster that is in use.
@@ -36,7 +36,8 @@ const ASSIGNED_DESK: &str = "B-16";
 
 /// Names an account or a space that is not the example's, if the cluster has one.
 pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> {
-    // The example comes first in a cluster that it has filled, so the first page of each list decides.
+    // The example comes first in a cluster that it has filled, so the first page of each list
+    // decides.
     let users = first_page(client, "/api/v1/admin/users").await?;
     let is_other = |user: &&Value| {
         let email = user["email"].as_str().unwrap_or_default();

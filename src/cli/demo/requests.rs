@@ -1,6 +1,7 @@
 //! The requests of the large example that wait for approval: from members, and from the public.
 //!
-//! A refused request is left out, because a cluster that is in use may have settings or bookings that forbid it.
+//! A refused request is left out, because a cluster that is in use may have settings or bookings
+//! that forbid it.
 
 use jiff::{ToSpan, ZonedDateTime};
 use serde_json::{Value, json};

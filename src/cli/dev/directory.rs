@@ -10,7 +10,8 @@ use anyhow::{Context as _, bail, ensure};
 use super::{DEFAULT_NODES, DEFAULT_PORT, DevArgs};
 use crate::config::{Config, create_secret_file};
 
-/// How the configuration begins. Other directories are refused, because the example's passwords are public.
+/// How the configuration begins. Other directories are refused, because the example's passwords are
+/// public.
 const MARKER: &str = "# Written by `mesto dev`";
 
 /// The offset from the client ports to the peer ports, if those are free.
@@ -90,7 +91,8 @@ fn lock(path: &Path) -> anyhow::Result<File> {
     }
 }
 
-/// Refuses `--nodes` or `--port` if they differ from the first run. The members and their addresses are part of the data, so a later run cannot choose others.
+/// Refuses `--nodes` or `--port` if they differ from the first run. The members and their addresses
+/// are part of the data, so a later run cannot choose others.
 fn check_arguments(args: &DevArgs, config: &Config) -> anyhow::Result<()> {
     let nodes = config.nodes.len();
     let port = config.nodes.first().map_or(0, |node| node.http.port());

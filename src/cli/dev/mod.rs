@@ -93,7 +93,8 @@ async fn serve(directory: &DevDirectory, nodes: &mut Nodes<'_>, large: bool) -> 
     }
 }
 
-/// Brings the running nodes to a cluster that serves. Returns whether that has the example accounts.
+/// Brings the running nodes to a cluster that serves. Returns whether that has the example
+/// accounts.
 async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Result<bool> {
     bootstrap(client, START_TIMEOUT, true).await?;
     cluster::await_probe(client, "/readyz", START_TIMEOUT).await?;
@@ -143,7 +144,8 @@ fn greet(directory: &DevDirectory, nodes: &mut Nodes<'_>, has_example: bool) -> 
     Ok(())
 }
 
-/// Prints each new leader. The highest term decides, because a leader that is cut off takes itself for one.
+/// Prints each new leader. The highest term decides, because a leader that is cut off takes itself
+/// for one.
 async fn report_leaders(client: &Client, config: &Config) -> Infallible {
     let mut reported_term = None;
     loop {
@@ -158,7 +160,8 @@ async fn report_leaders(client: &Client, config: &Config) -> Infallible {
     }
 }
 
-/// The node's term, if it leads. This reads the metrics, because any other request would add a line to the node's log.
+/// The node's term, if it leads. This reads the metrics, because any other request would add a line
+/// to the node's log.
 async fn term_led_by(client: &Client, node: &Address) -> Option<u64> {
     let response = client.open(node, "/metrics", METRICS_TIMEOUT).await.ok()?;
     let metrics = response.ok()?.text().await.ok()?;

@@ -77,7 +77,8 @@ impl<'a> Nodes<'a> {
         }
     }
 
-    /// Reports each exit, and restarts the nodes that were killed or stopped. Returns only when none is left.
+    /// Reports each exit, and restarts the nodes that were killed or stopped. Returns only when
+    /// none is left.
     pub(super) async fn supervise(&mut self) -> anyhow::Result<()> {
         loop {
             for (id, state) in &mut self.states {
@@ -151,7 +152,8 @@ fn advance(
     Ok(())
 }
 
-/// Starts a node. Must be called on the main thread: the kernel kills the node when the thread that started it ends.
+/// Starts a node. Must be called on the main thread: the kernel kills the node when the thread that
+/// started it ends.
 fn spawn(binary: &Path, directory: &DevDirectory, id: u64) -> anyhow::Result<Child> {
     let path = directory.log_file(id);
     let log = File::options()

@@ -55,7 +55,8 @@ impl Nodes {
         Ok(Self { http, addresses, next: AtomicUsize::new(0) })
     }
 
-    /// Sends to the next node that takes a connection; if that cannot serve, once more to the next such node after it.
+    /// Sends to the next node that takes a connection; if that cannot serve, once more to the next
+    /// such node after it.
     pub(super) async fn send(&self, call: &Call) -> CallResponse {
         let begin = self.next.fetch_add(1, Ordering::Relaxed) % self.addresses.len();
         let mut turn = begin;
@@ -76,7 +77,8 @@ impl Nodes {
         judge(call.kind, answer, retried)
     }
 
-    /// Goes round the nodes from `turn`, once at the most, until one takes the connection; `turn` is then behind that one.
+    /// Goes round the nodes from `turn`, once at the most, until one takes the connection; `turn`
+    /// is then behind that one.
     async fn try_reachable(&self, call: &Call, turn: &mut usize) -> Result<(u16, Bytes), String> {
         let end = *turn + self.addresses.len();
         let round = async {

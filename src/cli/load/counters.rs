@@ -9,7 +9,8 @@ use crate::config::Address;
 
 /// How long a node may take to tell its counters.
 const METRICS_TIMEOUT: Duration = Duration::from_secs(3);
-/// The histogram of how long the log's syncs took: each bucket's series is this with its upper bound in seconds.
+/// The histogram of how long the log's syncs took: each bucket's series is this with its upper
+/// bound in seconds.
 const SYNCS: &str = "mesto_log_sync_duration_seconds_bucket{le=\"";
 
 /// A node's `/metrics`; empty if the node does not respond.
@@ -25,7 +26,8 @@ pub(super) async fn metrics_of(operator: &Client, node: &Address) -> String {
 pub(super) struct Counters {
     /// The flush counters, by name.
     flushes: BTreeMap<String, f64>,
-    /// The cumulative counts of syncs, keyed by their upper bound in seconds as the metrics write it.
+    /// The cumulative counts of syncs, keyed by their upper bound in seconds as the metrics write
+    /// it.
     syncs: BTreeMap<String, f64>,
 }
 
@@ -59,8 +61,8 @@ impl Counters {
         }
     }
 
-    /// Returns the growth of each counter since an earlier reading. A node that restarted in between counts from 0 again, so
-    /// counters that decreased are omitted.
+    /// Returns the growth of each counter since an earlier reading. A node that restarted in
+    /// between counts from 0 again, so counters that decreased are omitted.
     pub(super) fn since(&self, before: &Self) -> Self {
         let grown = |now: &BTreeMap<String, f64>, before: &BTreeMap<String, f64>| {
             now.iter()
@@ -80,8 +82,9 @@ impl Counters {
         self.flushes.iter().map(|(name, growth)| (name.as_str(), round(growth / seconds))).collect()
     }
 
-    /// The median time of a sync of a log, in milliseconds: within the bucket that holds it, as if the times in there were
-    /// spread evenly. `None` when nothing was synced, or half of the syncs took longer than any bound.
+    /// The median time of a sync of a log, in milliseconds: within the bucket that holds it, as if
+    /// the times in there were spread evenly. `None` when nothing was synced, or half of the syncs
+    /// took longer than any bound.
     pub(super) fn sync_ms(&self) -> Option<f64> {
         let mut buckets: Vec<(f64, f64)> = self
             .syncs

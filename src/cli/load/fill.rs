@@ -1,8 +1,9 @@
 //! `mesto load --fill`: imports many bookings, page by page.
 //!
-//! Each slot has one booking for every user, each at a different desk. The desks rotate from slot to slot, so that every desk
-//! gets its share and no user is double-booked. Pages that were imported before are refused row by row, so a second fill of the
-//! same cluster adds nothing unless it resumes where the first stopped. Such rows are reported, not counted as added.
+//! Each slot has one booking for every user, each at a different desk. The desks rotate from slot
+//! to slot, so that every desk gets its share and no user is double-booked. Pages that were
+//! imported before are refused row by row, so a second fill of the same cluster adds nothing unless
+//! it resumes where the first stopped. Such rows are reported, not counted as added.
 
 use std::io::IsTerminal as _;
 use std::sync::Arc;

@@ -128,7 +128,8 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
     )?;
 
     let spread = SLOTS / i64::try_from(args.users)?;
-    // Whether the passwords derive from an earlier operator token. The remaining users then skip a sign-in that would fail.
+    // Whether the passwords derive from an earlier operator token. The remaining users then skip a
+    // sign-in that would fail.
     let is_rotated = &AtomicBool::new(false);
 
     let tasks = (0..args.users).map(|number| {
@@ -145,7 +146,8 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
     futures_util::stream::iter(tasks).buffered(REGISTER_AT_ONCE).try_collect().await
 }
 
-/// Registers a user unless the account exists, and signs in. If the password is refused, the operator sets it anew.
+/// Registers a user unless the account exists, and signs in. If the password is refused, the
+/// operator sets it anew.
 async fn prepare_user(
     operator: &Client,
     client: &Client,
@@ -155,7 +157,8 @@ async fn prepare_user(
     start: i64,
     is_rotated: &AtomicBool,
 ) -> anyhow::Result<User> {
-    // Users of an earlier run are not registered again: refusals count as failed attempts from this address.
+    // Users of an earlier run are not registered again: refusals count as failed attempts from this
+    // address.
     if !demo::exists(operator, email).await? {
         register(client, email, password).await?;
     }

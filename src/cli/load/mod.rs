@@ -2,17 +2,18 @@
 //!
 //! Two ways to send:
 //! - **Open loop** (`--rate`): requests start on a schedule, like people who do not know of each
-//!   other. Latency counts from the moment a request *should* have started. A server that stalls for
-//!   a second therefore shows a second of latency for everything that was due meanwhile; a tool that
-//!   waits for an answer before it sends the next would show one slow request and a quiet gap
+//!   other. Latency counts from the moment a request *should* have started. A server that stalls
+//!   for a second therefore shows a second of latency for everything that was due meanwhile; a tool
+//!   that waits for an answer before it sends the next would show one slow request and a quiet gap
 //!   (Gil Tene's *coordinated omission*).
-//! - **Closed loop** (`--clients`): so many clients, each sending its next request when the last was
-//!   answered. This finds the throughput; its latencies are those of a saturated system.
+//! - **Closed loop** (`--clients`): so many clients, each sending its next request when the last
+//!   was answered. This finds the throughput; its latencies are those of a saturated system.
 //!
-//! The load generator uses its own space and users, and sends only requests whose responses it can check. An unexpected status,
-//! or one desk acknowledged to two users for one slot, ends the command with exit code 1. Every write carries an idempotency
-//! key, and is resent once with the same key to the next node if a connection breaks or the cluster returns 503. Nodes that
-//! refuse connections are skipped.
+//! The load generator uses its own space and users, and sends only requests whose responses it can
+//! check. An unexpected status, or one desk acknowledged to two users for one slot, ends the
+//! command with exit code 1. Every write carries an idempotency key, and is resent once with the
+//! same key to the next node if a connection breaks or the cluster returns 503. Nodes that refuse
+//! connections are skipped.
 //!
 //! Invariants: bounded in time (`--seconds`), in requests under way (`--max-inflight`), and to
 //! loopback addresses unless told otherwise.

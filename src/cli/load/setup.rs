@@ -40,12 +40,14 @@ pub(crate) struct Space<'a> {
     pub(crate) slot_s: i64,
     /// When it opens and closes, on every day.
     pub(crate) hours: [&'a str; 2],
-    /// Whether each desk has a zone and a feature. The stores that Mesto is compared with know neither.
+    /// Whether each desk has a zone and a feature. The stores that Mesto is compared with know
+    /// neither.
     pub(crate) is_furnished: bool,
 }
 
 impl Space<'_> {
-    /// Creates the space or finds it again. Returns the ids of its halls, and those of its desks in the order of their labels.
+    /// Creates the space or finds it again. Returns the ids of its halls, and those of its desks in
+    /// the order of their labels.
     pub(crate) async fn put(
         &self,
         operator: &impl Api,

@@ -156,7 +156,8 @@ impl Workload {
         });
     }
 
-    /// Sends a request. If the user's token has expired, refreshes it and sends the request once more.
+    /// Sends a request. If the user's token has expired, refreshes it and sends the request once
+    /// more.
     async fn send(&self, plan: &PlannedRequest) -> CallResponse {
         let call = self.call(plan);
         let mut reply = self.nodes.send(&call).await;

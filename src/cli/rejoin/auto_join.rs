@@ -1,4 +1,5 @@
-//! `auto_join` before a node starts: an empty machine joins the cluster that serves at the listed addresses, as `mesto rejoin` would.
+//! `auto_join` before a node starts: an empty machine joins the cluster that serves at the listed
+//! addresses, as `mesto rejoin` would.
 //!
 //! [`crate::node`] has the other half, for a node that finds no cluster at its start.
 
@@ -25,7 +26,8 @@ const RETRY_PAUSE: Duration = Duration::from_secs(1);
 /// The pause after a refusal, which may be repeated for a day. Each such attempt makes a store.
 const REFUSAL_PAUSE: Duration = Duration::from_secs(3);
 
-/// Replaces this process with one that joins, if `error` asks for that. Otherwise returns the error.
+/// Replaces this process with one that joins, if `error` asks for that. Otherwise returns the
+/// error.
 pub(in crate::cli) fn restart_after(error: anyhow::Error) -> anyhow::Error {
     if let Some(Ok(cause)) = error.downcast_ref::<MustJoin>().map(serde_json::to_string) {
         restart_with(JOIN_VARIABLE, &cause);
@@ -38,7 +40,8 @@ fn earlier_cause() -> Option<MustJoin> {
     serde_json::from_str(&std::env::var(JOIN_VARIABLE).ok()?).ok()
 }
 
-/// Whether `folder` has the store that was found empty. The cluster may have called it at the last moment.
+/// Whether `folder` has the store that was found empty. The cluster may have called it at the last
+/// moment.
 fn has_empty_store(folder: &Path) -> bool {
     let found = DataDir::storage_id_in(folder);
     matches!(earlier_cause(), Some(MustJoin::Empty { storage }) if found == Some(storage))
@@ -52,7 +55,8 @@ fn has_removed_store(folder: &Path) -> bool {
     matches!(earlier_cause(), Some(MustJoin::Removed { storage }) if found == Some(storage))
 }
 
-/// Refuses a file that lists only this member of a larger cluster. After the loss of its volume, it would found a second one.
+/// Refuses a file that lists only this member of a larger cluster. After the loss of its volume, it
+/// would found a second one.
 pub(in crate::cli) fn check_list(config: &Config, node: &NodeSettings) -> anyhow::Result<()> {
     let members = read_own_member_list(&config.data_dir(node)).map_or(0, |list| list.members.len());
     ensure!(
@@ -62,7 +66,8 @@ pub(in crate::cli) fn check_list(config: &Config, node: &NodeSettings) -> anyhow
     Ok(())
 }
 
-/// Whether the node must join, or wait, before it starts. If not, it starts with what it has, which may be nothing.
+/// Whether the node must join, or wait, before it starts. If not, it starts with what it has, which
+/// may be nothing.
 pub(in crate::cli) fn is_due(config: &Config, node: &NodeSettings) -> bool {
     if !config.cluster.auto_join {
         return false;
@@ -121,7 +126,8 @@ pub(in crate::cli) async fn join(
     Ok(true)
 }
 
-/// Says why the node waits, and what to do. Anybody can read this in `/readyz`, so it names no path.
+/// Says why the node waits, and what to do. Anybody can read this in `/readyz`, so it names no
+/// path.
 fn explain(config: &Config, node: &NodeSettings, refusal: Option<&JoinError>) -> String {
     let rejoin = format!("run `mesto rejoin --node {}` on its machine", node.id);
     if let Some(owner) = foreign_data_owner(config, node) {
@@ -153,7 +159,8 @@ fn explain(config: &Config, node: &NodeSettings, refusal: Option<&JoinError>) ->
     }
 }
 
-/// Succeeds when the node can start: it has joined, or a person has mounted its volume, restored a backup or run `mesto rejoin`.
+/// Succeeds when the node can start: it has joined, or a person has mounted its volume, restored a
+/// backup or run `mesto rejoin`.
 async fn attempt(config_path: &Path, config: &Config, node: &NodeSettings) -> anyhow::Result<()> {
     let folder = config.data_dir(node);
     if !is_due(config, node) || directory::is_swapping(&folder) {

@@ -1,12 +1,16 @@
 //! The data directory during a rejoin: the new store inside it, and the old data set aside.
 //!
-//! The directory itself stays, because it may be a mount point. Only its entries move, in these steps:
+//! The directory itself stays, because it may be a mount point. Only its entries move, in these
+//! steps:
 //!
-//! 1. The new store is made in `rejoining/`. Once the cluster has admitted it, it gets its [`Replacement`].
+//! 1. The new store is made in `rejoining/`. Once the cluster has admitted it, it gets its
+//!    [`Replacement`].
 //! 2. The old entries move into `replaced/`, and then `rejoining/` becomes `rejoined/`.
-//! 3. The new entries move out of `rejoined/`, `replaced/` becomes a folder of old data, and `rejoined/` is removed.
+//! 3. The new entries move out of `rejoined/`, `replaced/` becomes a folder of old data, and
+//!    `rejoined/` is removed.
 //!
-//! After the first step, the names say what is left to do, so the next process finishes a swap that was interrupted.
+//! After the first step, the names say what is left to do, so the next process finishes a swap that
+//! was interrupted.
 
 use std::fs::{self, DirBuilder, File};
 use std::os::unix::fs::DirBuilderExt as _;
@@ -29,7 +33,8 @@ const INCOMING: &str = "rejoined";
 const OUTGOING: &str = "replaced";
 /// The start of the name of a folder with old data.
 const OLD_PREFIX: &str = "old-";
-/// The entries that a node makes in its directory. Anything else there is the operator's, such as a certificate, and stays.
+/// The entries that a node makes in its directory. Anything else there is the operator's, such as a
+/// certificate, and stays.
 const NODE_ENTRIES: [&str; 14] = [
     "db",
     "snapshots",
@@ -65,7 +70,8 @@ pub(super) fn is_rejoining(data: &Path) -> bool {
     data.join(NEW_STORE).exists()
 }
 
-/// Whether an admitted store has yet to take the place of the old one. No node may start before it has.
+/// Whether an admitted store has yet to take the place of the old one. No node may start before it
+/// has.
 pub(super) fn is_swapping(data: &Path) -> bool {
     let new = data.join(NEW_STORE);
     data.join(INCOMING).exists() || (has_store(&new) && Replacement::read(&new).is_some())
@@ -144,7 +150,8 @@ impl LockedDirectory {
         (1..u32::MAX).find(is_free).unwrap_or(u32::MAX)
     }
 
-    /// Moves an admitted store into place, if there is one. Returns where the old data is, if there was any.
+    /// Moves an admitted store into place, if there is one. Returns where the old data is, if there
+    /// was any.
     pub(super) fn finish_swap(&self) -> anyhow::Result<Option<PathBuf>> {
         self.swap_with(&mut rename_durably)
     }

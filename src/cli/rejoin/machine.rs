@@ -1,4 +1,5 @@
-//! The steps of a rejoin on a stopped node's machine: has a new store admitted, and puts it in place of the old one.
+//! The steps of a rejoin on a stopped node's machine: has a new store admitted, and puts it in
+//! place of the old one.
 
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
@@ -17,7 +18,8 @@ use crate::cli::{owner, setup};
 use crate::config::{Config, NodeSettings, Replacement, Setup, with_node_id, write_private_file};
 use crate::node::BookingApp;
 
-/// How long the command waits for the data directory. A node that waits to join holds it during each attempt.
+/// How long the command waits for the data directory. A node that waits to join holds it during
+/// each attempt.
 const LOCK_TIMEOUT: Duration = Duration::from_secs(5);
 const UNFINISHED: &str =
     "the old member may have been replaced already; run the same command again";
@@ -112,7 +114,8 @@ impl<'a> Machine<'a> {
             is_auto_join: matches!(reason, RejoinReason::AutoJoin { .. }),
         };
 
-        // Asks the cluster to admit a store. The outer error is this machine's, the inner one the cluster's.
+        // Asks the cluster to admit a store. The outer error is this machine's, the inner one the
+        // cluster's.
         let spend = async |storage: StorageId| {
             let token = self.token_for(token.as_ref(), storage, &serving)?;
             let newcomer = Newcomer {
@@ -149,7 +152,8 @@ impl<'a> Machine<'a> {
         Err(error.context("nothing was changed"))
     }
 
-    /// Returns the operator's token if one is `given`, or else makes one from the cluster secret. Either leads to the `serving` addresses.
+    /// Returns the operator's token if one is `given`, or else makes one from the cluster secret.
+    /// Either leads to the `serving` addresses.
     fn token_for(
         &self,
         given: Option<&JoinToken>,
@@ -190,7 +194,8 @@ impl<'a> Machine<'a> {
         })
     }
 
-    /// Writes the secrets and the new id, and moves `store` into place. Returns where the old data is, if there was any.
+    /// Writes the secrets and the new id, and moves `store` into place. Returns where the old data
+    /// is, if there was any.
     fn install(
         &self,
         store: &Path,
@@ -210,7 +215,8 @@ impl<'a> Machine<'a> {
 
         let is_repair = matches!(reason, RejoinReason::SelfRepair { .. });
         let is_replacement = match reason {
-            // Before format 10 the cluster keeps no record, and only a machine that remembers it can tell.
+            // Before format 10 the cluster keeps no record, and only a machine that remembers it
+            // can tell.
             RejoinReason::AutoJoin { member_of } => welcome.is_replacement || member_of.is_some(),
             RejoinReason::Operator | RejoinReason::SelfRepair { .. } => false,
         };
@@ -233,8 +239,8 @@ impl<'a> Machine<'a> {
         self.directory.finish_swap()
     }
 
-    /// Writes the new id into a configuration that names only this node, if that is possible. A file that lists all nodes must stay
-    /// the same on all machines.
+    /// Writes the new id into a configuration that names only this node, if that is possible. A
+    /// file that lists all nodes must stay the same on all machines.
     fn write_id(&self, id: u64) -> Option<()> {
         let text = std::fs::read_to_string(self.config_path).ok()?;
         let permissions = std::fs::metadata(self.config_path).ok()?.permissions();

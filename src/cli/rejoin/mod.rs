@@ -1,7 +1,8 @@
 //! `mesto rejoin`: replaces the member on this machine by a new one with an empty store.
 //!
-//! The new store is made beside the old one, and takes its place only when the cluster has admitted it. The cluster replaces whichever
-//! member has this machine's addresses. So a refused rejoin changes nothing, and an interrupted one can be repeated.
+//! The new store is made beside the old one, and takes its place only when the cluster has admitted
+//! it. The cluster replaces whichever member has this machine's addresses. So a refused rejoin
+//! changes nothing, and an interrupted one can be repeated.
 
 pub(super) mod auto_join;
 mod directory;
@@ -82,7 +83,8 @@ pub(super) async fn run(args: &RejoinArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Says what this machine is now, and what to do next. `node` is the member that it was, and `cluster` the one that it has joined.
+/// Says what this machine is now, and what to do next. `node` is the member that it was, and
+/// `cluster` the one that it has joined.
 fn print_summary(
     args: &RejoinArgs,
     config: &Config,
@@ -121,7 +123,8 @@ fn print_summary(
     }
 }
 
-/// Finishes a swap of stores that was interrupted. Until then, the directory may not say which id its node has.
+/// Finishes a swap of stores that was interrupted. Until then, the directory may not say which id
+/// its node has.
 pub(super) fn finish_interrupted(config: &Config, wanted: Option<u64>) -> anyhow::Result<()> {
     let named = wanted.and_then(|id| config.node(id));
     for node in named.map_or(&config.nodes[..], std::slice::from_ref) {
@@ -162,7 +165,8 @@ async fn serving_clusters(addresses: &BTreeSet<String>) -> BTreeMap<ClusterId, V
     serving
 }
 
-/// The cluster to join, with its addresses: the `remembered` one, or the one that serves in its place.
+/// The cluster to join, with its addresses: the `remembered` one, or the one that serves in its
+/// place.
 async fn find_cluster(
     addresses: &BTreeSet<String>,
     remembered: Option<ClusterId>,

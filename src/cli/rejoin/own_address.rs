@@ -1,7 +1,7 @@
 //! The check that a node's peer address leads to this machine.
 //!
-//! A machine that listens on all interfaces can start under any node's number. It must not replace a member that lives elsewhere, and
-//! is only down for a moment.
+//! A machine that listens on all interfaces can start under any node's number. It must not replace
+//! a member that lives elsewhere, and is only down for a moment.
 
 use std::time::Duration;
 
@@ -15,7 +15,8 @@ use crate::config::NodeSettings;
 
 const TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Listens where the node would, sends a random number to its peer address, and waits for that to arrive.
+/// Listens where the node would, sends a random number to its peer address, and waits for that to
+/// arrive.
 pub(super) async fn check_own_address(node: &NodeSettings) -> anyhow::Result<()> {
     let listen = node.peer_listen();
     let listener = TcpListener::bind((listen.host(), listen.port()))

@@ -18,7 +18,8 @@ use crate::cli::output::chain;
 use crate::config::{Config, NodeSettings, Replacement, read_own_member_list};
 use crate::node::{ConsensusFailed, answer_probes};
 
-/// The least time between two repairs of one machine. A disk that damages data again needs a person.
+/// The least time between two repairs of one machine. A disk that damages data again needs a
+/// person.
 const REPAIR_INTERVAL_MS: u64 = 86_400_000;
 /// How many folders of old data a machine may collect.
 const MAX_OLD_FOLDERS: u32 = 3;
@@ -29,8 +30,8 @@ const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(15);
 /// The pause before the next attempt.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
-/// Replaces this process with one that attempts a repair, if `error` may come from a damaged store. Otherwise returns the
-/// error.
+/// Replaces this process with one that attempts a repair, if `error` may come from a damaged store.
+/// Otherwise returns the error.
 pub(in crate::cli) fn restart_after(error: anyhow::Error) -> anyhow::Error {
     if !(error.is::<StorageError>() || error.is::<StartError>() || error.is::<ConsensusFailed>()) {
         return error;
@@ -44,7 +45,8 @@ pub(in crate::cli) fn earlier_failure() -> Option<String> {
     std::env::var(FAILURE_VARIABLE).ok()
 }
 
-/// Rejoins if `failure` came from a damaged store, and waits for the others' majority as long as it takes.
+/// Rejoins if `failure` came from a damaged store, and waits for the others' majority as long as it
+/// takes.
 ///
 /// # Errors
 /// The failure itself if the store is sound, or with the reason why it is not repaired.
@@ -88,7 +90,8 @@ pub(in crate::cli) async fn repair(
     Ok(())
 }
 
-/// Tries to rejoin whenever `cluster` serves at one of the `addresses`. After [`MAX_REFUSALS`] refusals, the next failure is final.
+/// Tries to rejoin whenever `cluster` serves at one of the `addresses`. After [`MAX_REFUSALS`]
+/// refusals, the next failure is final.
 async fn rejoin_when_serving(
     machine: &Machine<'_>,
     addresses: &BTreeSet<String>,
@@ -135,7 +138,8 @@ pub(in crate::cli) fn remedy(folder: &Path) -> &'static str {
     }
 }
 
-/// Whether the store itself is damaged. A full disk, a lack of permission or a wrong build also stops a node, and a new store would not help.
+/// Whether the store itself is damaged. A full disk, a lack of permission or a wrong build also
+/// stops a node, and a new store would not help.
 fn is_damaged(folder: &Path, failure: &str) -> bool {
     // The failure has passed through consensus as text.
     let corruption = StorageError::Corruption { what: "".into() }.to_string();

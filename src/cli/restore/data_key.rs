@@ -1,4 +1,5 @@
-//! The data key in a restore: finds the stored keys that this machine cannot unwrap, and says what is lost with them.
+//! The data key in a restore: finds the stored keys that this machine cannot unwrap, and says what
+//! is lost with them.
 
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
@@ -31,7 +32,8 @@ impl RestoringApp {
         Ok(Self { file, keys, lost: Mutex::default(), settings: Mutex::default() })
     }
 
-    /// The new cluster activates the last key in the file. The keys there were retired, perhaps after a leak, so it gets a new one.
+    /// The new cluster activates the last key in the file. The keys there were retired, perhaps
+    /// after a leak, so it gets a new one.
     pub(super) fn add_fresh_key(&self) -> anyhow::Result<()> {
         if self.file.exists() {
             add_data_keys(&self.file, &[Secret::random().expose().to_owned()])?;

@@ -1,7 +1,8 @@
 //! `mesto restore` and `mesto recover`: create a new cluster from an old one's state.
 //!
-//! Both work on the disks of stopped nodes. Their only requests check that the old cluster no longer serves. The restore module of
-//! `mesto_raft` explains what differs in the new cluster, and why.
+//! Both work on the disks of stopped nodes. Their only requests check that the old cluster no
+//! longer serves. The restore module of `mesto_raft` explains what differs in the new cluster, and
+//! why.
 
 mod data_key;
 mod settings;
@@ -173,7 +174,8 @@ struct Target {
 }
 
 impl Targets {
-    /// Makes a new store for each of the nodes, or for none where one of the directories is not empty.
+    /// Makes a new store for each of the nodes, or for none where one of the directories is not
+    /// empty.
     fn begin(config: &Config, ids: &[u64]) -> anyhow::Result<Self> {
         let overridden = std::env::var_os(DATA_DIR_VARIABLE).is_some_and(|value| !value.is_empty());
         if overridden && ids.len() > 1 {
@@ -251,7 +253,8 @@ impl Targets {
                 );
             }
             Some(loss) => {
-                // Only the whole state tells which keys it needs. The directories were empty before.
+                // Only the whole state tells which keys it needs. The directories were empty
+                // before.
                 for Target { path, data, .. } in self.nodes.drain(..) {
                     drop(data);
                     empty_dir(&path).with_context(|| format!("cannot empty {}", path.display()))?;
@@ -366,7 +369,8 @@ fn print_recovery_report(info: &SurvivingDiskInfo) {
     }
 }
 
-/// While the nodes of the configuration serve, a new cluster under its numbers would book the same desks once more.
+/// While the nodes of the configuration serve, a new cluster under its numbers would book the same
+/// desks once more.
 async fn refuse_if_nodes_serve(config: &Config, ids: &[u64]) -> anyhow::Result<()> {
     // A directory that is in use is reported first.
     let is_used = |node: &NodeSettings| {
@@ -389,8 +393,8 @@ async fn refuse_if_nodes_serve(config: &Config, ids: &[u64]) -> anyhow::Result<(
     Ok(())
 }
 
-/// Refuses to duplicate a cluster that still has its majority. Another cluster at one of the old cluster's addresses says
-/// nothing about the old cluster.
+/// Refuses to duplicate a cluster that still has its majority. Another cluster at one of the old
+/// cluster's addresses says nothing about the old cluster.
 async fn refuse_if_cluster_serves(config: &Config, info: &SurvivingDiskInfo) -> anyhow::Result<()> {
     for (id, address, _) in &info.members {
         let Ok(node) = address.http.parse::<crate::config::Address>() else {

@@ -1,6 +1,7 @@
 //! Combines the nodes' diagnoses into one.
 //!
-//! A node that is wiped, cut off or of another cluster sees little of the members, so its diagnosis counts only for itself.
+//! A node that is wiped, cut off or of another cluster sees little of the members, so its diagnosis
+//! counts only for itself.
 
 use mesto_service::doctor::{Finding, OBSERVED_KINDS};
 use serde_json::{Value, json};
@@ -8,7 +9,8 @@ use serde_json::{Value, json};
 use super::{NodeStatus, Status};
 
 impl Status {
-    /// Returns the diagnosis of the best informed node, with each node's own findings merged in. Returns `None` if nodes respond, but none has a diagnosis.
+    /// Returns the diagnosis of the best informed node, with each node's own findings merged in.
+    /// Returns `None` if nodes respond, but none has a diagnosis.
     pub(in crate::cli) fn diagnosis(&self) -> Option<Value> {
         let best = self.nodes.iter().filter(|node| !node.diagnosis.is_null()).max_by_key(|node| {
             let is_ours = node.view["cluster"].as_str() == self.cluster.as_deref();
@@ -51,7 +53,8 @@ impl Status {
         Some(diagnosis)
     }
 
-    /// The finding for a member that does not answer this command, and that `diagnosis` does not report.
+    /// The finding for a member that does not answer this command, and that `diagnosis` does not
+    /// report.
     fn member_down(&self, node: &NodeStatus, diagnosis: &Value) -> Value {
         let cause = node.troubles.first().map_or("", String::as_str);
         let mut detail = format!("node {} does not answer at {}: {cause}", node.id, node.http);
@@ -90,7 +93,8 @@ impl NodeStatus {
         finding["node"] == self.id && OBSERVED_KINDS.iter().any(|kind| finding["kind"] == *kind)
     }
 
-    /// Replaces the findings about this node with those of its own diagnosis, which is newer than the copy that the other nodes have. What they have observed themselves stays.
+    /// Replaces the findings about this node with those of its own diagnosis, which is newer than
+    /// the copy that the other nodes have. What they have observed themselves stays.
     fn merge_own_findings(&self, findings: &mut Vec<Value>) {
         let is_own =
             |finding: &Value| finding["node"] == self.id && finding["kind"] != "settings_differ";

@@ -1,10 +1,12 @@
 //! `mesto cluster status`: combines the views of all nodes, and compares their digests.
 //!
-//! Every node is queried directly, because only a node knows its own state. Its reports about other nodes are used for members
-//! that the configuration does not name. A node that responds may still be unable to serve, so each is also asked for
-//! `/readyz`, and its cluster id, members and highest committed index are compared with the others'. Two digests are compared
-//! only at the same applied index, because nodes that are queried in turn under load are at different indexes without
-//! disagreeing. So the nodes are queried several times, and every index that two of them reported is compared.
+//! Every node is queried directly, because only a node knows its own state. Its reports about other
+//! nodes are used for members that the configuration does not name. A node that responds may still
+//! be unable to serve, so each is also asked for `/readyz`, and its cluster id, members and highest
+//! committed index are compared with the others'. Two digests are compared only at the same applied
+//! index, because nodes that are queried in turn under load are at different indexes without
+//! disagreeing. So the nodes are queried several times, and every index that two of them reported
+//! is compared.
 
 mod findings;
 mod render;
@@ -37,8 +39,8 @@ const ROUNDS: usize = 6;
 const ROUND_PAUSE: Duration = Duration::from_millis(60);
 /// The path that succeeds if a linearizable read through the node succeeds now.
 const READY_PATH: &str = "/readyz";
-/// A serving node may lag this many entries behind the highest commit seen, because nodes are queried in turn while writes
-/// continue.
+/// A serving node may lag this many entries behind the highest commit seen, because nodes are
+/// queried in turn while writes continue.
 const MAX_LAG: u64 = 1_000;
 /// How long one node may take to respond.
 const ASK_TIMEOUT: Duration = Duration::from_secs(2);
@@ -50,7 +52,8 @@ pub(super) struct Status {
     /// The cluster's name from the configuration, if that was read.
     pub(super) name: Option<String>,
     cluster: Option<String>,
-    /// The leader according to a node that can serve, which implies a quorum. Never an unreachable node.
+    /// The leader according to a node that can serve, which implies a quorum. Never an unreachable
+    /// node.
     leader: Option<u64>,
     /// The node that claims or is reported to be the leader, confirmed or not.
     claimed: Option<u64>,
@@ -158,8 +161,9 @@ pub(super) async fn of_cluster(args: &ClusterArgs) -> anyhow::Result<Status> {
 
 /// Asks each of these nodes, a few times. A node whose number is not known says it itself.
 ///
-/// Asks for readiness first, which waits for an election if there is no leader, so that the view fetched afterwards is at least
-/// as new. In the opposite order, the view could name a leader that has just died.
+/// Asks for readiness first, which waits for an election if there is no leader, so that the view
+/// fetched afterwards is at least as new. In the opposite order, the view could name a leader that
+/// has just died.
 pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) -> Status {
     let readiness = join_all(asked.iter().map(|(_, address)| ask_ready(client, address))).await;
     let (mut nodes, digests) = ask_repeatedly(client, &asked).await;
@@ -252,8 +256,8 @@ async fn ask_repeatedly(
     (nodes, digests)
 }
 
-/// Whether a node can serve. The error says why it did not respond at all. No token is sent, because unlisted members are asked
-/// at addresses that the configuration does not name.
+/// Whether a node can serve. The error says why it did not respond at all. No token is sent,
+/// because unlisted members are asked at addresses that the configuration does not name.
 async fn ask_ready(client: &Client, address: &Address) -> Result<bool, String> {
     let client = client.clone().without_token();
     let call = client.try_once(address, Method::GET, READY_PATH, None, "");
@@ -306,8 +310,8 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
     }
 }
 
-/// Returns the node whose view counts. A node that can serve knows who leads with a quorum. Without one, the newest term knows best, because a deposed leader may not have
-/// noticed yet.
+/// Returns the node whose view counts. A node that can serve knows who leads with a quorum. Without
+/// one, the newest term knows best, because a deposed leader may not have noticed yet.
 fn best_informed(nodes: &[NodeStatus]) -> Option<&NodeStatus> {
     nodes.iter().filter(|node| node.has_reported()).max_by_key(|node| {
         let knows_leader = node.view["leader"].is_u64();
@@ -384,7 +388,8 @@ fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
 }
 
 impl Status {
-    /// Makes the findings about a member that was not asked its troubles: the others pass its problems on.
+    /// Makes the findings about a member that was not asked its troubles: the others pass its
+    /// problems on.
     fn note_troubles_of_unlisted(&mut self) {
         for finding in self.findings() {
             let kind = finding["kind"].as_str().unwrap_or_default();
@@ -399,7 +404,8 @@ impl Status {
         }
     }
 
-    /// Leaves out the nodes that are neither members nor configured: only an outdated list of members has named them.
+    /// Leaves out the nodes that are neither members nor configured: only an outdated list of
+    /// members has named them.
     fn forget_former_members(&mut self, is_configured: impl Fn(&str) -> bool) {
         self.nodes.retain(|node| node.member != Some(false) || is_configured(&node.http));
     }
@@ -432,7 +438,8 @@ impl NodeStatus {
         self.up && self.ready == Some(true) && self.troubles.is_empty()
     }
 
-    /// Records the readiness. A missing response is not a separate finding: the node is either down or not ready.
+    /// Records the readiness. A missing response is not a separate finding: the node is either down
+    /// or not ready.
     fn note_readiness(&mut self, readiness: Result<bool, String>) {
         self.ready = Some(readiness.unwrap_or(false));
     }

@@ -8,7 +8,8 @@ use crate::cli::output::table;
 use crate::cli::upgrade::{self, Build};
 
 impl Status {
-    /// Returns the active format and the progress of any upgrade, or `None` if no node reported them.
+    /// Returns the active format and the progress of any upgrade, or `None` if no node reported
+    /// them.
     fn format(&self) -> Option<(u32, Option<Upgrade>)> {
         let ours = self
             .nodes

@@ -169,7 +169,8 @@ fn responding_node_that_cannot_serve_is_unhealthy() {
     third_is_out(|node| node.ready = Some(false), "not ready");
     third_is_out(
         |node| {
-            // The node knows of no later entries, so its own commit index shows no lag. It has since failed to win an election.
+            // The node knows of no later entries, so its own commit index shows no lag. It has
+            // since failed to win an election.
             node.ready = Some(false);
             node.view["applied"] = json!(800);
             node.view["commit"] = json!(800);

@@ -8,7 +8,8 @@ use super::{
     ASK_TIMEOUT, Client, Method, NodeStatus, READY_PATH, UNKNOWN_ID, best_informed, members_of,
 };
 
-/// Gives each such node the id of the member at its address. After a rejoin, its number in the file may be another member's id.
+/// Gives each such node the id of the member at its address. After a rejoin, its number in the file
+/// may be another member's id.
 pub(super) fn identify(nodes: &mut [NodeStatus]) {
     let members = best_informed(nodes).map(members_of).unwrap_or_default();
     let true_id = |node: &NodeStatus| {

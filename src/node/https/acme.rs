@@ -1,7 +1,9 @@
-//! ACME in a cluster: every node serves the certificate in its state, and the leader orders and renews it.
+//! ACME in a cluster: every node serves the certificate in its state, and the leader orders and
+//! renews it.
 //!
-//! An attempt is recorded before it begins, with the time of the next. So neither elections nor restarts make the cluster ask the
-//! authority more often than the backoff allows, or sooner than it has asked with `Retry-After`.
+//! An attempt is recorded before it begins, with the time of the next. So neither elections nor
+//! restarts make the cluster ask the authority more often than the backoff allows, or sooner than
+//! it has asked with `Retry-After`.
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
@@ -21,7 +23,8 @@ use crate::tls::{Certificate, Fields};
 
 /// How often a node polls its state.
 const POLL: Duration = Duration::from_millis(250);
-/// The wait after each failure in a row. Let's Encrypt allows five failed validations of a name in an hour.
+/// The wait after each failure in a row. Let's Encrypt allows five failed validations of a name in
+/// an hour.
 const BACKOFF_S: [u64; 10] = [5, 30, 120, 600, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400];
 /// The longest `Retry-After` that is obeyed. Let's Encrypt counts its rate limits over a week.
 const MAX_WAIT_S: u64 = 7 * 86_400;
@@ -38,7 +41,8 @@ pub(in crate::node) struct Acme {
 }
 
 impl Acme {
-    /// Starts the task, if the node uses ACME. A certificate that is in the state is in use when this returns.
+    /// Starts the task, if the node uses ACME. A certificate that is in the state is in use when
+    /// this returns.
     pub(in crate::node) fn start(
         https: &Arc<Https>,
         service: &Arc<Service>,
@@ -69,7 +73,8 @@ impl Acme {
         })))
     }
 
-    /// Takes a new certificate and the latest error from this node's state. `seen` is the certificate that was last taken.
+    /// Takes a new certificate and the latest error from this node's state. `seen` is the
+    /// certificate that was last taken.
     fn follow_state(&self, seen: &mut Option<acme::Certificate>) {
         if let Ok(Some(stored)) = self.read(query::acme_certificate)
             && seen.as_ref() != Some(&stored)
@@ -174,7 +179,8 @@ impl Acme {
         let domains = self.https.settings.acme_domains.join(", ");
         tracing::info!(domains, attempt = count, "ordering a certificate by ACME");
 
-        // Only the first attempt names the old certificate: an authority refuses that for one which an earlier order has named.
+        // Only the first attempt names the old certificate: an authority refuses that for one which
+        // an earlier order has named.
         let replaced = renewal.filter(|info| count == 1 && info.renew_at.is_some());
         let order = self.order(&http, replaced.map(|info| info.certificate.clone()));
         // The ACME client panics on some malformed directories.
@@ -199,7 +205,8 @@ impl Acme {
         self.put(attempt(retry_at, Some(error))).await
     }
 
-    /// Clears the records of earlier attempts. This is a separate step, so that the next leader performs it if this one dies.
+    /// Clears the records of earlier attempts. This is a separate step, so that the next leader
+    /// performs it if this one dies.
     async fn note_success(&self) -> anyhow::Result<()> {
         let Some(attempt) = self.attempt().filter(|attempt| attempt.count > 0) else {
             return Ok(());
@@ -223,8 +230,8 @@ impl Acme {
 
     /// Whether the stored certificate fits the settings, and needs no renewal yet.
     ///
-    /// A new certificate counts as a success only after this, so the backoff also applies to an authority that wants each one renewed
-    /// at once.
+    /// A new certificate counts as a success only after this, so the backoff also applies to an
+    /// authority that wants each one renewed at once.
     async fn has_certificate(&self, renewal: &mut Option<RenewalInfo>) -> anyhow::Result<bool> {
         let directory = self.https.settings.acme_directory();
         let fields = self
@@ -304,7 +311,8 @@ fn unavailable(failure: &Failure) -> anyhow::Error {
     anyhow!("the cluster is unavailable ({failure:?})")
 }
 
-/// Makes an error short and free of control characters: the text comes from another server, and goes into the state and onto terminals.
+/// Makes an error short and free of control characters: the text comes from another server, and
+/// goes into the state and onto terminals.
 pub(super) fn one_line(error: &anyhow::Error) -> String {
     let text = format!("{error:#}").replace(char::is_control, " ");
     text.chars().take(MAX_ERROR_CHARS).collect()

@@ -20,7 +20,8 @@ const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::f
 impl Acme {
     /// Orders a certificate, stores it, and returns its fields.
     ///
-    /// `replaces` tells the authority that this is a renewal, which it may exempt from its rate limits.
+    /// `replaces` tells the authority that this is a renewal, which it may exempt from its rate
+    /// limits.
     pub(super) async fn order(
         &self,
         http: &AcmeHttp,
@@ -53,7 +54,8 @@ impl Acme {
         Ok(parsed.fields)
     }
 
-    /// Uses the stored account if it fits the settings and the authority still knows it, and a new one otherwise.
+    /// Uses the stored account if it fits the settings and the authority still knows it, and a new
+    /// one otherwise.
     async fn begin_order(
         &self,
         http: &AcmeHttp,

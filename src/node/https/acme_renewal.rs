@@ -1,4 +1,5 @@
-//! Renewal information (RFC 9773): the authority says when to renew, which is at once if it has revoked the certificate.
+//! Renewal information (RFC 9773): the authority says when to renew, which is at once if it has
+//! revoked the certificate.
 
 use std::time::Duration;
 
@@ -11,12 +12,14 @@ use tokio::time::Instant;
 use super::acme_http::AcmeHttp;
 use crate::tls::Fields;
 
-/// The time between two requests if the authority names none, or fails. The limits apply to a time that it names.
+/// The time between two requests if the authority names none, or fails. The limits apply to a time
+/// that it names.
 const INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 const MIN_INTERVAL: Duration = Duration::from_secs(60);
 const MAX_INTERVAL: Duration = Duration::from_secs(24 * 3_600);
 
-/// The authority's latest response about one certificate. It is not shared, so a new leader asks again.
+/// The authority's latest response about one certificate. It is not shared, so a new leader asks
+/// again.
 pub(super) struct RenewalInfo {
     pub(super) certificate: CertificateIdentifier<'static>,
     /// `None` if the authority has never suggested a time.
@@ -25,7 +28,8 @@ pub(super) struct RenewalInfo {
 }
 
 impl RenewalInfo {
-    /// The information before the authority has been asked. `None` for a certificate that does not name its issuer's key.
+    /// The information before the authority has been asked. `None` for a certificate that does not
+    /// name its issuer's key.
     pub(super) fn unknown(fields: &Fields) -> Option<Self> {
         let key = fields.authority_key_id.as_deref()?;
         Some(Self {
@@ -75,7 +79,8 @@ impl RenewalInfo {
         self.time_in(&info["suggestedWindow"]).map(Some)
     }
 
-    /// A time in the window. It depends on the certificate alone, so it differs between clusters but not between leaders.
+    /// A time in the window. It depends on the certificate alone, so it differs between clusters
+    /// but not between leaders.
     fn time_in(&self, window: &Value) -> anyhow::Result<Timestamp> {
         let time = |name: &str| window[name].as_str()?.parse::<Timestamp>().ok();
         let times = time("start").zip(time("end"));
@@ -94,7 +99,8 @@ mod tests {
 
     use super::*;
 
-    /// A certificate with the key identifier and the serial number of the example in RFC 9773, section 4.1.
+    /// A certificate with the key identifier and the serial number of the example in RFC 9773,
+    /// section 4.1.
     fn example() -> RenewalInfo {
         let key = || KeyPair::generate().expect("a key");
         let id =

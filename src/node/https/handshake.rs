@@ -1,4 +1,5 @@
-//! The TLS handshake: picks the certificate for a client, and answers ACME's TLS-ALPN-01 challenge (RFC 8737).
+//! The TLS handshake: picks the certificate for a client, and answers ACME's TLS-ALPN-01 challenge
+//! (RFC 8737).
 
 use std::sync::Arc;
 
@@ -24,7 +25,8 @@ pub(in crate::node) struct Acceptor {
     https: Arc<Https>,
     /// `None` while no node runs.
     service: Option<Arc<Service>>,
-    /// A self-signed certificate for the time before ACME has issued one, so that probes get a response.
+    /// A self-signed certificate for the time before ACME has issued one, so that probes get a
+    /// response.
     placeholder: Arc<ServerConfig>,
 }
 

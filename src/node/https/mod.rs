@@ -1,4 +1,5 @@
-//! HTTPS on a node's client port: the certificate in use, and its effects on requests, health and metrics.
+//! HTTPS on a node's client port: the certificate in use, and its effects on requests, health and
+//! metrics.
 
 mod acme;
 mod acme_http;
@@ -96,7 +97,8 @@ impl Https {
 
         let certificate = Certificate::load(cert_file, key_file)?;
         let is_valid = |fields: &Fields| (fields.not_before..fields.not_after).contains(&now());
-        // A node starts with an expired certificate, because its vote may be needed, but gives no valid one up for it.
+        // A node starts with an expired certificate, because its vote may be needed, but gives no
+        // valid one up for it.
         ensure!(
             is_valid(&certificate.fields) || !self.fields().as_ref().is_some_and(is_valid),
             "tls.cert_file {} is not valid now, only from {} to {}",
@@ -151,7 +153,8 @@ impl Https {
 
     /// Returns the problem of a certificate that is missing, has expired or cannot be renewed.
     ///
-    /// It does not make the node unready: a load balancer must keep sending the authority's challenge here.
+    /// It does not make the node unready: a load balancer must keep sending the authority's
+    /// challenge here.
     pub(super) fn problem(&self) -> Option<NodeProblem> {
         let error = self.acme_error.lock().clone();
         let state = match self.fields().map(|fields| fields.not_after) {
@@ -174,7 +177,8 @@ impl Https {
     }
 }
 
-/// Adds HSTS to every response, and tells the handlers that the request came over TLS in the way that a proxy would.
+/// Adds HSTS to every response, and tells the handlers that the request came over TLS in the way
+/// that a proxy would.
 pub(super) fn secure(router: Router) -> Router {
     async fn mark(mut request: Request, next: Next) -> axum::response::Response {
         let scheme = HeaderValue::from_static("https");

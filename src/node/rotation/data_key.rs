@@ -1,4 +1,5 @@
-//! A node's data keys: its key file, the keys that members send to each other, and the problem of a missing key.
+//! A node's data keys: its key file, the keys that members send to each other, and the problem of a
+//! missing key.
 
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
@@ -31,7 +32,8 @@ pub(in crate::node) struct DataKeyFile {
     /// The device and inode of the folder in which the file was last seen.
     folder_inode: Mutex<Option<(u64, u64)>>,
     pub(in crate::node) keys: Arc<DataKeys>,
-    /// The keys that belong in the file, so that a lost file can be written again. Locked while the file is read or written.
+    /// The keys that belong in the file, so that a lost file can be written again. Locked while the
+    /// file is read or written.
     texts: Mutex<Vec<String>>,
     /// The active key, while this node lacks it.
     missing: Mutex<Option<DataKeyId>>,
@@ -57,7 +59,8 @@ impl DataKeyFile {
         Ok(Arc::new(file))
     }
 
-    /// Loads the file again, and returns its keys and those that it has lost since the node started.
+    /// Loads the file again, and returns its keys and those that it has lost since the node
+    /// started.
     fn load(&self) -> anyhow::Result<Vec<String>> {
         let mut texts = self.texts.lock();
         self.load_into(&mut texts)?;
@@ -73,7 +76,8 @@ impl DataKeyFile {
             self.keys.add(key);
         }
 
-        // The operator may remove the first lines of a full file. Any other key that is gone was lost.
+        // The operator may remove the first lines of a full file. Any other key that is gone was
+        // lost.
         let removed = texts.iter().position(|key| stored.contains(key));
         texts.drain(..removed.unwrap_or(0));
         texts.retain(|key| !stored.contains(key));
@@ -82,7 +86,8 @@ impl DataKeyFile {
         Ok(())
     }
 
-    /// Adds the keys that the file has lost, and `keys`, which a member has sent. Those are in use only once they are durable.
+    /// Adds the keys that the file has lost, and `keys`, which a member has sent. Those are in use
+    /// only once they are durable.
     pub(super) fn store(&self, keys: &[String]) -> anyhow::Result<()> {
         let [path, data_dir] = [&self.path, &self.data_dir].map(std::path::absolute);
         ensure!(
@@ -97,8 +102,8 @@ impl DataKeyFile {
         self.load_into(&mut texts)
     }
 
-    /// Whether the file was deleted while the node ran. If its folder is gone or is another one, that was removed, unmounted or
-    /// covered by a mount, and the key does not belong there.
+    /// Whether the file was deleted while the node ran. If its folder is gone or is another one,
+    /// that was removed, unmounted or covered by a mount, and the key does not belong there.
     fn is_deleted(&self) -> bool {
         let folder = std::fs::metadata(self.path.with_file_name(".")).ok();
         let inode = folder.map(|folder| (folder.dev(), folder.ino()));
@@ -113,7 +118,8 @@ impl DataKeyFile {
         self.keys.newest().is_some() && is_same_folder
     }
 
-    /// Writes a deleted file again: the process may hold the last copy of its keys. Returns whether it succeeded.
+    /// Writes a deleted file again: the process may hold the last copy of its keys. Returns whether
+    /// it succeeded.
     fn rewrite(&self) -> bool {
         let file = self.path.display();
         let stored = tokio::task::block_in_place(|| self.store(&[]));
@@ -140,7 +146,8 @@ impl DataKeyFile {
         }
     }
 
-    /// Returns the problem of a missing key or a lost file. Anybody can read the message in `/readyz`, so only the log names the file.
+    /// Returns the problem of a missing key or a lost file. Anybody can read the message in
+    /// `/readyz`, so only the log names the file.
     pub(in crate::node) fn problem(&self) -> Option<NodeProblem> {
         let missing = (*self.missing.lock()).filter(|id| !self.keys.contains(*id));
         let Some(id) = missing else {
@@ -161,10 +168,12 @@ impl DataKeyFile {
         })
     }
 
-    /// Keeps checking that this node has the active key. A node that was added by hand, or during a rotation, gets it from the others.
+    /// Keeps checking that this node has the active key. A node that was added by hand, or during a
+    /// rotation, gets it from the others.
     pub(in crate::node) async fn watch(self: Arc<Self>, node: Node, service: Arc<Service>) {
         let mut logged_cause = None;
-        // Only a file that the node starts with counts: a rotation stores its key before it uses it.
+        // Only a file that the node starts with counts: a rotation stores its key before it uses
+        // it.
         let mut may_warn = self.keys.newest().is_some();
         let mut cannot_rewrite = false;
         loop {

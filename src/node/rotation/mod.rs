@@ -1,7 +1,8 @@
 //! Rotation of the secrets that nodes keep in files.
 //!
-//! A rotation is a list of [`RotationStep`]s. Every member finishes one step before any member begins the next
-//! ([`Node::run_on_members`]), so any two nodes have a valid value in common at all times, also after an interruption.
+//! A rotation is a list of [`RotationStep`]s. Every member finishes one step before any member
+//! begins the next ([`Node::run_on_members`]), so any two nodes have a valid value in common at all
+//! times, also after an interruption.
 
 pub(super) mod data_key;
 pub(super) mod unfinished;
@@ -26,8 +27,8 @@ pub(super) enum Which {
     OperatorToken,
 }
 
-/// A rotation step that one member is asked to perform. Steps travel as JSON, so an older build refuses a step that it does not
-/// know.
+/// A rotation step that one member is asked to perform. Steps travel as JSON, so an older build
+/// refuses a step that it does not know.
 #[derive(Serialize, Deserialize)]
 pub(super) enum RotationStep {
     Check(Which),

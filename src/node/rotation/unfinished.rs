@@ -12,8 +12,8 @@ use super::Secrets;
 pub(in crate::node) struct UnfinishedRotations {
     /// The secrets hold the service, and so the replica that holds this.
     secrets: Weak<Secrets>,
-    /// A data key, and up to where it is known to wrap the stored keys. That stays true, because every new value is wrapped by the
-    /// active key, so each call reads only one page.
+    /// A data key, and up to where it is known to wrap the stored keys. That stays true, because
+    /// every new value is wrapped by the active key, so each call reads only one page.
     checked: Mutex<Option<(DataKeyId, KeyPlace)>>,
 }
 

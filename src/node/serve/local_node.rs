@@ -1,4 +1,5 @@
-//! Builds the layers above a running Raft node: the replica, outbound traffic, the service, metrics and the router.
+//! Builds the layers above a running Raft node: the replica, outbound traffic, the service, metrics
+//! and the router.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -23,7 +24,8 @@ use crate::node::rotation::{Secrets, data_key::DataKeyFile};
 
 /// This process's Raft node, with the store, secrets and settings that it runs on.
 ///
-/// Fields are dropped from top to bottom, so `node` is released before the data directory that it uses.
+/// Fields are dropped from top to bottom, so `node` is released before the data directory that it
+/// uses.
 pub(super) struct LocalNode {
     pub(super) node: Node,
     pub(super) secrets: Arc<Secrets>,
@@ -80,7 +82,8 @@ impl LocalNode {
             callable_networks: Vec::new(),
         });
 
-        // These supply the operator tokens and the callable networks, which can change while the node runs.
+        // These supply the operator tokens and the callable networks, which can change while the
+        // node runs.
         self.secrets.serve(&self.node, &service);
         outbound.serve(&service);
         service

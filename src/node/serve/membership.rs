@@ -1,4 +1,5 @@
-//! How a starting node finds or bootstraps its cluster, and notices later that it must join one under a new id.
+//! How a starting node finds or bootstraps its cluster, and notices later that it must join one
+//! under a new id.
 
 use super::consensus::initial_members;
 use super::local_node::LocalNode;
@@ -22,7 +23,8 @@ impl<'a> Membership<'a> {
     ) -> anyhow::Result<Self> {
         let LocalNode { node, data, settings, config, .. } = local;
 
-        // A node with a wrong clock, or beside another cluster, must know it before its first client comes.
+        // A node with a wrong clock, or beside another cluster, must know it before its first
+        // client comes.
         if let Some(list) = settings.read_member_list(config) {
             node.remember(list);
         }
@@ -43,7 +45,8 @@ impl<'a> Membership<'a> {
 
     /// Runs `auto_join`, and then `invite_first_admin` if this node has bootstrapped the cluster.
     ///
-    /// Returns only when the node must join under a new id, which never happens without `auto_join`.
+    /// Returns only when the node must join under a new id, which never happens without
+    /// `auto_join`.
     pub(super) async fn watch(&self, invite_first_admin: impl Future<Output = ()>) -> MustJoin {
         let LocalNode { node, data, config, .. } = self.local;
 

@@ -25,7 +25,8 @@ pub(super) struct PeerServer {
 }
 
 impl PeerServer {
-    /// Binds the peer port from a task on `consensus`, because a socket is driven by the runtime that made it.
+    /// Binds the peer port from a task on `consensus`, because a socket is driven by the runtime
+    /// that made it.
     pub(super) async fn listen(
         consensus: &Handle,
         settings: &NodeSettings,

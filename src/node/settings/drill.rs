@@ -1,7 +1,8 @@
-//! Tells a restore drill from a real restore, so that a drill does not email the members or call their webhooks.
+//! Tells a restore drill from a real restore, so that a drill does not email the members or call
+//! their webhooks.
 //!
-//! `mesto restore --copy` says so. Without it, the restored settings stay off while the old cluster shows signs of life: it serves at
-//! its addresses, or its archive grows.
+//! `mesto restore --copy` says so. Without it, the restored settings stay off while the old cluster
+//! shows signs of life: it serves at its addresses, or its archive grows.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -18,11 +19,13 @@ use crate::node::{notes::NotesFile, supervisor::CHECK_INTERVAL};
 
 const MINUTE_MS: u64 = 60_000;
 const DAY_MS: u64 = 24 * 60 * MINUTE_MS;
-/// How long a write counts that came between the restore and this node's start. When a cluster moves, that is its last.
+/// How long a write counts that came between the restore and this node's start. When a cluster
+/// moves, that is its last.
 const EARLY_WRITE_MS: u64 = 10 * MINUTE_MS;
 /// How far the clocks of the two clusters are taken to differ.
 const SKEW_MS: u64 = 2_000;
-/// A longer time between two checks is a step of the clock, or a pause in which the node looked for nothing.
+/// A longer time between two checks is a step of the clock, or a pause in which the node looked for
+/// nothing.
 const CLOCK_STEP_MS: u64 = 60 * MINUTE_MS;
 const LOOK_INTERVAL: Duration = Duration::from_secs(2);
 /// The interval grows fourfold up to this for a bucket, where each request costs money.
@@ -40,7 +43,8 @@ pub(in crate::node) struct AncestorSigns {
     alive_until_ms: u64,
     /// Since when there has been none.
     quiet_since_ms: Option<u64>,
-    /// Whether the old cluster has been quiet for a day. This is then the real one, whatever runs at the old addresses later.
+    /// Whether the old cluster has been quiet for a day. This is then the real one, whatever runs
+    /// at the old addresses later.
     is_gone: bool,
 }
 
@@ -57,14 +61,17 @@ impl AncestorSigns {
         }
     }
 
-    /// Notes that the old cluster serves. That counts for a minute, because its nodes may be restarting. The notes are written whenever they change, so the time moves in steps.
+    /// Notes that the old cluster serves. That counts for a minute, because its nodes may be
+    /// restarting. The notes are written whenever they change, so the time moves in steps.
     fn note_serving(&mut self, now_ms: u64) {
         self.note_life(now_ms.next_multiple_of(MINUTE_MS / 4) + MINUTE_MS, now_ms);
     }
 
-    /// Notes where the old cluster's archive ends, and when that was written. An archive that grows is a sign of life.
+    /// Notes where the old cluster's archive ends, and when that was written. An archive that grows
+    /// is a sign of life.
     ///
-    /// `next_look` is the time until the next call. Only the first call relies on the other cluster's clock.
+    /// `next_look` is the time until the next call. Only the first call relies on the other
+    /// cluster's clock.
     fn note_archive(
         &mut self,
         ancestor: &Ancestor,
@@ -73,7 +80,8 @@ impl AncestorSigns {
         next_look: Duration,
     ) {
         let since_restore = ancestor.restored_at_ms + SKEW_MS..=now_ms + SKEW_MS;
-        // A quiet cluster writes nothing for hours. A reachable cluster shows that it is alive in the meantime.
+        // A quiet cluster writes nothing for hours. A reachable cluster shows that it is alive in
+        // the meantime.
         let lasts_ms = match u64::try_from(next_look.as_millis()) {
             Ok(next_ms) if self.was_reachable => MINUTE_MS + 2 * next_ms,
             _ => DAY_MS,
@@ -90,7 +98,8 @@ impl AncestorSigns {
 
     /// Counts how long the old cluster has been quiet, and takes it for gone after a day.
     ///
-    /// `checked_ms` is the time of the previous call, if this process made one. A step of the clock begins the quiet day again.
+    /// `checked_ms` is the time of the previous call, if this process made one. A step of the clock
+    /// begins the quiet day again.
     fn note_time(&mut self, checked_ms: Option<u64>, now_ms: u64) {
         let has_stepped =
             checked_ms.is_some_and(|checked_ms| checked_ms.abs_diff(now_ms) > CLOCK_STEP_MS);
@@ -137,7 +146,8 @@ impl Drill {
         if self.node.ancestor_serves() { Some(ancestor.cluster) } else { None }
     }
 
-    /// Whether this node does not serve because of another cluster at its addresses, or because it is a clone.
+    /// Whether this node does not serve because of another cluster at its addresses, or because it
+    /// is a clone.
     pub(in crate::node) fn gives_way(&self) -> bool {
         let problem = self.node.problem(Severity::Refusing);
         problem.is_some_and(|problem| {
@@ -172,7 +182,8 @@ impl Drill {
         }
     }
 
-    /// Keeps looking for signs of life. To be started once the node has asked the old cluster's addresses.
+    /// Keeps looking for signs of life. To be started once the node has asked the old cluster's
+    /// addresses.
     pub(in crate::node) async fn watch(self: Arc<Self>, settings: Arc<LiveSettings>) {
         let mut schedule =
             ArchiveSchedule { look_at: Instant::now(), bucket_interval: BUCKET_INTERVAL_MIN };
@@ -214,7 +225,8 @@ impl Drill {
         }
     }
 
-    /// Notes where the old cluster's archive ends, if a stored setting came with the restore and a look is due.
+    /// Notes where the old cluster's archive ends, if a stored setting came with the restore and a
+    /// look is due.
     async fn look_at_archive(
         &self,
         ancestor: &Ancestor,

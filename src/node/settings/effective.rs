@@ -1,4 +1,5 @@
-//! The settings in effect on one node: the defaults, under the cluster's stored values, under the node's file and environment.
+//! The settings in effect on one node: the defaults, under the cluster's stored values, under the
+//! node's file and environment.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -179,7 +180,8 @@ pub(super) fn error(key: &str, code: &'static str, detail: impl Into<String>) ->
 }
 
 impl Layers<'_> {
-    /// Lists every key with its value and source, in the order of the keys. Also returns [`Effective::deviations`].
+    /// Lists every key with its value and source, in the order of the keys. Also returns
+    /// [`Effective::deviations`].
     fn settings(&self) -> (Vec<Setting>, BTreeMap<String, String>) {
         let mut settings = Vec::new();
         let mut deviations = BTreeMap::new();
@@ -218,7 +220,8 @@ impl Layers<'_> {
         (settings, deviations)
     }
 
-    /// Returns the node's configuration with the stored values under those of its file, and the problems with it.
+    /// Returns the node's configuration with the stored values under those of its file, and the
+    /// problems with it.
     fn config(&self) -> (Config, Vec<ConfigProblem>) {
         // The archive reads the `AWS_*` variables itself.
         let stored_keys = self.stored.config.values.keys();

@@ -1,6 +1,7 @@
 //! A node's live settings of mail, backup and webhooks.
 //!
-//! Each use reads the stored configuration, so a change is in effect as soon as the node has applied it.
+//! Each use reads the stored configuration, so a change is in effect as soon as the node has
+//! applied it.
 
 mod drill;
 mod effective;
@@ -42,7 +43,8 @@ pub(super) enum Pause {
     None,
     /// All that reach the outside.
     Copy,
-    /// The settings that were stored up to this index of the old cluster, which may still be running.
+    /// The settings that were stored up to this index of the old cluster, which may still be
+    /// running.
     Restored {
         index: u64,
     },
@@ -134,7 +136,8 @@ impl LiveSettings {
         effective
     }
 
-    /// Refuses a start that could never write its emails. Other settings can still be corrected through the cluster.
+    /// Refuses a start that could never write its emails. Other settings can still be corrected
+    /// through the cluster.
     pub(super) fn check_start(&self) -> anyhow::Result<()> {
         match &self.current().route {
             Route::Broken(why) if why.pointer == "/mail.spool" => anyhow::bail!("{}", why.detail),
@@ -142,7 +145,8 @@ impl LiveSettings {
         }
     }
 
-    /// Tries the mail server and the archive, each only if one of the `changed` keys bears on reaching it.
+    /// Tries the mail server and the archive, each only if one of the `changed` keys bears on
+    /// reaching it.
     async fn try_changes(&self, new: &Effective, changed: &BTreeSet<String>) -> Vec<FieldError> {
         let tries = |table: &str| {
             changed
@@ -163,7 +167,8 @@ fn describe(error: &FieldError) -> String {
     format!("{}: {}", error.pointer.trim_start_matches('/'), error.detail)
 }
 
-/// Returns the problems of the `new` settings in the tables that have a `changed` key. Those of other tables do not block a change.
+/// Returns the problems of the `new` settings in the tables that have a `changed` key. Those of
+/// other tables do not block a change.
 fn malformed_values(new: &Effective, changed: &BTreeSet<String>) -> Vec<FieldError> {
     let is_in_changed_table = |key: &str| {
         let table =
@@ -178,7 +183,8 @@ fn malformed_values(new: &Effective, changed: &BTreeSet<String>) -> Vec<FieldErr
         .collect()
 }
 
-/// Returns why mail cannot work with the `new` settings. Unless `tries_mail` is set, nothing is checked.
+/// Returns why mail cannot work with the `new` settings. Unless `tries_mail` is set, nothing is
+/// checked.
 async fn try_mail(new: &Effective, tries_mail: bool) -> Option<FieldError> {
     if !tries_mail {
         return None;
@@ -235,7 +241,8 @@ impl Configurator for LiveSettings {
         let mail = &current.config.mail;
         let to = current.config.backup.to.as_deref();
 
-        // The environment may have variables for other programs, and a secret that is not in effect must not be stored.
+        // The environment may have variables for other programs, and a secret that is not in effect
+        // must not be stored.
         let is_used = |key: &str| {
             let is_own = current
                 .settings
@@ -274,7 +281,8 @@ impl Configurator for LiveSettings {
         changed: &'a BTreeSet<String>,
     ) -> BoxFuture<'a, Result<(), Vec<FieldError>>> {
         async move {
-            // Trying the settings would create the mail folder in the data directory. The write is refused anyway.
+            // Trying the settings would create the mail folder in the data directory. The write is
+            // refused anyway.
             if self.replica.has_lost_directory() {
                 return Ok(());
             }

@@ -1,6 +1,7 @@
 //! The pages that emails link to: password reset and email verification.
 //!
-//! An email's link only opens a page; it takes a button to use its token up, since programs that look through mail open links.
+//! An email's link only opens a page; it takes a button to use its token up, since programs that
+//! look through mail open links.
 
 use std::net::IpAddr;
 

@@ -10,7 +10,8 @@ use crate::shared::{
     layout::{NavItem, Page},
 };
 
-/// Returns the page that says why the invitation cannot be used, or `None` if the visitor can register with it.
+/// Returns the page that says why the invitation cannot be used, or `None` if the visitor can
+/// register with it.
 pub(super) async fn obstacle(
     ctx: &PageContext,
     token: &str,

@@ -67,7 +67,8 @@ pub(crate) fn card(ctx: &PageContext, current: &Preferences) -> Markup {
     }
 }
 
-/// Returns the email topics that a user can turn on or off. Reminders are controlled by their lead time instead.
+/// Returns the email topics that a user can turn on or off. Reminders are controlled by their lead
+/// time instead.
 fn topics() -> impl Iterator<Item = Topic> {
     let all = Topic::ALL.into_iter();
     all.filter(|topic| *topic != Topic::Reminder)

@@ -1,4 +1,5 @@
-//! The privacy card of the profile: whether other members see the user on the plan, and may book for the user.
+//! The privacy card of the profile: whether other members see the user on the plan, and may book
+//! for the user.
 
 use maud::{Markup, html};
 use mesto_booking::accounts::account::{ProfileChange, User};

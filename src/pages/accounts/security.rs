@@ -1,7 +1,8 @@
 //! The security page: two-factor authentication and API tokens.
 //!
-//! Secrets (the factor's key, the recovery codes, a token) are shown once, in the response to the form that created them. No
-//! URL or other page ever contains one. Only the key is shown again, after a confirmation with a wrong code.
+//! Secrets (the factor's key, the recovery codes, a token) are shown once, in the response to the
+//! form that created them. No URL or other page ever contains one. Only the key is shown again,
+//! after a confirmation with a wrong code.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, PreEscaped, html};
@@ -265,7 +266,8 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
             page(&ctx, result).await
         }
         Err(failure) => {
-            // A user who mistyped the code or the key sees the key again. If the key can no longer be shown, setup starts over.
+            // A user who mistyped the code or the key sees the key again. If the key can no longer
+            // be shown, setup starts over.
             let factor = service.unconfirmed_second_factor(&caller).await.ok().flatten();
             factor_failed(&ctx, &form, failure, factor.as_ref()).await
         }

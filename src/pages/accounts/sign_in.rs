@@ -75,7 +75,8 @@ async fn sign_in_page(
     };
     let code_wanted = problem.is_some_and(|problem| wants_code(problem.code()));
 
-    // A page never contains the typed password. If a script still has it, the script refills it and asks only for the code.
+    // A page never contains the typed password. If a script still has it, the script refills it and
+    // asks only for the code.
     let credentials = html! {
         (input("email", "email", "email", "username").show(ctx, problem))
         (Input {

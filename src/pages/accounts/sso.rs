@@ -1,7 +1,8 @@
-//! Single sign-on pages: the providers' buttons, the redirect to a provider, its callback, and the second factor after it.
+//! Single sign-on pages: the providers' buttons, the redirect to a provider, its callback, and the
+//! second factor after it.
 //!
-//! A button is a link, because the CSP lets no form lead to another host. The callback is a top-level `GET`, which carries
-//! `SameSite=Lax` cookies.
+//! A button is a link, because the CSP lets no form lead to another host. The callback is a
+//! top-level `GET`, which carries `SameSite=Lax` cookies.
 
 use axum::{
     body::Body,
@@ -199,7 +200,8 @@ async fn finish(ctx: &PageContext, started: &Started, attempt: &SignInAttempt) -
     }
 }
 
-/// The sign-in page that leads to `next`. Forms on this page return there too, since a callback works only once.
+/// The sign-in page that leads to `next`. Forms on this page return there too, since a callback
+/// works only once.
 fn start_over(ctx: &PageContext, next: &str) -> String {
     let page = links::with_query("/sign-in", [("next", next.to_owned())]);
     ctx.set_return_page(&page);
@@ -272,7 +274,8 @@ fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
         Stopped::Denied(Denial::NoAccount) => (StatusCode::FORBIDDEN, "sso-no-account"),
         Stopped::Denied(Denial::Suspended) => (StatusCode::FORBIDDEN, "sso-suspended"),
         Stopped::Denied(Denial::OtherIdentity) => (StatusCode::FORBIDDEN, "sso-other-identity"),
-        // Not 502: a proxy would take that for a dead node, and anybody can cause it with a made-up code.
+        // Not 502: a proxy would take that for a dead node, and anybody can cause it with a made-up
+        // code.
         Stopped::Provider(error) => {
             tracing::warn!(
                 request_id = %ctx.context.request_id,

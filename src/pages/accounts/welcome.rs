@@ -1,4 +1,5 @@
-//! The first visit of a new member: the greeting, the question about their name, and the choices that are stored at sign-in.
+//! The first visit of a new member: the greeting, the question about their name, and the choices
+//! that are stored at sign-in.
 
 use maud::{Markup, html};
 use mesto_booking::accounts::account::ProfileChange;
@@ -16,7 +17,8 @@ pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
     }
 }
 
-/// The checkbox that asks whether to show the member on the plan. Nobody is shown without ticking it.
+/// The checkbox that asks whether to show the member on the plan. Nobody is shown without ticking
+/// it.
 pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
     html! {
         label.check {
@@ -28,8 +30,8 @@ pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
     }
 }
 
-/// Stores the answer, and the page's language as that of the member's emails. The member is signed in even if this fails, and can
-/// set both in the profile.
+/// Stores the answer, and the page's language as that of the member's emails. The member is signed
+/// in even if this fails, and can set both in the profile.
 pub(super) async fn store_choices(ctx: &PageContext, session: &SignedIn, form: &Form) {
     if let Err(failure) = try_store_choices(ctx, session, form).await {
         tracing::warn!(?failure, "a new member's choices were not stored");

@@ -1,4 +1,5 @@
-//! The page of a space's desk blocks. It lists those that have not ended; the API lists the others too.
+//! The page of a space's desk blocks. It lists those that have not ended; the API lists the others
+//! too.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -251,7 +252,8 @@ fn desk_choice(ctx: &PageContext, whole: &WholeSpace, chosen: &[String]) -> Mark
     }
 }
 
-/// Renders the bookings that conflict with a block. A running booking is never cancelled, so the block must begin later.
+/// Renders the bookings that conflict with a block. A running booking is never cancelled, so the
+/// block must begin later.
 fn conflicts(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
     let now = Instant::from_ms(ctx.service().now_ms());
     let bookings = problem.and_then(|problem| problem.member("bookings")?.as_array());
@@ -335,8 +337,8 @@ pub(super) fn period(
     }
 }
 
-/// Converts a form's date and time to the API's format. Invalid input is passed through, so that the error names its field. The
-/// last minute of a day means the end of that day.
+/// Converts a form's date and time to the API's format. Invalid input is passed through, so that
+/// the error names its field. The last minute of a day means the end of that day.
 pub(super) fn moment_of(form: &Form, name: &str, zone: &TimeZoneName) -> String {
     let date = form.text(&format!("{name}_at"));
     let minute = match parse_minute(&form.text(&format!("{name}_time"))) {

@@ -98,13 +98,15 @@ impl ListParams {
             self.space = only.details.slug.to_string();
         }
 
-        // A space's list defaults to active bookings, to show who is coming. An explicit choice of any state lists all bookings.
+        // A space's list defaults to active bookings, to show who is coming. An explicit choice of
+        // any state lists all bookings.
         if !self.names_state && self.user.is_empty() && !self.space.is_empty() {
             self.status = "active".to_owned();
         }
     }
 
-    /// Whether to order by start, which is possible only within one space and for bookings that hold a desk.
+    /// Whether to order by start, which is possible only within one space and for bookings that
+    /// hold a desk.
     fn by_start(&self) -> bool {
         !self.newest && self.can_be_by_start()
     }

@@ -143,8 +143,8 @@ async fn bulk_cancel_page(
         .show(ctx))
 }
 
-/// Renders the result of a bulk cancel. One log entry cancels a bounded number of bookings; if more remain, a button continues
-/// from there.
+/// Renders the result of a bulk cancel. One log entry cancels a bounded number of bookings; if more
+/// remain, a button continues from there.
 fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -224,7 +224,8 @@ fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> BulkCancelReques
     }
 }
 
-/// A line for each of the first bookings that would be cancelled, or stay because they have started.
+/// A line for each of the first bookings that would be cancelled, or stay because they have
+/// started.
 async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec<String>, Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let now = Instant::from_ms(ctx.service().now_ms());

@@ -1,8 +1,8 @@
 //! The cluster status page: the doctor's findings, the leader and each node's progress.
 //!
-//! The page is complete without scripts. A script refetches it every few seconds, replaces the changed part, and draws this
-//! node's rates and latencies from its metrics. About the other nodes, this node knows only what they report to each other:
-//! whether they are up, and their progress.
+//! The page is complete without scripts. A script refetches it every few seconds, replaces the
+//! changed part, and draws this node's rates and latencies from its metrics. About the other nodes,
+//! this node knows only what they report to each other: whether they are up, and their progress.
 
 mod findings;
 
@@ -33,7 +33,8 @@ use crate::{
 /// How many entries a node may be behind before the page warns of it.
 const LAG_WARNING_ENTRIES: u64 = 1_000;
 
-/// A state that this page shows at once, beside the doctor's findings, which are about lasting problems.
+/// A state that this page shows at once, beside the doctor's findings, which are about lasting
+/// problems.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum ClusterCondition {
     /// Nobody leads.
@@ -63,7 +64,8 @@ impl ClusterCondition {
         diagnosis.findings.iter().any(|finding| finding.kind == kind)
     }
 
-    /// Returns the message id and its arguments. The explanation has the same id with `-why` appended.
+    /// Returns the message id and its arguments. The explanation has the same id with `-why`
+    /// appended.
     fn message(&self) -> (&'static str, Vec<(&'static str, u64)>) {
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         match *self {
@@ -138,8 +140,8 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         .show(ctx))
 }
 
-/// Problems first, then the fault tolerance and the backup, then advice. The script replaces each part only when it changes, so that
-/// a command can be selected and copied.
+/// Problems first, then the fault tolerance and the backup, then advice. The script replaces each
+/// part only when it changes, so that a command can be selected and copied.
 fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Markup {
     let locale = &ctx.locale;
     let mut verdicts = judge(view);
@@ -272,8 +274,8 @@ fn state(ctx: &PageContext, node: &NodeView) -> String {
     ctx.locale.t(&format!("node-{}", name.unwrap_or("unknown")))
 }
 
-/// Renders the containers that the script fills: this node's rates and latencies, each node's lag, and the events since the
-/// page was opened.
+/// Renders the containers that the script fills: this node's rates and latencies, each node's lag,
+/// and the events since the page was opened.
 fn charts(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {
@@ -340,7 +342,8 @@ fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
     }
 }
 
-/// This node's metrics for the charts. The browser cannot use `/metrics`, which a token or a proxy may close.
+/// This node's metrics for the charts. The browser cannot use `/metrics`, which a token or a proxy
+/// may close.
 pub(crate) async fn metrics(State(app): State<Arc<App>>, _admin_ctx: AdminContext) -> PageResult {
     Ok(exposition(&app))
 }

@@ -77,7 +77,8 @@ impl From<AdminContext> for StaffContext {
     }
 }
 
-/// Reads the form of a visitor who is signed out, so that its input is kept. The extractors above would redirect before that.
+/// Reads the form of a visitor who is signed out, so that its input is kept. The extractors above
+/// would redirect before that.
 pub(crate) async fn keep_input(
     State(app): State<Arc<App>>,
     request: Request,

@@ -1,12 +1,12 @@
 //! The floor plan editor: its page, and the endpoints that load and save a hall.
 //!
-//! The drawing is done by scripts in the browser (`assets/floor.js`, `assets/editor.js`). They save by one `PUT` of the hall
-//! with `If-Match`, under an idempotency key, and get errors in the reader's language. The session is in a cookie that the
-//! browser sends by itself, so a save must also carry the token of this browser's forms, in a header that no other site can
-//! make it send.
+//! The drawing is done by scripts in the browser (`assets/floor.js`, `assets/editor.js`). They save
+//! by one `PUT` of the hall with `If-Match`, under an idempotency key, and get errors in the
+//! reader's language. The session is in a cookie that the browser sends by itself, so a save must
+//! also carry the token of this browser's forms, in a header that no other site can make it send.
 //!
-//! Without scripts the desks are listed in a table, where each can be taken out of service and back, or changed in a form
-//! (`editor/forms.rs`).
+//! Without scripts the desks are listed in a table, where each can be taken out of service and
+//! back, or changed in a form (`editor/forms.rs`).
 
 pub(super) mod forms;
 
@@ -89,7 +89,8 @@ const SCRIPT_MESSAGES: [&str; 37] = [
     "ed-image-failed",
 ];
 
-/// The amenities that the editor suggests for a desk, in addition to those already used in its hall.
+/// The amenities that the editor suggests for a desk, in addition to those already used in its
+/// hall.
 const FEATURES: [&str; 8] =
     ["monitor", "standing", "window", "lamp", "whiteboard", "quiet", "phone", "dock"];
 

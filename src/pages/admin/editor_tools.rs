@@ -1,6 +1,7 @@
 //! The toolbar, canvas, side panel and help of the floor plan editor.
 //!
-//! All words are here, so that the scripts find their elements by id and put only numbers and names into them.
+//! All words are here, so that the scripts find their elements by id and put only numbers and names
+//! into them.
 
 use std::collections::BTreeSet;
 
@@ -125,7 +126,8 @@ pub(super) fn kind_options(locale: &Locale) -> [(String, String); 3] {
     DeskKind::ALL.map(|kind| (kind.name().to_owned(), name(kind)))
 }
 
-/// The usual slot lengths of a zone and those that are in use, as values with their words. The first is the space's.
+/// The usual slot lengths of a zone and those that are in use, as values with their words. The
+/// first is the space's.
 pub(super) fn slot_options(
     locale: &Locale,
     in_use: impl IntoIterator<Item = u16>,

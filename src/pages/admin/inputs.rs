@@ -20,7 +20,8 @@ pub(super) const DAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "s
 
 /// One line of a form.
 pub(super) struct FormField<'a> {
-    /// The field's name. It is a JSON pointer without the first slash, which is how errors refer to it.
+    /// The field's name. It is a JSON pointer without the first slash, which is how errors refer to
+    /// it.
     pub name: &'a str,
     /// The translated label.
     pub label: String,
@@ -39,7 +40,8 @@ impl FormField<'_> {
         let id = format!("about-{}", self.name.replace('/', "-"));
         let described = (error.is_some() || self.hint.is_some()).then_some(id.as_str());
 
-        // In a field of type `email`, browsers refuse or rewrite international and pasted addresses.
+        // In a field of type `email`, browsers refuse or rewrite international and pasted
+        // addresses.
         let is_email = self.kind == "email";
         // Browsers ignore `off` there, and would fill in the administrator's own password.
         let autocomplete = if self.kind == "password" { "new-password" } else { "off" };
@@ -85,7 +87,8 @@ fn error_of(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<
     Some(error_text(&ctx.locale, error))
 }
 
-/// Returns an error's text, using the field's own message if there is one. For a multi-line field, the text includes the line.
+/// Returns an error's text, using the field's own message if there is one. For a multi-line field,
+/// the text includes the line.
 fn error_text(locale: &Locale, error: &FieldError) -> String {
     let mut steps = error.pointer.trim_start_matches('/').split('/');
     let first = steps.next().unwrap_or_default();
@@ -225,8 +228,9 @@ pub(super) fn error_summary_with(
 
 /// A form for data that another user may change while the form is open.
 ///
-/// Each field also carries the value that it was first shown with. After a conflict, an untouched field therefore takes the
-/// current value and reverts nothing. An edited field keeps its input, with the other user's value shown beside it.
+/// Each field also carries the value that it was first shown with. After a conflict, an untouched
+/// field therefore takes the current value and reverts nothing. An edited field keeps its input,
+/// with the other user's value shown beside it.
 #[derive(Clone, Copy)]
 pub(super) struct Draft<'a> {
     ctx: &'a PageContext,
@@ -244,7 +248,8 @@ impl<'a> Draft<'a> {
         (problem.code() == Code::VersionMismatch).then_some(form)
     }
 
-    /// Renders the form's version: the one that its sender saw, or the current one after the form has reported a conflict.
+    /// Renders the form's version: the one that its sender saw, or the current one after the form
+    /// has reported a conflict.
     pub(super) fn version(self, name: &str, current: impl std::fmt::Display) -> Markup {
         let version = match self.sent {
             Some((form, _)) if self.conflicting_form().is_none() => form.text(name),
@@ -290,8 +295,8 @@ impl<'a> Draft<'a> {
         html! { @for value in values { input type="hidden" name=(name) value=(value); } }
     }
 
-    /// After a conflict, describes the other user's value of a field that was also edited here. `word` is that value as it is
-    /// displayed.
+    /// After a conflict, describes the other user's value of a field that was also edited here.
+    /// `word` is that value as it is displayed.
     pub(super) fn clash(self, name: &str, current: &str, word: &str) -> Option<String> {
         let form = self.conflicting_form()?;
         let is_changed_by_other = !is_same(current, &form.text(&first(name)));

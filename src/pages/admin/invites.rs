@@ -1,6 +1,7 @@
 //! The invitations page: listing, creating and revoking invitations to register.
 //!
-//! A new invitation's token is shown once, in the response to the form that created it. No URL ever contains it.
+//! A new invitation's token is shown once, in the response to the form that created it. No URL ever
+//! contains it.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

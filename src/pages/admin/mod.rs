@@ -1,8 +1,9 @@
 //! The admin pages, under `/admin`. They use the same service as the admin API.
 //!
-//! Every handler takes an `AdminContext`, or a `StaffContext`, which also admits the front desk of one space. Anonymous
-//! visitors are sent to sign in, and members get a 404. So no handler can forget the check, and a test opens every route in
-//! every role. The service and the state machine decide what staff may see and do, as for the API.
+//! Every handler takes an `AdminContext`, or a `StaffContext`, which also admits the front desk of
+//! one space. Anonymous visitors are sent to sign in, and members get a 404. So no handler can
+//! forget the check, and a test opens every route in every role. The service and the state machine
+//! decide what staff may see and do, as for the API.
 
 pub(crate) mod affected;
 mod audit;
@@ -49,7 +50,8 @@ use crate::{
     shared::{calls::write, context::PageContext, form::Form, layout::redirect},
 };
 
-/// The problem to show above a form, if its user can fix it. Any other failure becomes an error page.
+/// The problem to show above a form, if its user can fix it. Any other failure becomes an error
+/// page.
 fn form_problem(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, PageError> {
     if failure.is_question() {
         return Err(PageError::of_form(failure, ctx, form));

@@ -1,4 +1,5 @@
-//! The pages that remove and restore a space, a hall or a desk. A removal asks first, and again if bookings are ahead.
+//! The pages that remove and restore a space, a hall or a desk. A removal asks first, and again if
+//! bookings are ahead.
 
 use axum::extract::Path;
 use maud::{Markup, html};

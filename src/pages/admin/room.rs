@@ -1,4 +1,5 @@
-//! The administrator's part of a room's page: its description, photo and rules for requests, its public link, and pairing a display.
+//! The administrator's part of a room's page: its description, photo and rules for requests, its
+//! public link, and pairing a display.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -132,7 +133,8 @@ pub(super) async fn save(
         let inherited =
             ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await?.value.inherited;
 
-        // `None` leaves a rule as it is. `Some(None)` removes the room's own rule, which would only repeat the inherited one.
+        // `None` leaves a rule as it is. `Some(None)` removes the room's own rule, which would only
+        // repeat the inherited one.
         let rule = |name: &str, is_inherited_on: bool| {
             let is_on = form.has(name);
             let is_edited = is_on != form.has(&format!("was_{name}"));

@@ -1,4 +1,5 @@
-//! The settings page: registration policy, the default plan, email verification, common passwords, the language of emails and retention.
+//! The settings page: registration policy, the default plan, email verification, common passwords,
+//! the language of emails and retention.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -266,7 +267,8 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         RegistrationBody { policy: *policy, domains: domains.map(str::to_owned).collect() }
     });
 
-    // A form from before a setting has neither its box nor its first value, and must not turn it off.
+    // A form from before a setting has neither its box nor its first value, and must not turn it
+    // off.
     let switch = |name| {
         let is_ticked = form.optional(name).is_some();
         (is_ticked || form.optional(&first(name)).is_some()).then_some(is_ticked)

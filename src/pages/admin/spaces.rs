@@ -219,7 +219,8 @@ async fn space_page(
         .show(ctx))
 }
 
-/// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports them.
+/// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports
+/// them.
 fn outside_hours(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Markup {
     let locale = &ctx.locale;
     let count = [("count", outside.count().into())];

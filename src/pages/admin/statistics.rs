@@ -185,7 +185,8 @@ fn month_name(locale: &Locale, month: Month, is_first: bool) -> (String, Option<
     (name, under)
 }
 
-/// A bar for a share. Its height is in millionths and at least one, so that a small share is not taken for none.
+/// A bar for a share. Its height is in millionths and at least one, so that a small share is not
+/// taken for none.
 fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     let rounded = permille(part, whole);
     let formatted = match rounded {

@@ -218,8 +218,8 @@ fn kinds_in_short(ctx: &PageContext, kinds: Option<EventKinds>) -> String {
     }
 }
 
-/// Renders the fields for the destination and the events. A webhook's space cannot change, so only the form for a new webhook
-/// asks for it.
+/// Renders the fields for the destination and the events. A webhook's space cannot change, so only
+/// the form for a new webhook asks for it.
 fn fields(
     ctx: &PageContext,
     hook: Option<&Webhook>,

@@ -54,8 +54,8 @@ enum ScanOffer<'a> {
     CheckIn { ends: Vec<Instant> },
 }
 
-/// Shows the page that a desk's code links to. Opening it changes nothing; one button checks in, and books the desk if it is
-/// free.
+/// Shows the page that a desk's code links to. Opening it changes nothing; one button checks in,
+/// and books the desk if it is free.
 pub(crate) async fn at_desk(
     ctx: PageContext,
     Path(desk): Path<String>,

@@ -30,8 +30,9 @@ use crate::{
     spaces::{TimeRange, another_desk, refusal_title},
 };
 
-/// The conflict page: why the desk was refused, the nearest alternatives, and a link to the waitlist. A user who wanted to wait
-/// while a desk is free is offered that desk. `wanted` is the desk, the start and the end as the form sent them. `moving` is the booking that was to be moved.
+/// The conflict page: why the desk was refused, the nearest alternatives, and a link to the
+/// waitlist. A user who wanted to wait while a desk is free is offered that desk. `wanted` is the
+/// desk, the start and the end as the form sent them. `moving` is the booking that was to be moved.
 pub(crate) async fn conflict_page(
     ctx: &PageContext,
     form: &Form,

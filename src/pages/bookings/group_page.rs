@@ -1,4 +1,5 @@
-//! The page of a group for its organiser, and the list of the groups that they have booked for others.
+//! The page of a group for its organiser, and the list of the groups that they have booked for
+//! others.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -19,7 +20,8 @@ use crate::{
     },
 };
 
-/// The upcoming groups in which their organiser has no seat, and which are therefore not among their bookings.
+/// The upcoming groups in which their organiser has no seat, and which are therefore not among
+/// their bookings.
 pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Markup, Failure> {
     let groups = ctx.service().groups_for_others(caller).await?;
     Ok(html! {

@@ -186,7 +186,8 @@ fn suggestion_item(ctx: &PageContext, suggestion: &Suggestion) -> Markup {
 
 /// The form for the date, the time and the number of seats.
 ///
-/// The buttons that pick desks send this form, so the next page is for the date and time that its fields show.
+/// The buttons that pick desks send this form, so the next page is for the date and time that its
+/// fields show.
 fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let locale = &ctx.locale;
     let day = &when.day;

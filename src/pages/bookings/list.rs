@@ -34,7 +34,8 @@ use crate::{
 };
 
 const PAGE_ITEMS: usize = 20;
-/// The most upcoming bookings that are read: nobody can be at more than one desk at a time, or book more than a year ahead.
+/// The most upcoming bookings that are read: nobody can be at more than one desk at a time, or book
+/// more than a year ahead.
 const UPCOMING_MAX: usize = 2_000;
 
 /// The selection of bookings to show.
@@ -79,7 +80,8 @@ impl ListParams {
         params
     }
 
-    /// The query for the history. Its period is wide enough for every time zone, from UTC+14 to UTC-12; [`Self::is_in_period`] narrows it.
+    /// The query for the history. Its period is wide enough for every time zone, from UTC+14 to
+    /// UTC-12; [`Self::is_in_period`] narrows it.
     fn listing(&self, status: Option<BookingStatus>) -> Listing {
         let midnight =
             |date: LocalDate| Instant::from_ms(u64::from(date.days_since_epoch()) * DAY_MS);
@@ -270,8 +272,8 @@ pub(crate) fn tabs(ctx: &PageContext, current: &str) -> Markup {
     }
 }
 
-/// In the upcoming list, collapses each series to its next booking and counts the remaining ones. Other lists show every
-/// booking.
+/// In the upcoming list, collapses each series to its next booking and counts the remaining ones.
+/// Other lists show every booking.
 fn fold_series(
     placed: &[BookingWithPlace],
     is_upcoming: bool,

@@ -1,4 +1,5 @@
-//! The booking pages: the parts that they share, and the handlers that cancel, restore and move a booking.
+//! The booking pages: the parts that they share, and the handlers that cancel, restore and move a
+//! booking.
 
 mod booking_page;
 pub(crate) mod check_in;
@@ -96,7 +97,8 @@ fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     }
 }
 
-/// Renders the cancel button. Cancelling can be undone until another user takes the desk, so it needs no confirmation.
+/// Renders the cancel button. Cancelling can be undone until another user takes the desk, so it
+/// needs no confirmation.
 fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     html! {
         form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
@@ -107,7 +109,8 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     }
 }
 
-/// Tells of the desks that the waitlist gave the visitor because this booking of theirs had changed.
+/// Tells of the desks that the waitlist gave the visitor because this booking of theirs had
+/// changed.
 fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
     let given = ctx.service().promoted_with(caller, changed).unwrap_or_default();
     html! {
@@ -206,7 +209,8 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     }
 }
 
-/// Redirects to the plan of a booking's day and time, to choose where to move it. A room is chosen on the sheet.
+/// Redirects to the plan of a booking's day and time, to choose where to move it. A room is chosen
+/// on the sheet.
 pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;

@@ -127,8 +127,8 @@ fn with_time(
     locale.t_with(id, &[("time", time.into())])
 }
 
-/// The start of a booking that moves to a desk and a time picked on the plan. The plan offers no slot that is over, so a running
-/// booking that stays at its desk keeps its own start.
+/// The start of a booking that moves to a desk and a time picked on the plan. The plan offers no
+/// slot that is over, so a running booking that stays at its desk keeps its own start.
 pub(super) fn kept_start(placed: &BookingWithPlace, desk: DeskId, picked: Instant) -> Instant {
     let booking = &placed.shown.details.booking;
     let goes_on = placed.running.is_some_and(|running| running.rest_from == picked);

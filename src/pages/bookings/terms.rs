@@ -12,7 +12,8 @@ use mesto_service::bookings::my_bookings::BookingWithPlace;
 
 use crate::shared::{context::PageContext, dates};
 
-/// The terms at these desks, or anywhere in the space. `starts` is the start of the first booking, if the form knows it.
+/// The terms at these desks, or anywhere in the space. `starts` is the start of the first booking,
+/// if the form knows it.
 pub(crate) fn before_booking(
     ctx: &PageContext,
     space: SpaceId,
@@ -33,7 +34,8 @@ pub(crate) fn before_booking(
     }
 }
 
-/// The terms of each zone of these desks, hidden. The plan's script shows those of the chosen desk and time.
+/// The terms of each zone of these desks, hidden. The plan's script shows those of the chosen desk
+/// and time.
 pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Markup {
     let zones = BTreeMap::from_iter(desks.map(|desk| (desk.zone, desk)));
     html! {

@@ -18,7 +18,8 @@ fn deadline(ctx: &PageContext, booking: &Booking) -> Option<Instant> {
     ctx.service().undo_deadline(ctx.caller()?, booking)
 }
 
-/// The Undo button, or nothing if the visitor cannot undo the booking. A script removes the button when its time is over.
+/// The Undo button, or nothing if the visitor cannot undo the booking. A script removes the button
+/// when its time is over.
 pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
     html! {
         @if let Some(deadline) = deadline(ctx, booking) {

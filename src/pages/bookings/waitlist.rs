@@ -67,7 +67,8 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
     let day = &when.day;
     let details = &day.space.details;
 
-    // Without a desk, the URL gives the hall and the kind. Failing that, the kind is the first that the hall has.
+    // Without a desk, the URL gives the hall and the kind. Failing that, the kind is the first that
+    // the hall has.
     let hall = desk.map(|desk| desk.hall).or_else(|| when.params.hall.as_ref()?.parse().ok());
     let in_hall = day
         .desks

@@ -1,4 +1,5 @@
-//! A working week at one desk: the days, the hours and the desk that the booking sheet offers for it.
+//! A working week at one desk: the days, the hours and the desk that the booking sheet offers for
+//! it.
 
 use std::cmp::Reverse;
 
@@ -78,7 +79,8 @@ impl Week {
                 0
             }
         };
-        // `false` sorts first, so among equally free desks the viewer's own wins, then the usual one.
+        // `false` sorts first, so among equally free desks the viewer's own wins, then the usual
+        // one.
         let desk = desks.min_by_key(|desk| {
             (Reverse(free_days(desk)), desk.owner() != viewer, Some(desk.id) != usual)
         })?;
@@ -110,7 +112,8 @@ fn is_free(day: &Day, desk: &Desk, hours: &DayParams) -> bool {
     }
 }
 
-/// Eight hours from nine o'clock, as far as the opening hours and the member's allowance for `days` days reach.
+/// Eight hours from nine o'clock, as far as the opening hours and the member's allowance for `days`
+/// days reach.
 fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
     let slots = day
         .first_slots()

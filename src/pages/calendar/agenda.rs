@@ -1,4 +1,5 @@
-//! The calendar as tables: desks by days, a month, and the strip of the coming days on the home page.
+//! The calendar as tables: desks by days, a month, and the strip of the coming days on the home
+//! page.
 
 use maud::{Markup, html};
 use mesto_booking::{Interval, ids::DeskId, spaces::calendar::LocalDate};
@@ -171,7 +172,8 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
     }
 }
 
-/// The table of a month. Each day says how many bookings it has and how full it is. It lists its entries if one desk is shown, or else the visitor's own bookings.
+/// The table of a month. Each day says how many bookings it has and how full it is. It lists its
+/// entries if one desk is shown, or else the visitor's own bookings.
 fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
@@ -254,7 +256,8 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
     }
 }
 
-/// The visitor's coming days, each with its first booking. A day with one leads to their week, and any other to `free`.
+/// The visitor's coming days, each with its first booking. A day with one leads to their week, and
+/// any other to `free`.
 pub(crate) fn coming_days(
     ctx: &PageContext,
     calendar: &Calendar,

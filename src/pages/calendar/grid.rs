@@ -29,7 +29,8 @@ fn local(at: Instant, zone: &TimeZoneName) -> String {
     format!("{date}T{:02}:{:02}:00", minute / 60, minute % 60)
 }
 
-/// The start and the end in local time. When the clocks go back, an end can be no later on the clock than its start; it is then drawn by its length.
+/// The start and the end in local time. When the clocks go back, an end can be no later on the
+/// clock than its start; it is then drawn by its length.
 fn ends(interval: Interval, zone: &TimeZoneName) -> [String; 2] {
     let [start, end] = [interval.starts(), interval.ends()].map(|at| local(at, zone));
     if end > start {
@@ -147,7 +148,8 @@ fn focus(shown: &RequestedCalendar<'_>, last: u16) -> u16 {
     shown.params.from.or(shows_now.then_some(now.minute)).or(earliest).unwrap_or(USUAL_MINUTES.0)
 }
 
-/// The first and the last minute that the grid shows, in whole hours, and the step in minutes on which every slot begins.
+/// The first and the last minute that the grid shows, in whole hours, and the step in minutes on
+/// which every slot begins.
 fn hours(shown: &RequestedCalendar<'_>) -> (u16, u16, u16) {
     let calendar = shown.calendar();
     let zone = &calendar.space.details.time_zone;
@@ -175,7 +177,8 @@ fn hours(shown: &RequestedCalendar<'_>) -> (u16, u16, u16) {
     (first / 60 * 60, last.div_ceil(60) * 60, step.max(5))
 }
 
-/// The times in which a desk can be booked, which are drawn light, and the line of the present time.
+/// The times in which a desk can be booked, which are drawn light, and the line of the present
+/// time.
 fn backgrounds(shown: &RequestedCalendar<'_>, desk: Option<&Desk>) -> Vec<Value> {
     let calendar = shown.calendar();
     let viewer = shown.ctx.caller().map(|caller| caller.user);

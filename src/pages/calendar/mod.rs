@@ -1,7 +1,8 @@
 //! The calendar: a day, a week or a month of a space's rooms or desks, and the visitor's own week.
 //!
-//! The node writes every view as a table, which is all that a browser without scripts needs. With scripts, a library draws the day and
-//! the week as a grid to drag on, from the data of `grid.rs`. All times are the space's, as text, so the browser's time zone plays no part.
+//! The node writes every view as a table, which is all that a browser without scripts needs. With
+//! scripts, a library draws the day and the week as a grid to drag on, from the data of `grid.rs`.
+//! All times are the space's, as text, so the browser's time zone plays no part.
 
 mod agenda;
 mod grid;
@@ -118,7 +119,8 @@ pub(super) async fn live(
 }
 
 impl<'a> RequestedCalendar<'a> {
-    /// Reads the calendar that a query asks for. With `room`, it is the calendar on that room's page.
+    /// Reads the calendar that a query asks for. With `room`, it is the calendar on that room's
+    /// page.
     pub(crate) async fn read(
         ctx: &'a PageContext,
         space: &str,
@@ -350,7 +352,8 @@ impl<'a> RequestedCalendar<'a> {
         }
     }
 
-    /// Whether the calendar shows the desks of a space, and not one room's page or the visitor's week.
+    /// Whether the calendar shows the desks of a space, and not one room's page or the visitor's
+    /// week.
     fn is_of_space(&self) -> bool {
         self.view != CalendarMode::Mine && !self.is_embedded
     }

@@ -15,7 +15,8 @@ use crate::{
 /// The number of days searched from today, enough to reach the end of next week.
 const DAYS: usize = 14;
 
-/// The shortcuts of a space. `last` is the user's last desk there, and `booked` are the times at which they have one.
+/// The shortcuts of a space. `last` is the user's last desk there, and `booked` are the times at
+/// which they have one.
 pub(super) fn show(
     ctx: &PageContext,
     day: &Day,
@@ -97,7 +98,8 @@ pub(super) fn show(
     }
 }
 
-/// Whether the member can book a desk at a time: it is not too late, they have no other desk then, and no rule refuses it.
+/// Whether the member can book a desk at a time: it is not too late, they have no other desk then,
+/// and no rule refuses it.
 fn is_bookable(
     ctx: &PageContext,
     day: &Day,

@@ -31,7 +31,8 @@ use crate::{
     spaces::booking_id,
 };
 
-/// The people that a form lists. A member's name means that member, unless it is among the `listed` ones already.
+/// The people that a form lists. A member's name means that member, unless it is among the `listed`
+/// ones already.
 pub(crate) async fn of_form(
     ctx: &PageContext,
     form: &Form,

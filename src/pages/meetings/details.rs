@@ -1,4 +1,5 @@
-//! The details that a desk asks for, in the forms that book it and on a booking's page; and a booking as a calendar file.
+//! The details that a desk asks for, in the forms that book it and on a booking's page; and a
+//! booking as a calendar file.
 
 use axum::{extract::Path, http::header, response::IntoResponse};
 use maud::{Markup, html};

@@ -204,8 +204,8 @@ fn action_form(
     }
 }
 
-/// The actions to offer. Of many lengths to book, it keeps those that end on the half hour or within
-/// 15 minutes.
+/// The actions to offer. Of many lengths to book, it keeps those that end on the half hour or
+/// within 15 minutes.
 fn offered(actions: &[DisplayAction], now: Instant) -> Vec<DisplayAction> {
     let is_many = actions.iter().filter(|action| matches!(action, DisplayAction::Book(..))).count()
         > LENGTHS_MAX;

@@ -1,4 +1,5 @@
-//! Pages about meetings: questions, attendees, visitors, finding a room, requests from the public, and displays.
+//! Pages about meetings: questions, attendees, visitors, finding a room, requests from the public,
+//! and displays.
 
 pub(crate) mod attendance;
 pub(crate) mod attendees;

@@ -15,8 +15,9 @@ struct PastedAddress<'a> {
     is_bracketed: bool,
 }
 
-/// The people in a text: addresses, names or both, one a line or between semicolons. Several addresses can also be separated by
-/// commas or spaces. A comma can be part of a name, as in `Lee, Ann <ann@example.com>`.
+/// The people in a text: addresses, names or both, one a line or between semicolons. Several
+/// addresses can also be separated by commas or spaces. A comma can be part of a name, as in `Lee,
+/// Ann <ann@example.com>`.
 pub(crate) fn requests(typed: &str) -> Vec<AttendeeRequest> {
     let mut people = Vec::new();
     for line in typed.split(['\n', '\r']) {
@@ -28,7 +29,8 @@ pub(crate) fn requests(typed: &str) -> Vec<AttendeeRequest> {
     people
 }
 
-/// The cells of a spreadsheet's row about one person, or of its header. Email programs put a space after a semicolon.
+/// The cells of a spreadsheet's row about one person, or of its header. Email programs put a space
+/// after a semicolon.
 fn row(line: &str) -> Option<Vec<&str>> {
     let is_row =
         line.contains('\t') || line.trim_end_matches(';').contains(';') && !line.contains("; ");
@@ -39,7 +41,8 @@ fn row(line: &str) -> Option<Vec<&str>> {
     (is_row && addresses == 1 && !line.contains('<') || is_header).then_some(cells)
 }
 
-/// The person in a spreadsheet's row. The cells before the address are the name, or else the first two after it. The rest, such as a phone number, is about the same person.
+/// The person in a spreadsheet's row. The cells before the address are the name, or else the first
+/// two after it. The rest, such as a phone number, is about the same person.
 fn person_in(cells: &[&str]) -> Option<AttendeeRequest> {
     let at = cells.iter().position(|cell| cell.contains('@'))?;
     let mut person = people_in(cells[at]).into_iter().find(|person| person.email.is_some())?;
@@ -107,7 +110,8 @@ fn without_address(text: &str) -> Option<AttendeeRequest> {
     Some(AttendeeRequest { email: None, name: Some(name(text)?) })
 }
 
-/// The addresses in an entry, and the text after the last. Programs repeat an address as its own name or link: that is one.
+/// The addresses in an entry, and the text after the last. Programs repeat an address as its own
+/// name or link: that is one.
 fn addresses(entry: &str) -> (Vec<PastedAddress<'_>>, &str) {
     let is_delimiter =
         |character: char| character.is_whitespace() || ",<>()[]\"“”".contains(character);
@@ -162,7 +166,8 @@ fn split_following_name<'a>(
         _ if text.starts_with(',') => ("", text),
         None => (text, ""),
         Some(next) if !next.is_bracketed && names_follow => (text, ""),
-        // The comma of `a@example.org Ann, b@example.org`, but not that of `a@example.org Lee, Bo <b@example.org>`.
+        // The comma of `a@example.org Ann, b@example.org`, but not that of `a@example.org Lee, Bo
+        // <b@example.org>`.
         Some(_) if text.trim_end().ends_with(',') => (text, ""),
         Some(_) => ("", text),
     }

@@ -1,4 +1,5 @@
-//! The pages on which people without an account ask for a room, confirm their request, and manage it.
+//! The pages on which people without an account ask for a room, confirm their request, and manage
+//! it.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -82,7 +83,8 @@ pub(crate) async fn show(
     page(&ctx, &space, &|name| links::parameter(&query, name).unwrap_or_default(), None).await
 }
 
-/// Renders the list of rooms, or the request form of the chosen one. `value` reads the query, or the form that was refused.
+/// Renders the list of rooms, or the request form of the chosen one. `value` reads the query, or
+/// the form that was refused.
 async fn page(
     ctx: &PageContext,
     space: &str,
@@ -164,7 +166,8 @@ fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
     }
 }
 
-/// The form that asks for one room. `from` and `to` are the times to preselect, if any were dragged.
+/// The form that asks for one room. `from` and `to` are the times to preselect, if any were
+/// dragged.
 fn request_form(
     ctx: &PageContext,
     (space, all): (&str, &PublicRooms),
@@ -240,7 +243,8 @@ fn request_form(
     }
 }
 
-/// A time of the form on the date that the form shows. The form's lists of times may be those of another day.
+/// A time of the form on the date that the form shows. The form's lists of times may be those of
+/// another day.
 fn on_date(form: &Form, name: &str, zone: &TimeZoneName) -> String {
     let moved = || {
         let [starts, at] =

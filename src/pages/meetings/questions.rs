@@ -22,7 +22,8 @@ use crate::shared::{
 /// The field of a form that has asked the questions of a booking's new desk.
 pub(crate) const ANSWERED: &str = "answered";
 
-/// The page that asks the questions which a form has left open, and sends the form again with the answers.
+/// The page that asks the questions which a form has left open, and sends the form again with the
+/// answers.
 pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Response<Body> {
     let problem = Problem::from(Failure::Fields(open.errors.clone()));
 
@@ -76,7 +77,8 @@ pub(crate) fn given(form: &Form, questions: &[Question]) -> GivenAnswers {
     questions.iter().map(answer).collect()
 }
 
-/// Whether a form changes any stored answer. If not, the answers to questions that have been removed since can stay.
+/// Whether a form changes any stored answer. If not, the answers to questions that have been
+/// removed since can stay.
 pub(crate) fn differ(
     locale: &Locale,
     form: &Form,

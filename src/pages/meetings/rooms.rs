@@ -1,4 +1,5 @@
-//! Rooms on the home page: those that are free soonest, and the search for "a room for 4, tomorrow at 15:00".
+//! Rooms on the home page: those that are free soonest, and the search for "a room for 4, tomorrow
+//! at 15:00".
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -27,7 +28,8 @@ use crate::{
 /// The length of the meeting that is offered.
 const USUAL_MS: u64 = HOUR_MS;
 const USUAL_PEOPLE: u16 = 2;
-/// The number of rooms offered at once, and the most that are checked against the rules to find them.
+/// The number of rooms offered at once, and the most that are checked against the rules to find
+/// them.
 const OFFERED: usize = 3;
 const TRIED: usize = 20;
 
@@ -58,7 +60,8 @@ fn sheet_link(day: &Day, room: &Desk, time: Interval) -> String {
     links::with_query(&format!("/spaces/{}/book", day.space.details.slug), pairs)
 }
 
-/// The rooms that are free soonest, and the search for another day. Nothing for a space without rooms.
+/// The rooms that are free soonest, and the search for another day. Nothing for a space without
+/// rooms.
 pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let locale = &ctx.locale;
     let details = &day.space.details;
@@ -99,7 +102,8 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     }
 }
 
-/// The form that asks for a number of people, a date and a start. Nothing if no room has a slot left.
+/// The form that asks for a number of people, a date and a start. Nothing if no room has a slot
+/// left.
 fn search_form(ctx: &PageContext, day: &Day) -> Markup {
     let locale = &ctx.locale;
     let details = &day.space.details;
@@ -142,7 +146,8 @@ fn search_form(ctx: &PageContext, day: &Day) -> Markup {
     }
 }
 
-/// The time from the slot of `at` on that a room is free, up to the usual length or the shortest that its rules allow.
+/// The time from the slot of `at` on that a room is free, up to the usual length or the shortest
+/// that its rules allow.
 fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interval> {
     let is_allowed = |time: Interval| day.grids.allows_length(&room.0, time.length_ms());
 
@@ -163,7 +168,8 @@ fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interva
     free.filter(|time| is_allowed(*time))
 }
 
-/// Leads to the confirmation of the smallest room that is large enough and free, or to the calendar if there is none.
+/// Leads to the confirmation of the smallest room that is large enough and free, or to the calendar
+/// if there is none.
 pub(crate) async fn find(
     ctx: PageContext,
     Path(space): Path<String>,

@@ -32,7 +32,8 @@ pub(super) struct RefusedForm<'a> {
     desk: DeskId,
     form: &'a Form,
     pub(super) problem: Problem,
-    /// The booking that keeps the desk from being taken back, and its member if they have agreed to be shown.
+    /// The booking that keeps the desk from being taken back, and its member if they have agreed to
+    /// be shown.
     in_the_way: Option<(Interval, Option<String>)>,
 }
 

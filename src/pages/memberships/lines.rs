@@ -85,7 +85,8 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
     html! { @if !all.is_empty() { " " span.fine { (all.join(", ")) } } }
 }
 
-/// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only for its dates.
+/// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only
+/// for its dates.
 pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>) -> Markup {
     let is_shown = |line: &&Line| {
         line.corrects.is_none()

@@ -47,7 +47,8 @@ pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     page(&ctx, month, done, None).await
 }
 
-/// Renders the page. `month` is that of the statement, the current one by default, and `done` is the id of a message for the banner.
+/// Renders the page. `month` is that of the statement, the current one by default, and `done` is
+/// the id of a message for the banner.
 async fn page(
     ctx: &PageContext,
     month: Option<Month>,
@@ -115,7 +116,8 @@ async fn page(
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
-/// Meters for other pages, with what is left in a month and a link here. Empty for a member without a plan, a team or a desk.
+/// Meters for other pages, with what is left in a month and a link here. Empty for a member without
+/// a plan, a team or a desk.
 pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<Markup, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(html! {});
@@ -216,7 +218,8 @@ pub(crate) fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<Str
     ))
 }
 
-/// A month between the links to the one before and the one after, which set the parameter `month` of `url`.
+/// A month between the links to the one before and the one after, which set the parameter `month`
+/// of `url`.
 pub(crate) fn month_links(locale: &Locale, url: &str, month: Month) -> Markup {
     html! {
         nav.tabs aria-label=(locale.t("usage-month")) {
@@ -334,7 +337,8 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithH
     }
 }
 
-/// For a member without bookings: the sentence that names their assigned desk, if they have one and it is theirs all day.
+/// For a member without bookings: the sentence that names their assigned desk, if they have one and
+/// it is theirs all day.
 pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(None);

@@ -1,4 +1,5 @@
-//! The choice of the month in which a new plan or team begins, and the warning of what it does to days that are over.
+//! The choice of the month in which a new plan or team begins, and the warning of what it does to
+//! days that are over.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
@@ -16,7 +17,8 @@ use crate::shared::{
     locale::Locale,
 };
 
-/// The field of a form that changes a plan or a team. "This month" asks again if that changes days that are over.
+/// The field of a form that changes a plan or a team. "This month" asks again if that changes days
+/// that are over.
 pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
     let is_next = sent.is_some_and(|form| form.text(TERMS_FROM) == NEXT_MONTH);
     html! {

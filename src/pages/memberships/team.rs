@@ -1,4 +1,5 @@
-//! The team page: invitations to the visitor, the team's allowances, and for a manager its members and bookings.
+//! The team page: invitations to the visitor, the team's allowances, and for a manager its members
+//! and bookings.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -353,7 +354,8 @@ pub(crate) async fn remove_member(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
 
-    // The days that are over stay with the team, and the member's other charges are not the manager's to see.
+    // The days that are over stay with the team, and the member's other charges are not the
+    // manager's to see.
     let mut keyed = form.write_terms();
     let is_postponed = keyed.terms_start == TermsStart::NextMonth;
     if !is_postponed {

@@ -1,4 +1,5 @@
-//! Calls to the service that survive a lost leader: reads fall back to local state, and writes are retried.
+//! Calls to the service that survive a lost leader: reads fall back to local state, and writes are
+//! retried.
 
 use mesto_booking::{accounts::account::Role, query::MAX_PAGE_ITEMS, spaces::layout::Space};
 use mesto_service::{
@@ -16,8 +17,8 @@ pub struct Read<T> {
     pub stale: bool,
 }
 
-/// Reads linearizably. Without a leader, it falls back to this node's state and marks the result as stale, for the page to
-/// show.
+/// Reads linearizably. Without a leader, it falls back to this node's state and marks the result as
+/// stale, for the page to show.
 pub async fn read<T, F>(query: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
 where
     F: Future<Output = Result<Indexed<T>, Failure>>,
@@ -31,7 +32,8 @@ where
     }
 }
 
-/// All spaces that the visitor may see, in natural order of name. An administrator sees the archived ones too.
+/// All spaces that the visitor may see, in natural order of name. An administrator sees the
+/// archived ones too.
 pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Failure> {
     let service = ctx.service();
     let mut all = Vec::new();
@@ -64,8 +66,8 @@ const WRITE_RETRY_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(
 /// A wait longer than this is explained on the next page.
 const SLOW_WRITE: std::time::Duration = std::time::Duration::from_millis(350);
 
-/// Runs a write, and retries it under the same key if there is no leader or the reply was lost. Also returns whether that took
-/// so long that the page should explain it.
+/// Runs a write, and retries it under the same key if there is no leader or the reply was lost.
+/// Also returns whether that took so long that the page should explain it.
 pub async fn write<T, F>(call: impl Fn() -> F) -> (Result<T, Failure>, bool)
 where
     F: Future<Output = Result<T, Failure>>,

@@ -1,9 +1,10 @@
 //! gzip compression of pages.
 //!
-//! Assets are compressed once, at the best level; pages as they are rendered, at a fast one. The length of a compressed
-//! response leaks a little of its content (BREACH): an attacker who makes a browser request many pages that reflect their text,
-//! and counts the bytes, could learn a secret that is the same in each. So the CSRF token is masked differently in every page
-//! (see [`super::csrf`]), and responses to forms, where one-time secrets are shown, are not compressed.
+//! Assets are compressed once, at the best level; pages as they are rendered, at a fast one. The
+//! length of a compressed response leaks a little of its content (BREACH): an attacker who makes a
+//! browser request many pages that reflect their text, and counts the bytes, could learn a secret
+//! that is the same in each. So the CSRF token is masked differently in every page (see
+//! [`super::csrf`]), and responses to forms, where one-time secrets are shown, are not compressed.
 
 use axum::{
     body::{Body, HttpBody},

@@ -60,7 +60,8 @@ impl PageContext {
     /// Returns the signed-in member.
     ///
     /// # Errors
-    /// Redirects an anonymous visitor to the sign-in page, and back afterwards if there is a page to return to.
+    /// Redirects an anonymous visitor to the sign-in page, and back afterwards if there is a page
+    /// to return to.
     pub fn member(&self) -> Result<&SignedInUser, PageError> {
         match &self.visitor {
             SignInState::Member(member) => Ok(member),
@@ -97,8 +98,8 @@ impl PageContext {
         }
     }
 
-    /// The failure to show for a space that was not found. It may be private, and the visitor a member whose session cannot be
-    /// checked at present.
+    /// The failure to show for a space that was not found. It may be private, and the visitor a
+    /// member whose session cannot be checked at present.
     pub(crate) fn unless_unknown(&self, failure: Failure) -> Failure {
         match (failure, &self.visitor) {
             (Failure::NotFound(_), SignInState::Unknown(cause)) => cause.clone(),
@@ -118,7 +119,8 @@ impl PageContext {
         self.caller().into()
     }
 
-    /// An interval by the clock of a place, which is named where not all places keep the same time: "Today, 16:00–20:00 (Moscow)".
+    /// An interval by the clock of a place, which is named where not all places keep the same time:
+    /// "Today, 16:00–20:00 (Moscow)".
     #[must_use]
     pub fn interval(&self, interval: Interval, zone: &TimeZoneName) -> String {
         let today = dates::local_date(Instant::from_ms(self.service().now_ms()), zone);
@@ -147,7 +149,8 @@ impl PageContext {
         format!("{scheme}://{}", self.host)
     }
 
-    /// The page to return to. A form's action need not be a page, so after a submission it is the page that held the form.
+    /// The page to return to. A form's action need not be a page, so after a submission it is the
+    /// page that held the form.
     #[must_use]
     pub fn back(&self) -> &str {
         match self.form_page.get() {
@@ -174,7 +177,8 @@ impl PageContext {
         }
     }
 
-    /// The hidden fields of every form: the CSRF token, the idempotency key, and the page that holds it.
+    /// The hidden fields of every form: the CSRF token, the idempotency key, and the page that
+    /// holds it.
     #[must_use]
     pub fn hidden_fields(&self) -> Markup {
         let key = random::<12>(self.service().entropy());

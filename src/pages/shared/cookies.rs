@@ -1,7 +1,8 @@
 //! Cookies of the pages: all are host-only, `HttpOnly` and `SameSite=Lax`.
 //!
-//! If clients connect through TLS, the cookies are `Secure` and carry the `__Host-` prefix, so that no other host of the domain
-//! and no plain connection can replace them. The operator configures this: see [`SecureCookies`].
+//! If clients connect through TLS, the cookies are `Secure` and carry the `__Host-` prefix, so that
+//! no other host of the domain and no plain connection can replace them. The operator configures
+//! this: see [`SecureCookies`].
 
 use axum::http::{HeaderMap, HeaderValue, header};
 use mesto_api::extract::is_forwarded_https;
@@ -16,8 +17,8 @@ pub enum SecureCookies {
     Never,
     /// Always: a proxy that ends TLS is in front of all nodes.
     Always,
-    /// Secure if `X-Forwarded-Proto` is `https`. A proxy must be in front of all nodes and keep clients from setting that
-    /// header.
+    /// Secure if `X-Forwarded-Proto` is `https`. A proxy must be in front of all nodes and keep
+    /// clients from setting that header.
     Forwarded,
 }
 
@@ -25,8 +26,8 @@ const PREFIX: &str = "__Host-";
 /// The longest value that is looked at, in bytes.
 const VALUE_BYTES_MAX: usize = 4 * 1024;
 
-/// Returns a cookie's value. If cookies are secure, one without the prefix is ignored, because any host of the domain could
-/// have set it.
+/// Returns a cookie's value. If cookies are secure, one without the prefix is ignored, because any
+/// host of the domain could have set it.
 pub(crate) fn get<'a>(headers: &'a HeaderMap, name: &str, secure: bool) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).iter();
     // Each pair is decoded alone: other sites of the domain may set cookies with any bytes.

@@ -1,8 +1,8 @@
 //! CSRF protection: the origin check, and the token in every form.
 //!
-//! A form that another site makes a browser send is refused twice: by the origin that the browser reports (`Sec-Fetch-Site`,
-//! `Origin`), and by a token that only our pages hold, for this browser and session. The cookies' `SameSite=Lax` is a third
-//! defence.
+//! A form that another site makes a browser send is refused twice: by the origin that the browser
+//! reports (`Sec-Fetch-Site`, `Origin`), and by a token that only our pages hold, for this browser
+//! and session. The cookies' `SameSite=Lax` is a third defence.
 
 use axum::http::{HeaderMap, HeaderValue};
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
@@ -92,8 +92,8 @@ pub(super) fn csrf_secret(
     })
 }
 
-/// The CSRF check for requests from our scripts. They send the token in a header, which no form can set, and no script of
-/// another origin may.
+/// The CSRF check for requests from our scripts. They send the token in a header, which no form can
+/// set, and no script of another origin may.
 pub(crate) fn check_script_request(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
     let token = headers.get("mesto-form").and_then(|value| value.to_str().ok()).unwrap_or("");
     if is_same_origin(headers) && ctx.is_valid_csrf_token(token) { Ok(()) } else { Err(refused()) }
@@ -106,8 +106,8 @@ pub(super) fn refused() -> Problem {
     )
 }
 
-/// Whether the browser reports that a page of this origin sent the request. A client that sends neither header is not a current
-/// browser, and is checked by the token alone.
+/// Whether the browser reports that a page of this origin sent the request. A client that sends
+/// neither header is not a current browser, and is checked by the token alone.
 pub(super) fn is_same_origin(headers: &HeaderMap) -> bool {
     let text = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
     if let Some(site) = text("sec-fetch-site") {

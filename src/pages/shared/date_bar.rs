@@ -1,7 +1,7 @@
 //! The date bar: a date field with the next days one click away.
 //!
-//! It lies inside the form that books, so the date that is shown is the date that is sent, with or without scripts. Its buttons send
-//! that form too, and ask only for the form of another day.
+//! It lies inside the form that books, so the date that is shown is the date that is sent, with or
+//! without scripts. Its buttons send that form too, and ask only for the form of another day.
 
 use maud::{Markup, html};
 use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
@@ -22,7 +22,8 @@ pub(crate) fn is_browsing(value: &dyn Fn(&str) -> String) -> bool {
     !value("day").is_empty() || !value("apply").is_empty()
 }
 
-/// Renders the bar. With `has_days` the next days have buttons. `more` holds further fields that the Apply button applies.
+/// Renders the bar. With `has_days` the next days have buttons. `more` holds further fields that
+/// the Apply button applies.
 pub(crate) fn show(
     ctx: &PageContext,
     (date, today): (LocalDate, LocalDate),

@@ -23,7 +23,8 @@ use super::{
 const DASH: &str = "–\u{2060}";
 
 impl Locale {
-    /// A date with its weekday: "Tuesday, 3 March". The year is included unless it is the current one.
+    /// A date with its weekday: "Tuesday, 3 March". The year is included unless it is the current
+    /// one.
     #[must_use]
     pub fn date(&self, date: LocalDate) -> String {
         self.dated("date-long", date)
@@ -120,7 +121,8 @@ impl Locale {
         self.minute(LocalTime::of(at, zone).minute)
     }
 
-    /// An interval with its dates: "Tuesday, 3 March, 10:00–12:00". Given `today`, it may start "Today" or "Tomorrow".
+    /// An interval with its dates: "Tuesday, 3 March, 10:00–12:00". Given `today`, it may start
+    /// "Today" or "Tomorrow".
     #[must_use]
     pub fn interval(
         &self,
@@ -145,7 +147,8 @@ impl Locale {
         self.short(interval, zone, true)
     }
 
-    /// An interval on a page that names its day: "10:00–12:00". One that ends on another day has both dates.
+    /// An interval on a page that names its day: "10:00–12:00". One that ends on another day has
+    /// both dates.
     #[must_use]
     pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
         self.short(interval, zone, false)
@@ -180,7 +183,8 @@ impl Locale {
 }
 
 impl Locale {
-    /// Returns the city that a time zone is named after, in the reader's language if there is a translation.
+    /// Returns the city that a time zone is named after, in the reader's language if there is a
+    /// translation.
     #[must_use]
     pub fn city(&self, zone: &TimeZoneName) -> String {
         let name = zone.as_str();
@@ -196,7 +200,8 @@ pub fn local_date(at: Instant, zone: &TimeZoneName) -> LocalDate {
     LocalTime::of(at, zone).date
 }
 
-/// Parses a local date and minute as the calendar sends them: `2026-03-03T09:00`, with or without seconds.
+/// Parses a local date and minute as the calendar sends them: `2026-03-03T09:00`, with or without
+/// seconds.
 #[must_use]
 pub fn clock_time(text: &str) -> Option<(LocalDate, u16)> {
     let (date, time) = text.split_once('T')?;

@@ -1,10 +1,12 @@
-//! Empty states: what a page without spaces, desks or bookings says, and where it sends an administrator.
+//! Empty states: what a page without spaces, desks or bookings says, and where it sends an
+//! administrator.
 
 use maud::{Markup, html};
 
 use super::{context::PageContext, links::with_query};
 
-/// Renders a sentence and links to the actions that fill the page, each a path and a message. The first link is the main one.
+/// Renders a sentence and links to the actions that fill the page, each a path and a message. The
+/// first link is the main one.
 pub(crate) fn empty_state(ctx: &PageContext, message: &str, links: &[(&str, &str)]) -> Markup {
     let locale = &ctx.locale;
     html! {

@@ -1,8 +1,9 @@
 //! Error pages. They are made from the API's problems, so both report the same outcome.
 //!
-//! Handlers return a [`Problem`], as in the API, and the API's middleware calls this module to render it for a browser. The
-//! problem's code selects the message in the reader's language, and its outcome says whether anything was changed. If a retry
-//! may help, the page retries by itself: it reloads, or resends the form under the same key.
+//! Handlers return a [`Problem`], as in the API, and the API's middleware calls this module to
+//! render it for a browser. The problem's code selects the message in the reader's language, and
+//! its outcome says whether anything was changed. If a retry may help, the page retries by itself:
+//! it reloads, or resends the form under the same key.
 
 use axum::{
     body::Body,
@@ -65,7 +66,8 @@ impl PageError {
         Self::Question(page.into())
     }
 
-    /// The refusal of a form whose session has ended. It keeps the input, which only a button sends again.
+    /// The refusal of a form whose session has ended. It keeps the input, which only a button sends
+    /// again.
     pub(super) fn of_other_session(ctx: &PageContext, form: &Form) -> Self {
         // With a valid token and no session, the form would lead to the sign-in page and be lost.
         let can_send = ctx.caller().is_some() || form.is_public();
@@ -216,8 +218,8 @@ fn actions(
     }
 }
 
-/// Tells a signed-out visitor that members may see more, with the link that signs in and comes back. A member who must still verify
-/// their address is told so instead.
+/// Tells a signed-out visitor that members may see more, with the link that signs in and comes
+/// back. A member who must still verify their address is told so instead.
 pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
     if ctx.caller().is_some() {
         return html! {
@@ -287,8 +289,8 @@ pub fn title(locale: &Locale, problem: &Problem) -> String {
         .unwrap_or_else(|| problem.code().title().to_owned())
 }
 
-/// Returns the message id for a problem. A conflict with the user's own booking, and a booking made for another user, have
-/// their own wording, which is used if it exists.
+/// Returns the message id for a problem. A conflict with the user's own booking, and a booking made
+/// for another user, have their own wording, which is used if it exists.
 fn message_id(locale: &Locale, problem: &Problem, ending: &str) -> String {
     let code = id_part(problem.code().as_str());
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
@@ -382,7 +384,8 @@ fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
     locale.t_with(id, &[("kinds", kinds.into()), ("month", month.into()), ("left", left.into())])
 }
 
-/// Why one booking of a group or series is refused. Another user's bookings and quota are reported only as a conflict.
+/// Why one booking of a group or series is refused. Another user's bookings and quota are reported
+/// only as a conflict.
 #[must_use]
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
@@ -400,7 +403,8 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     }
 }
 
-/// Returns a field's error in the reader's language, using the message for its code if there is one.
+/// Returns a field's error in the reader's language, using the message for its code if there is
+/// one.
 #[must_use]
 pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);

@@ -1,11 +1,13 @@
-//! Form parsing, and the idempotency key that makes each submission count once. `csrf.rs` checks the form's origin.
+//! Form parsing, and the idempotency key that makes each submission count once. `csrf.rs` checks
+//! the form's origin.
 //!
-//! Each form carries a random key from when it was rendered. A proposal is deduplicated by that key and the values together, so
-//! the same form sent twice, or again after a failure, is one request, and a form with changed values is another. Passwords are
-//! excluded, because a fast hash of one would be worth stealing. A code is included, because it is valid only once.
+//! Each form carries a random key from when it was rendered. A proposal is deduplicated by that key
+//! and the values together, so the same form sent twice, or again after a failure, is one request,
+//! and a form with changed values is another. Passwords are excluded, because a fast hash of one
+//! would be worth stealing. A code is included, because it is valid only once.
 //!
-//! A form also names the page that contains it. The response may be shown at the form's target URL, which need not be a page
-//! that the user can return to.
+//! A form also names the page that contains it. The response may be shown at the form's target URL,
+//! which need not be a page that the user can return to.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -41,7 +43,8 @@ pub(crate) const ANSWER_PREFIX: &str = "answers/";
 pub(crate) const OVERAGE_ACCEPTED: &str = "overage";
 /// The field of a form that has shown whom its edit affects.
 pub(crate) const EDIT_CONFIRMED: &str = "confirmed";
-/// The field that says when a new plan or team begins. Without one of its values, the form has not shown its warning.
+/// The field that says when a new plan or team begins. Without one of its values, the form has not
+/// shown its warning.
 pub(crate) const TERMS_FROM: &str = "terms_from";
 pub(crate) const THIS_MONTH: &str = "this";
 pub(crate) const NEXT_MONTH: &str = "next";
@@ -131,7 +134,8 @@ impl Form {
             || self.path.ends_with("/request")
     }
 
-    /// Returns the fields to resubmit if the outcome is unknown, or `None` if the form has a password or a file.
+    /// Returns the fields to resubmit if the outcome is unknown, or `None` if the form has a
+    /// password or a file.
     pub fn repeatable(&self) -> Option<impl Iterator<Item = (&str, &str)>> {
         let mut names = self.fields.keys();
         if names.any(|name| is_secret(name) || name.starts_with(FILE_PREFIX)) {
@@ -141,7 +145,8 @@ impl Form {
         }
     }
 
-    /// Every field but the CSRF token, for a page that asks something and then sends the form again.
+    /// Every field but the CSRF token, for a page that asks something and then sends the form
+    /// again.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         let pairs = self.fields.iter().flat_map(|(name, values)| {
             values.iter().map(move |value| (name.as_str(), value.as_str()))
@@ -149,7 +154,8 @@ impl Form {
         pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())])
     }
 
-    /// The channel of a form that books or affects bookings: whether it has shown its warning, and its language's decimal mark.
+    /// The channel of a form that books or affects bookings: whether it has shown its warning, and
+    /// its language's decimal mark.
     #[must_use]
     pub fn channel(&self) -> Channel {
         Channel::Form {
@@ -242,8 +248,8 @@ impl FromRequest<Arc<App>> for Form {
 }
 
 impl Form {
-    /// Builds the form from its fields, if they hold the CSRF token. If they do not and `keeps_input` is set, the error page offers to send them
-    /// again.
+    /// Builds the form from its fields, if they hold the CSRF token. If they do not and
+    /// `keeps_input` is set, the error page offers to send them again.
     pub(super) fn checked(
         ctx: &PageContext,
         path: String,
@@ -270,7 +276,8 @@ impl Form {
 
         // Set this for a refused form too, so that the user can go back and resend it.
         ctx.set_return_page(&page);
-        // If the session was opened and the rest of the response was lost, the form is sent again with the new cookies.
+        // If the session was opened and the rest of the response was lost, the form is sent again
+        // with the new cookies.
         let is_sign_in_retry = opens_session(&path) && ctx.is_anonymous_csrf_token(&token);
         let form = Self {
             decimal_mark: ctx.locale.decimal_mark(),
@@ -293,7 +300,8 @@ impl Form {
     }
 }
 
-/// Returns the field that represents a file, so that the same form with another file is another request.
+/// Returns the field that represents a file, so that the same form with another file is another
+/// request.
 pub(super) fn stand_in_for_file(field: &str, bytes: &[u8]) -> (String, String) {
     let hash = blake3::hash(bytes).to_hex();
     (format!("{FILE_PREFIX}{field}"), hash.to_string())

@@ -40,9 +40,11 @@ impl Input<'_> {
             .map(|error| field(&ctx.locale, error));
 
         let is_password = self.kind == "password";
-        // In a field of type `email`, browsers refuse or rewrite international and pasted addresses.
+        // In a field of type `email`, browsers refuse or rewrite international and pasted
+        // addresses.
         let is_email = self.kind == "email";
-        // A browser cuts a pasted password without a word. A new one must be refused instead; an old one may have been cut.
+        // A browser cuts a pasted password without a word. A new one must be refused instead; an
+        // old one may have been cut.
         let is_cut = self.complete == "current-password";
 
         let wrong_id = format!("{}-wrong", self.name);

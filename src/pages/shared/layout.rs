@@ -18,7 +18,8 @@ use crate::{
     branding::{accent_url, logo_url},
 };
 
-/// Scripts, style, pictures, fonts and connections from here only; nothing inline; nobody may frame a page.
+/// Scripts, style, pictures, fonts and connections from here only; nothing inline; nobody may frame
+/// a page.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self'; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
@@ -104,7 +105,8 @@ impl Page {
         self
     }
 
-    /// Marks a page that shows a secret this once. Its footer then has no form, which would load another page in its place.
+    /// Marks a page that shows a secret this once. Its footer then has no form, which would load
+    /// another page in its place.
     #[must_use]
     pub fn once(mut self, secret: bool) -> Self {
         self.once = secret;
@@ -124,13 +126,15 @@ impl Page {
     }
 }
 
-/// Makes the browser reload, with or without scripts. It uses a header, because a refresh in the page's body is an obstacle for
-/// slow readers; the header is only set on pages that have nothing to read yet.
+/// Makes the browser reload, with or without scripts. It uses a header, because a refresh in the
+/// page's body is an obstacle for slow readers; the header is only set on pages that have nothing
+/// to read yet.
 pub(crate) fn set_refresh_header(headers: &mut HeaderMap) {
     headers.insert(HeaderName::from_static("refresh"), HeaderValue::from_static("3"));
 }
 
-/// An HTML response with the security headers. It is marked as rendered, so that the middleware does not replace it.
+/// An HTML response with the security headers. It is marked as rendered, so that the middleware
+/// does not replace it.
 pub(crate) fn html_response(status: StatusCode, markup: &Markup) -> Response<Body> {
     let mut response = Response::new(Body::from(markup.0.clone()));
     *response.status_mut() = status;
@@ -168,7 +172,8 @@ pub(crate) fn set_security_headers(headers: &mut HeaderMap) {
     put("vary", "Cookie, Accept-Language, Accept-Encoding");
 }
 
-/// The whole HTML document. Without a context (a failure before the session middleware ran) navigation and branding are left out.
+/// The whole HTML document. Without a context (a failure before the session middleware ran)
+/// navigation and branding are left out.
 pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> Markup {
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());

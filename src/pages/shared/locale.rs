@@ -1,7 +1,7 @@
 //! The reader's locale: language, date and time format, and colour theme.
 //!
-//! A reader's choice is in a cookie; without one, `Accept-Language` decides, first match first. The reader's region
-//! decides between the 24-hour and the 12-hour clock, in languages that have both.
+//! A reader's choice is in a cookie; without one, `Accept-Language` decides, first match first. The
+//! reader's region decides between the 24-hour and the 12-hour clock, in languages that have both.
 
 use axum::http::{HeaderMap, Uri, header, request::Parts};
 
@@ -57,7 +57,8 @@ pub struct Locale {
 }
 
 impl Locale {
-    /// The point or the comma. Spreadsheets separate columns with a semicolon exactly where it is the comma.
+    /// The point or the comma. Spreadsheets separate columns with a semicolon exactly where it is
+    /// the comma.
     #[must_use]
     pub fn decimal_mark(&self) -> char {
         if self.t("csv-separator") == ";" { ',' } else { '.' }
@@ -85,7 +86,8 @@ impl Locale {
         }
     }
 
-    /// The locale of a request for a page: one that accepts HTML and is not for the API. `None` for any other.
+    /// The locale of a request for a page: one that accepts HTML and is not for the API. `None` for
+    /// any other.
     #[must_use]
     pub fn of_page(parts: &Parts) -> Option<Self> {
         let accept = parts.headers.get(header::ACCEPT);
@@ -135,7 +137,8 @@ fn accepted(headers: &HeaderMap) -> Vec<String> {
     tags.into_iter().map(|(_, tag)| tag).collect()
 }
 
-/// The weight and the tag of one item of `Accept-Language`, unless it is empty or its weight is zero.
+/// The weight and the tag of one item of `Accept-Language`, unless it is empty or its weight is
+/// zero.
 fn weighted_tag(item: &str) -> Option<(u32, String)> {
     let mut parts = item.split(';');
     let tag = parts.next()?.trim().to_ascii_lowercase();

@@ -1,7 +1,8 @@
 //! The message after an action, with its Undo button.
 //!
-//! A handler redirects to the page that held the form. The message travels in a short-lived cookie, and the URL only says which
-//! message is meant. So no name is in a URL, and no link from elsewhere can put an Undo button on a page.
+//! A handler redirects to the page that held the form. The message travels in a short-lived cookie,
+//! and the URL only says which message is meant. So no name is in a URL, and no link from elsewhere
+//! can put an Undo button on a page.
 
 use axum::{
     body::Body,
@@ -53,8 +54,8 @@ impl Notice {
         self
     }
 
-    /// Redirects to the page that held the form, or to `otherwise` if the form named none. Without scripts, the browser scrolls to
-    /// the element with the id `anchor`.
+    /// Redirects to the page that held the form, or to `otherwise` if the form named none. Without
+    /// scripts, the browser scrolls to the element with the id `anchor`.
     pub(crate) fn back(self, ctx: &PageContext, otherwise: &str, anchor: &str) -> Response<Body> {
         let page = if ctx.back() == "/" { otherwise } else { ctx.back() };
         self.at(ctx, page, anchor)

@@ -1,7 +1,7 @@
 //! The people picker: a text field that suggests people while one types.
 //!
-//! Without scripts it is a plain field, and [`resolve`] reads what was typed: an address, or enough of a name to tell one person.
-//! The service decides who can be found.
+//! Without scripts it is a plain field, and [`resolve`] reads what was typed: an address, or enough
+//! of a name to tell one person. The service decides who can be found.
 
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
 use maud::{Markup, html};
@@ -47,7 +47,8 @@ impl Picker<'_> {
     }
 }
 
-/// The bare field, for the inside of an element with the class `picker`. `error` is the id of its error's text.
+/// The bare field, for the inside of an element with the class `picker`. `error` is the id of its
+/// error's text.
 pub(crate) fn input(
     ctx: &PageContext,
     name: &str,
@@ -94,7 +95,9 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
 
-/// One of the suggested `people`. `value` is what the picker sends back: staff send an address, and members a name, or an id if several people have that name. `line` names the person in a list of attendees.
+/// One of the suggested `people`. `value` is what the picker sends back: staff send an address, and
+/// members a name, or an id if several people have that name. `line` names the person in a list of
+/// attendees.
 fn suggestion(person: &SuggestedPerson, people: &[SuggestedPerson]) -> serde_json::Value {
     let names = people.iter().map(|other| (other.name.as_str(), ()));
     let has_namesake = text::named(&person.name, names).len() > 1;
@@ -124,8 +127,9 @@ fn suggestion(person: &SuggestedPerson, people: &[SuggestedPerson]) -> serde_jso
     })
 }
 
-/// Turns what was typed into the picker `name` into an address. An address, an id that the picker does not offer, and a blank are
-/// returned as they are. The result is for the service, and is not to be shown: the visitor may know only the name.
+/// Turns what was typed into the picker `name` into an address. An address, an id that the picker
+/// does not offer, and a blank are returned as they are. The result is for the service, and is not
+/// to be shown: the visitor may know only the name.
 pub(crate) async fn resolve(ctx: &PageContext, name: &str, typed: &str) -> Result<String, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let typed = typed.trim();
@@ -156,7 +160,8 @@ pub(crate) async fn resolve(ctx: &PageContext, name: &str, typed: &str) -> Resul
     Ok(address.map_or_else(|| typed.to_owned(), String::from))
 }
 
-/// As [`resolve`], for a filter: a name that tells nobody is returned as it is, and matches nothing.
+/// As [`resolve`], for a filter: a name that tells nobody is returned as it is, and matches
+/// nothing.
 pub(crate) async fn resolve_filter(ctx: &PageContext, typed: &str) -> Result<String, Failure> {
     match resolve(ctx, "", typed).await {
         Err(Failure::Fields(_)) => Ok(typed.to_owned()),
@@ -181,8 +186,8 @@ pub(crate) async fn booked_for(
     }
 }
 
-/// The name and the address of the member whom a line of a list names exactly, if it names one. `pointer` is that of the line.
-/// The address is for the service, as that of [`resolve`].
+/// The name and the address of the member whom a line of a list names exactly, if it names one.
+/// `pointer` is that of the line. The address is for the service, as that of [`resolve`].
 pub(crate) async fn member_named(
     ctx: &PageContext,
     pointer: &str,

@@ -1,11 +1,14 @@
-//! Browser sessions: the two token cookies, and the middleware that authenticates each page request.
+//! Browser sessions: the two token cookies, and the middleware that authenticates each page
+//! request.
 //!
-//! The access and refresh tokens are in cookies that scripts cannot read. When the access token has expired, the node exchanges
-//! the refresh token itself, and the response carries the new pair. A browser sends several requests at once, all with the old
-//! token. The exchange uses an idempotency key that only this browser can produce, so all of them get the same new pair and
-//! none looks like the reuse of a stolen token.
+//! The access and refresh tokens are in cookies that scripts cannot read. When the access token has
+//! expired, the node exchanges the refresh token itself, and the response carries the new pair. A
+//! browser sends several requests at once, all with the old token. The exchange uses an idempotency
+//! key that only this browser can produce, so all of them get the same new pair and none looks like
+//! the reuse of a stolen token.
 //!
-//! If the exchange cannot be decided right now, the user is not signed out: the visitor is unknown until it can be.
+//! If the exchange cannot be decided right now, the user is not signed out: the visitor is unknown
+//! until it can be.
 
 use std::sync::Arc;
 
@@ -42,8 +45,9 @@ impl PageContext {
         session_cookies(&self.app, session, self.secure)
     }
 
-    /// Rotates the session's tokens so that a copy of this browser's cookies cannot follow. Without it both would continue
-    /// the session alike, unnoticed; afterwards the copy is a reused token, which closes the session.
+    /// Rotates the session's tokens so that a copy of this browser's cookies cannot follow. Without
+    /// it both would continue the session alike, unnoticed; afterwards the copy is a reused token,
+    /// which closes the session.
     pub(crate) async fn rotate_session(&self, key: Option<&IdempotencyKey>) -> Vec<HeaderValue> {
         let Some(token) = &self.refresh_token else {
             return Vec::new();
@@ -65,7 +69,8 @@ impl PageContext {
     }
 }
 
-/// The middleware of every page: authenticates the visitor, and adds cookies and security headers to the response.
+/// The middleware of every page: authenticates the visitor, and adds cookies and security headers
+/// to the response.
 pub(crate) async fn middleware(
     State((app, secure_cookies)): State<(Arc<App>, cookies::SecureCookies)>,
     request: Request,
@@ -119,7 +124,8 @@ pub(crate) async fn middleware(
     response
 }
 
-/// Adds the middleware's cookies. The handler's come last and take precedence, so that a user who has just signed in is not signed out.
+/// Adds the middleware's cookies. The handler's come last and take precedence, so that a user who
+/// has just signed in is not signed out.
 fn prepend_cookies(headers: &mut HeaderMap, cookies: Vec<HeaderValue>) {
     let of_handler: Vec<HeaderValue> =
         headers.get_all(header::SET_COOKIE).iter().cloned().collect();
@@ -205,7 +211,8 @@ async fn member(app: &App, caller: Caller) -> SignInState {
 }
 
 fn session_cookies(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
-    // Both are kept as long as the session can be continued: an access token that has expired costs one lookup.
+    // Both are kept as long as the session can be continued: an access token that has expired costs
+    // one lookup.
     let life_s = app.service().limits().refresh_token_s;
     let access = session.access_token.reveal();
     let refresh = session.refresh_token.reveal();

@@ -4,7 +4,8 @@ use maud::{Markup, html};
 
 use super::{context::PageContext, links};
 
-/// The order of a table: the parameter `sort` names a column, with `-` in front for descending order.
+/// The order of a table: the parameter `sort` names a column, with `-` in front for descending
+/// order.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Sorting<'a> {
     /// The table's URL, without its position.

@@ -21,8 +21,9 @@ use super::{
 };
 use crate::PageError;
 
-/// A form with files, checked like any other [`Form`]. `MAX_BYTES` limits its files together; its other fields get the usual limit
-/// on top. The body is read only after the visitor is known to be an administrator.
+/// A form with files, checked like any other [`Form`]. `MAX_BYTES` limits its files together; its
+/// other fields get the usual limit on top. The body is read only after the visitor is known to be
+/// an administrator.
 ///
 /// A URL-encoded form is taken too, as one without files.
 #[derive(Debug)]
@@ -104,7 +105,8 @@ async fn read(
     for part in parts(&media_type, body).await.map_err(malformed)? {
         match part.file_name {
             None => pairs.push((part.field, String::from_utf8_lossy(&part.bytes).into())),
-            // A browser sends a file input in which nothing was chosen as an empty file without a name.
+            // A browser sends a file input in which nothing was chosen as an empty file without a
+            // name.
             Some(name) if name.is_empty() && part.bytes.is_empty() => {}
             Some(name) => {
                 pairs.push(form::stand_in_for_file(&part.field, &part.bytes));

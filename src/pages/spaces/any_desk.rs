@@ -44,7 +44,8 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
             && view.state(desk, cells) == DeskState::Free
     });
 
-    // The member's own desk comes first, then the hall on the page. Chance keeps apart two who tap at the same moment.
+    // The member's own desk comes first, then the hall on the page. Chance keeps apart two who tap
+    // at the same moment.
     let hall = view.hall().map(|hall| hall.id);
     let salt = random::<32>(ctx.service().entropy());
     let chance = |number: u64| *blake3::keyed_hash(&salt, &number.to_be_bytes()).as_bytes();

@@ -151,7 +151,8 @@ impl DayParams {
         params
     }
 
-    /// Over how many midnights the time may last. An end that is not after the start is on the next day.
+    /// Over how many midnights the time may last. An end that is not after the start is on the next
+    /// day.
     #[must_use]
     pub(crate) fn nights(&self) -> u8 {
         let is_overnight = self.from.zip(self.to).is_some_and(|(from, to)| to <= from);
@@ -181,8 +182,8 @@ impl DayParams {
         day.ends.windows(2).find(is_gap).map(|pair| &pair[1])
     }
 
-    /// Returns the time of the booking that is being moved, if the parameters request that time. It is used unchanged, because
-    /// it may lie in a repeated hour or on an earlier grid.
+    /// Returns the time of the booking that is being moved, if the parameters request that time. It
+    /// is used unchanged, because it may lie in a repeated hour or on an earlier grid.
     pub(super) fn unchanged(&self, day: &Day) -> Option<TimeRange> {
         let time = TimeRange::from(day.moving?);
         let own = Self::at(time, &day.space.details.time_zone);
@@ -190,7 +191,8 @@ impl DayParams {
         (asked == (own.date, own.from, own.to, own.end_day)).then_some(time)
     }
 
-    /// Makes the day offer the times of one kind of desk in a hall. If the query names no kind, and a time that this kind lacks, it offers those of the whole hall.
+    /// Makes the day offer the times of one kind of desk in a hall. If the query names no kind, and
+    /// a time that this kind lacks, it offers those of the whole hall.
     pub(super) fn offer_times(&self, day: &mut Day, hall: HallId, kind: DeskKind) {
         day.offer_times_of(|desk| desk.hall == hall && desk.kind() == kind);
 
@@ -201,7 +203,8 @@ impl DayParams {
         }
     }
 
-    /// Drops the filters that this day and the shown hall do not have, and notes them for the reader.
+    /// Drops the filters that this day and the shown hall do not have, and notes them for the
+    /// reader.
     #[must_use]
     pub(crate) fn fitted(mut self, day: &Day, hall: Option<&Hall>) -> Self {
         self = self.fitted_to_hall(day, hall);

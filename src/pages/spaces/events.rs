@@ -1,4 +1,5 @@
-//! The event stream of a space for the pages' scripts. It is the API's stream, authenticated by the session cookie.
+//! The event stream of a space for the pages' scripts. It is the API's stream, authenticated by the
+//! session cookie.
 
 use axum::{extract::Path, http::HeaderMap};
 use mesto_api::{

@@ -1,7 +1,9 @@
-//! Desks, rooms and parking spaces as they are drawn on the floor plan: their sizes, shapes and labels.
+//! Desks, rooms and parking spaces as they are drawn on the floor plan: their sizes, shapes and
+//! labels.
 //!
-//! A desk with a size of its own is drawn in that size. The others have the usual size of their kind, and shrink together until no
-//! two of them touch. The editor's `assets/floor.js` and `assets/furniture.js` draw the same.
+//! A desk with a size of its own is drawn in that size. The others have the usual size of their
+//! kind, and shrink together until no two of them touch. The editor's `assets/floor.js` and
+//! `assets/furniture.js` draw the same.
 
 use maud::{Markup, Render, html};
 use mesto_booking::spaces::layout::{Desk, DeskKind, Size};
@@ -39,8 +41,9 @@ impl Shape {
         }
     }
 
-    /// Draws the chair, its occupant, the desk top, the items on it and the marks of all states. The style sheet shows only the
-    /// marks of the current state. A desk whose state no script changes has that as `fixed`, and leaves out what stays hidden.
+    /// Draws the chair, its occupant, the desk top, the items on it and the marks of all states.
+    /// The style sheet shows only the marks of the current state. A desk whose state no script
+    /// changes has that as `fixed`, and leaves out what stays hidden.
     pub(super) fn draw(self, features: &[&str], rotation: u16, fixed: Option<DeskState>) -> Markup {
         let has_occupant = fixed != Some(DeskState::Free);
         let has_sign = !matches!(fixed, Some(DeskState::Free | DeskState::Taken));
@@ -94,7 +97,8 @@ impl Shape {
     }
 }
 
-/// A length in plan units. Most are whole, and an integer is written many times faster than a float.
+/// A length in plan units. Most are whole, and an integer is written many times faster than a
+/// float.
 struct Units(f64);
 
 impl Render for Units {
@@ -161,7 +165,8 @@ pub(super) fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
     }
 }
 
-/// A desk's label, in one or two lines and as large as its top allows. A room has its capacity below.
+/// A desk's label, in one or two lines and as large as its top allows. A room has its capacity
+/// below.
 pub(super) fn label(desk: &Desk) -> Markup {
     let shape = Shape::of(desk);
     let mut width = 2.0 * shape.half_width;
@@ -198,7 +203,8 @@ pub(super) fn label(desk: &Desk) -> Markup {
     }
 }
 
-/// The lines in which a text is largest within an area, and their scale. The second line may be empty.
+/// The lines in which a text is largest within an area, and their scale. The second line may be
+/// empty.
 fn fitted(text: &str, area: (f64, f64), largest: f64) -> ((&str, &str), f64) {
     let mut best = ((text, ""), fit(&[text], area, largest));
     for (at, _) in text.match_indices([' ', '-']) {

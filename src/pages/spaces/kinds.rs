@@ -24,7 +24,8 @@ impl Locale {
     }
 }
 
-/// Returns the texts shown beside a desk's label: its kind unless it is a plain desk, its capacity and its amenities.
+/// Returns the texts shown beside a desk's label: its kind unless it is a plain desk, its capacity
+/// and its amenities.
 pub(crate) fn traits(ctx: &PageContext, desk: &Desk) -> Vec<String> {
     let locale = &ctx.locale;
     let kind = desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[]));

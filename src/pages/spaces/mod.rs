@@ -1,8 +1,9 @@
 //! The desk search page: every desk of a hall for a day and a time, as a floor plan or a table.
 //!
-//! The selection is in the URL, so it can be bookmarked, shared and used without scripts. Parameters that name something
-//! nonexistent are ignored with a notice. With scripts the plan is live: on each change of the space it fetches [`day`] and
-//! repaints the changed desks. Only this module decides a desk's state.
+//! The selection is in the URL, so it can be bookmarked, shared and used without scripts.
+//! Parameters that name something nonexistent are ignored with a notice. With scripts the plan is
+//! live: on each change of the space it fetches [`day`] and repaints the changed desks. Only this
+//! module decides a desk's state.
 
 pub(crate) mod any_desk;
 mod choice;
@@ -238,7 +239,8 @@ fn offer_times(day: &mut Day, params: &DayParams, moving: Option<&BookingWithPla
     }
 }
 
-/// The hall that is wanted, or that of the booking that is to be moved, or the oldest that has the wanted kind.
+/// The hall that is wanted, or that of the booking that is to be moved, or the oldest that has the
+/// wanted kind.
 fn hall_of<'a>(
     day: &'a Day,
     params: &DayParams,

@@ -217,7 +217,8 @@ impl DayView<'_> {
         }
     }
 
-    /// The choice of the last day, where a booking can last over midnight. It counts from the date, so it moves with that.
+    /// The choice of the last day, where a booking can last over midnight. It counts from the date,
+    /// so it moves with that.
     fn end_day(&self, choices: &BTreeSet<u8>, selected_day: u8) -> Markup {
         let locale = &self.ctx.locale;
         let name = |days: u8| match dates::plus_days(self.day.date, days.into()) {

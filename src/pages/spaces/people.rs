@@ -1,4 +1,5 @@
-//! The page that finds colleagues: who is in a space on a day, and the free desk nearest to one of them.
+//! The page that finds colleagues: who is in a space on a day, and the free desk nearest to one of
+//! them.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -114,8 +115,8 @@ fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
     }
 }
 
-/// Leads to the booking of a desk near the given one: the nearest of those that are free for most of the time. If the hall has
-/// none, it leads to the plan.
+/// Leads to the booking of a desk near the given one: the nearest of those that are free for most
+/// of the time. If the hall has none, it leads to the plan.
 pub(crate) async fn near(
     ctx: PageContext,
     Path(space): Path<String>,

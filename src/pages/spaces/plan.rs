@@ -1,10 +1,12 @@
 //! The floor plan view: a hall drawn as SVG.
 //!
-//! A desk's state is shown by shape as well as colour: a free desk has an empty chair, a taken desk has a person and a hatched
-//! top, the viewer's own has a tick, a blocked desk is crossed out, and a partly free desk has a clock. Each desk also gives
-//! its state as text. Without scripts, an available desk is a link to the page that books it.
+//! A desk's state is shown by shape as well as colour: a free desk has an empty chair, a taken desk
+//! has a person and a hatched top, the viewer's own has a tick, a blocked desk is crossed out, and
+//! a partly free desk has a clock. Each desk also gives its state as text. Without scripts, an
+//! available desk is a link to the page that books it.
 //!
-//! Coordinates are the plan's own. The plan is drawn large enough to read, and scrolls; without "Zoom in" it is fitted to the screen.
+//! Coordinates are the plan's own. The plan is drawn large enough to read, and scrolls; without
+//! "Zoom in" it is fitted to the screen.
 
 use maud::{Markup, html};
 use mesto_booking::{
@@ -23,7 +25,8 @@ use crate::{
 
 /// The room around the plan, so that walls are drawn whole.
 const MARGIN: i32 = 24;
-/// Pixels of a plan unit on the smallest screen: a desk is then 24 pixels deep, and its label can be read.
+/// Pixels of a plan unit on the smallest screen: a desk is then 24 pixels deep, and its label can
+/// be read.
 const LEAST_SCALE: f64 = 0.42;
 /// The size of the smallest text, in plan units at a desk of the usual size.
 const LABEL_UNITS: f64 = 27.0;
@@ -245,7 +248,8 @@ pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
     draw_with(drawing, |spot, scale| desk(drawing, spot, scale))
 }
 
-/// Draws each desk as a box with its label and its person, without furniture. It takes a quarter of the bytes of [`draw`].
+/// Draws each desk as a box with its label and its person, without furniture. It takes a quarter of
+/// the bytes of [`draw`].
 pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
     draw_with(drawing, |spot, scale| {
         let (left, top, right, bottom) = footprint(spot.desk, scale);

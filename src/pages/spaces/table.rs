@@ -68,8 +68,8 @@ fn verb(view: &DayView<'_>) -> &'static str {
     }
 }
 
-/// The link that books a desk, books its free part, or joins the waitlist. It is rendered hidden when there is none, so that
-/// the script that keeps the table live can fill it in.
+/// The link that books a desk, books its free part, or joins the waitlist. It is rendered hidden
+/// when there is none, so that the script that keeps the table live can fill it in.
 fn action_link(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
     let state = view.state(desk, cells);
     let (link, class, word) = match (view.book_link(desk, cells), view.chosen_for(desk)) {

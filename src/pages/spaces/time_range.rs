@@ -79,7 +79,8 @@ impl From<Interval> for TimeRange {
 }
 
 impl TimeRange {
-    /// The time that is asked for, or the next that is likely to be wanted. None where the day has no slots.
+    /// The time that is asked for, or the next that is likely to be wanted. None where the day has
+    /// no slots.
     #[must_use]
     pub(crate) fn of(params: &DayParams, day: &Day) -> Option<Self> {
         let slots = day.first_slots();
@@ -107,7 +108,8 @@ impl TimeRange {
         Some(Self { from, to })
     }
 
-    /// The next likely time for a user who already has bookings at these times. `None` if the day has none left.
+    /// The next likely time for a user who already has bookings at these times. `None` if the day
+    /// has none left.
     #[must_use]
     pub(crate) fn beside(day: &Day, booked: &[Interval]) -> Option<Self> {
         let least = u64::from(day.space.details.rules.shortest_slots.unwrap_or(1));
@@ -136,7 +138,8 @@ impl TimeRange {
         Self { from: next.unwrap_or(self.from), ..self }
     }
 
-    /// This time in whole slots of a desk, where slot lengths differ: an hour at a desk that is booked by the day is that day.
+    /// This time in whole slots of a desk, where slot lengths differ: an hour at a desk that is
+    /// booked by the day is that day.
     #[must_use]
     pub(crate) fn widened_for(self, day: &Day, desk: &Desk) -> Self {
         if !day.grids.are_mixed() || day.moving.map(Self::from) == Some(self) {
@@ -191,7 +194,8 @@ impl TimeRange {
         Interval::new(first.starts(), to).ok()
     }
 
-    /// The slots within this time, with their cells. A booking from an earlier grid that keeps its time also has parts of slots.
+    /// The slots within this time, with their cells. A booking from an earlier grid that keeps its
+    /// time also has parts of slots.
     fn within<'a>(
         &self,
         day: &'a Day,
@@ -209,7 +213,8 @@ impl TimeRange {
         })
     }
 
-    /// The choices for the start, in local minutes: the slots that have not started, and the chosen one.
+    /// The choices for the start, in local minutes: the slots that have not started, and the chosen
+    /// one.
     #[must_use]
     pub(crate) fn starts(&self, day: &Day) -> BTreeSet<u16> {
         let starts = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
@@ -278,7 +283,8 @@ fn offered_end(day: &Day, from: Instant) -> Instant {
     to
 }
 
-/// The end of the date's slots that follow each other from a start, as far as the rules of the space allow.
+/// The end of the date's slots that follow each other from a start, as far as the rules of the
+/// space allow.
 fn end_of_day(day: &Day, from: Instant) -> Instant {
     let longest = day.space.details.rules.longest_slots;
     let next = |at: &Instant| {

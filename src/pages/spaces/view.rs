@@ -72,8 +72,8 @@ impl<'a> DayView<'a> {
         self.moving.is_some_and(|moving| is_anothers(self.ctx, moving))
     }
 
-    /// Returns a desk's state for the chosen time. The desk of a booking that is being moved counts as available, but is still
-    /// shown as its holder's.
+    /// Returns a desk's state for the chosen time. The desk of a booking that is being moved counts
+    /// as available, but is still shown as its holder's.
     pub(crate) fn state(&self, desk: &Desk, cells: &[Cell]) -> DeskState {
         let Some(chosen) = self.chosen_for(desk) else {
             return DeskState::Closed;
@@ -165,7 +165,8 @@ impl<'a> DayView<'a> {
         zones.find(|candidate| Some(candidate.id) == zone).map(|zone| zone.name.as_str())
     }
 
-    /// Returns the link that books a desk, or moves a booking to it, for as much of the chosen time as is contiguously free.
+    /// Returns the link that books a desk, or moves a booking to it, for as much of the chosen time
+    /// as is contiguously free.
     pub(crate) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
         let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
 

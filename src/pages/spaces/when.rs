@@ -1,4 +1,5 @@
-//! Parses the time that a URL names: a date with local times, as the plan gives it, or two instants.
+//! Parses the time that a URL names: a date with local times, as the plan gives it, or two
+//! instants.
 
 use mesto_booking::{
     Instant,
@@ -57,7 +58,8 @@ pub(crate) async fn when(
     Ok(SelectedTime { params, day, time, index: read.indexed.index, stale: read.stale })
 }
 
-/// The plan on which another desk is found for the same time; for the booking that is moved, if one is.
+/// The plan on which another desk is found for the same time; for the booking that is moved, if one
+/// is.
 pub(crate) fn another_desk(
     space: &Space,
     time: TimeRange,

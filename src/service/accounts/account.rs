@@ -1,7 +1,7 @@
 //! Accounts: registration, and a user's own profile, password, data export and erasure.
 //!
-//! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
-//! first attempt made.
+//! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried
+//! registration gets the account that the first attempt made.
 
 use std::net::IpAddr;
 
@@ -88,11 +88,13 @@ pub struct AccountExport {
 }
 
 impl Service {
-    /// Creates an account. With an idempotency key, the salt is derived from the key and the email, so that a retry gives the
-    /// same hash and the hash can replace the password in the fingerprint.
+    /// Creates an account. With an idempotency key, the salt is derived from the key and the email,
+    /// so that a retry gives the same hash and the hash can replace the password in the
+    /// fingerprint.
     ///
     /// # Errors
-    /// Fails if the account is refused, too many registrations from this address were refused, or the hashing queue is full.
+    /// Fails if the account is refused, too many registrations from this address were refused, or
+    /// the hashing queue is full.
     #[crate::boxed]
     pub async fn register(
         &self,
@@ -124,8 +126,8 @@ impl Service {
     ) -> Result<Indexed<User>, Failure> {
         let NewAccount { email, display_name, password, invite } = account;
 
-        // A malformed token matches no invitation. It is proposed anyway, so that a retry gets the same reply as the first
-        // attempt.
+        // A malformed token matches no invitation. It is proposed anyway, so that a retry gets the
+        // same reply as the first attempt.
         let invite = invite.map(|text| submitted_hash(&text));
         let dedup = key.map_or_else(
             || self.node_key(),
@@ -150,11 +152,12 @@ impl Service {
         outcome!(proposed, User)
     }
 
-    /// Rejects a registration that the rules would refuse before hashing its password, because hashing delays other users'
-    /// sign-ins. The timing reveals no more than the response does.
+    /// Rejects a registration that the rules would refuse before hashing its password, because
+    /// hashing delays other users' sign-ins. The timing reveals no more than the response does.
     ///
     /// # Errors
-    /// Returns the rules' refusal. A retry passes the check, so that it gets the same reply as the first attempt.
+    /// Returns the rules' refusal. A retry passes the check, so that it gets the same reply as the
+    /// first attempt.
     async fn check_registration(
         &self,
         dedup: DedupKey,
@@ -258,8 +261,9 @@ impl Service {
             fingerprint,
         };
 
-        // A retry of a successful change carries what is now the old password. Such a retry is recognised because the new
-        // password, with the salt derived from the key, hashes to the stored value.
+        // A retry of a successful change carries what is now the old password. Such a retry is
+        // recognised because the new password, with the salt derived from the key, hashes to the
+        // stored value.
         let is_retry = key.is_some() && hash == credential.password_hash;
         if !is_retry {
             let turn = self.passwords.turn().await?;
@@ -304,7 +308,8 @@ impl Service {
             .await?;
         let mut export = value.ok_or(Failure::Unauthenticated)?;
 
-        // Page by page, so that a long history does not hold the state's lock; each page is a view of its own.
+        // Page by page, so that a long history does not hold the state's lock; each page is a view
+        // of its own.
         let mut listing = Listing::newest(None, PAGE_ITEMS_MAX);
         loop {
             let (items, next) = self.read_local(|view| page(view, caller.user, listing))?.value;
@@ -325,11 +330,13 @@ impl Service {
         Ok(Indexed { value: export, index })
     }
 
-    /// Erases the caller's account: personal data, credential and sessions go, upcoming bookings are cancelled.
+    /// Erases the caller's account: personal data, credential and sessions go, upcoming bookings
+    /// are cancelled.
     ///
     /// # Errors
-    /// Fails if the sign-in was too long ago or the command could not be decided, with [`Failure::After`] if a later step
-    /// failed. An administrator can finish an incomplete erasure.
+    /// Fails if the sign-in was too long ago or the command could not be decided, with
+    /// [`Failure::After`] if a later step failed. An administrator can finish an incomplete
+    /// erasure.
     #[crate::boxed]
     pub async fn erase(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let user = caller.user;
@@ -352,7 +359,8 @@ impl Service {
         Ok(caller.role == Role::Admin && self.other_admin(caller.user).await?.is_none())
     }
 
-    /// Replays the result of an erasure whose first attempt closed the caller's session, and finishes it if it broke off.
+    /// Replays the result of an erasure whose first attempt closed the caller's session, and
+    /// finishes it if it broke off.
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.

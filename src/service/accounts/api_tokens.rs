@@ -1,7 +1,8 @@
 //! Personal API tokens, with which programs act for a user, without a password and within scopes.
 //!
-//! A token reads `mesto_`, the digits of its id, `_`, and forty-three characters of secret, of which the state has the hash.
-//! The id tells a node whether the token is newer than its state: see `Service::find_for_token`.
+//! A token reads `mesto_`, the digits of its id, `_`, and forty-three characters of secret, of
+//! which the state has the hash. The id tells a node whether the token is newer than its state: see
+//! `Service::find_for_token`.
 
 use mesto_booking::{
     Actor,

@@ -38,7 +38,8 @@ impl Service {
     /// Returns the caller that an access token or API token belongs to.
     ///
     /// # Errors
-    /// Fails if the token is invalid or has expired, its session is closed, or its user is suspended.
+    /// Fails if the token is invalid or has expired, its session is closed, or its user is
+    /// suspended.
     #[crate::boxed]
     pub async fn authenticate(&self, token: &str) -> Result<Caller, Failure> {
         if let Some(presented) = Presented::parse(token) {
@@ -251,7 +252,8 @@ impl Service {
 }
 
 impl ReadView<'_> {
-    /// Returns the caller behind a session or API token, if it is still valid and its user is active.
+    /// Returns the caller behind a session or API token, if it is still valid and its user is
+    /// active.
     pub(crate) fn caller_for(&self, by: AuthMethod, signed_by: Option<KeyId>) -> Option<Caller> {
         let owner = match by {
             AuthMethod::Session(id) => {

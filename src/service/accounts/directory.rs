@@ -1,6 +1,8 @@
-//! The member directory: searching, sorting and counting accounts, for staff and for members who look for a colleague.
+//! The member directory: searching, sorting and counting accounts, for staff and for members who
+//! look for a colleague.
 //!
-//! There is no index by name. A search reads the accounts a page at a time, so that writes never wait for it.
+//! There is no index by name. A search reads the accounts a page at a time, so that writes never
+//! wait for it.
 
 use std::cmp::Ordering;
 
@@ -193,14 +195,16 @@ fn address(user: &User) -> &str {
 }
 
 impl Service {
-    /// Whether this node's state lets the caller search all accounts. It decides which links a page shows, and nothing else.
+    /// Whether this node's state lets the caller search all accounts. It decides which links a page
+    /// shows, and nothing else.
     #[must_use]
     pub fn shows_members_to(&self, caller: &Caller) -> bool {
         let read = self.read_local(|view| may_search(view, caller.role));
         read.is_ok_and(|read| read.value)
     }
 
-    /// A page of the accounts that a search finds: by address if the search has the start of one, or else oldest first.
+    /// A page of the accounts that a search finds: by address if the search has the start of one,
+    /// or else oldest first.
     ///
     /// # Errors
     /// Fails if the plan is not known, or the caller may not search.
@@ -255,7 +259,8 @@ impl Service {
         Ok(Indexed { value: Page { items, next }, index })
     }
 
-    /// A sorted part of the accounts that a search finds. Erased accounts are left out unless the search asks for them.
+    /// A sorted part of the accounts that a search finds. Erased accounts are left out unless the
+    /// search asks for them.
     ///
     /// # Errors
     /// Fails if the plan is not known, or the caller may not search.
@@ -309,8 +314,8 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// The first people whose names match, for a picker. A caller who may not search all accounts finds only colleagues who have
-    /// agreed to be shown, only by name, and learns no address.
+    /// The first people whose names match, for a picker. A caller who may not search all accounts
+    /// finds only colleagues who have agreed to be shown, only by name, and learns no address.
     #[crate::boxed]
     pub async fn suggest_people(
         &self,
@@ -394,7 +399,8 @@ impl Service {
         .transpose()
     }
 
-    /// The address of a person whom [`Self::suggest_people`] offers to the caller. It is for a booking, and not to be shown.
+    /// The address of a person whom [`Self::suggest_people`] offers to the caller. It is for a
+    /// booking, and not to be shown.
     pub fn address_of_suggested(
         &self,
         caller: &Caller,

@@ -19,7 +19,8 @@ impl Service {
     /// Sends a link to a new address. The account takes that address when the link is confirmed.
     ///
     /// # Errors
-    /// Fails if the sign-in was too long ago, too many emails were asked for, or the registration policy excludes the domain.
+    /// Fails if the sign-in was too long ago, too many emails were asked for, or the registration
+    /// policy excludes the domain.
     #[crate::boxed]
     pub async fn request_email_change(
         &self,
@@ -46,8 +47,8 @@ impl Service {
         self.queue_link(email, issued, EmailKind::EmailChange)
     }
 
-    /// Tells the address that an account had `before`, if it has another one now. The email does not name the new one, because a
-    /// mistyped address may be a stranger's.
+    /// Tells the address that an account had `before`, if it has another one now. The email does
+    /// not name the new one, because a mistyped address may be a stranger's.
     pub(crate) fn tell_old_address(&self, before: &User) {
         let read = self.read_local(|view| query::user(view.store, before.id));
         let Some(after) = read.ok().and_then(|read| read.value) else {

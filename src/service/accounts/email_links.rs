@@ -1,8 +1,9 @@
 //! Password reset and email verification, by links sent in emails.
 //!
-//! Only the hash of an email's token is proposed. The token itself goes from the node that served the request straight to its
-//! mail queue, and nowhere else. A password reset request gets the same response and makes the same proposal for any address,
-//! so that neither the response nor its timing reveals who has an account.
+//! Only the hash of an email's token is proposed. The token itself goes from the node that served
+//! the request straight to its mail queue, and nowhere else. A password reset request gets the same
+//! response and makes the same proposal for any address, so that neither the response nor its
+//! timing reveals who has an account.
 
 use std::net::IpAddr;
 
@@ -121,8 +122,8 @@ impl Service {
         self.send_verification(me, write).await
     }
 
-    /// Sends a verification email unasked, if the settings require a verified address and no valid link exists. After a failure, the member
-    /// can ask for one.
+    /// Sends a verification email unasked, if the settings require a verified address and no valid
+    /// link exists. After a failure, the member can ask for one.
     #[crate::boxed]
     pub async fn send_needed_verification(&self, context: &Context, user: UserId) {
         let is_required = self.read_local(|view| query::settings(view.store).verify_email);
@@ -175,7 +176,8 @@ impl Service {
         self.queue_link(&email, issued, EmailKind::EmailVerification)
     }
 
-    /// Marks an address as verified, or changes it to the requested one, with the token of an email.
+    /// Marks an address as verified, or changes it to the requested one, with the token of an
+    /// email.
     ///
     /// # Errors
     /// Fails if the token is invalid or no longer valid, or after too many wrong tokens.
@@ -243,7 +245,8 @@ impl Service {
         Ok(read.value)
     }
 
-    /// Counts an email against the limits of the account that asks for it, and of the mailbox that gets it.
+    /// Counts an email against the limits of the account that asks for it, and of the mailbox that
+    /// gets it.
     pub(super) fn count_verification_email(
         &self,
         user: UserId,
@@ -254,7 +257,8 @@ impl Service {
         self.count_email(&[account, format!("{kind:?} {}", to.mailbox())], None)
     }
 
-    /// Counts an email against the rate limits before it is requested, whether or not the address has an account.
+    /// Counts an email against the rate limits before it is requested, whether or not the address
+    /// has an account.
     fn count_email(&self, keys: &[String], address: Option<IpAddr>) -> Result<(), Failure> {
         if self.mail_queue.is_off() {
             return Err(Failure::MailOff);
@@ -281,7 +285,8 @@ impl Service {
         Ok(())
     }
 
-    /// Queues the email if the state machine names a recipient. Returns the log index of that decision.
+    /// Queues the email if the state machine names a recipient. Returns the log index of that
+    /// decision.
     pub(super) fn queue_link(
         &self,
         to: &Email,

@@ -58,10 +58,12 @@ impl Service {
             return Err(if self.sends_email() { Failure::Busy } else { Failure::MailOff });
         }
 
-        // An error about the role is raised only in the proposal, where a retry still gets its first reply.
+        // An error about the role is raised only in the proposal, where a retry still gets its
+        // first reply.
         let role = self.role(admin, &wanted.role).await;
 
-        // An invitation only creates an account, so an existing account would silently not get the role.
+        // An invitation only creates an account, so an existing account would silently not get the
+        // role.
         let existing = self
             .read_as_admin(admin, |view| query::user_by_email(view.store, wanted.email.as_ref()?))
             .await?;

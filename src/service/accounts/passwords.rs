@@ -1,15 +1,18 @@
 //! Password hashing: Argon2id on a bounded pool, before anything is proposed.
 //!
-//! Hashing is slow on purpose, so it is what a flood of sign-ins would exhaust first. Three bounds keep the node alive: as many
-//! hashes at once as there are cores, a bounded number of requests that wait for their turn, and a bounded wait. A request that
-//! finds the queue full is refused immediately, and may be retried later.
+//! Hashing is slow on purpose, so it is what a flood of sign-ins would exhaust first. Three bounds
+//! keep the node alive: as many hashes at once as there are cores, a bounded number of requests
+//! that wait for their turn, and a bounded wait. A request that finds the queue full is refused
+//! immediately, and may be retried later.
 //!
-//! A sign-in for an account that does not exist costs the same as one with a wrong password: it is checked against a hash that
-//! no password matches. The count of failed attempts is checked only after a turn is acquired, so that a burst of guesses
-//! cannot slip past the count by being in flight together.
+//! A sign-in for an account that does not exist costs the same as one with a wrong password: it is
+//! checked against a hash that no password matches. The count of failed attempts is checked only
+//! after a turn is acquired, so that a burst of guesses cannot slip past the count by being in
+//! flight together.
 //!
-//! Keyboards send accented letters composed or decomposed, and format 6 hashes the bytes as they were sent. So each Unicode form of
-//! a password is tried, in one turn. Their number depends on the typed password alone, and says nothing about the account.
+//! Keyboards send accented letters composed or decomposed, and format 6 hashes the bytes as they
+//! were sent. So each Unicode form of a password is tried, in one turn. Their number depends on the
+//! typed password alone, and says nothing about the account.
 //!
 //! Left out on purpose: a pepper outside the state.
 
@@ -76,7 +79,8 @@ impl Password {
         unicode::is_common(&self.0)
     }
 
-    /// The form that is hashed. While format 6 is active, a node that does not normalise may have to check the hash.
+    /// The form that is hashed. While format 6 is active, a node that does not normalise may have
+    /// to check the hash.
     pub(crate) fn for_format(self, format: u32) -> Self {
         if gate::NORMALIZES_PASSWORDS.is_enabled(format) {
             Self(unicode::normalized(&self.0))
@@ -101,7 +105,8 @@ pub struct PasswordCost {
 }
 
 impl PasswordCost {
-    /// The cost that the OWASP password storage cheat sheet recommends for Argon2id: 19 MiB, two passes, one lane.
+    /// The cost that the OWASP password storage cheat sheet recommends for Argon2id: 19 MiB, two
+    /// passes, one lane.
     pub const RECOMMENDED: Self = Self { memory_kib: 19_456, passes: 2, lanes: 1 };
     /// As little as the algorithm allows: for tests that are not about passwords.
     pub const LEAST: Self = Self { memory_kib: 8, passes: 1, lanes: 1 };
@@ -131,7 +136,8 @@ pub struct Passwords {
 pub struct HashPermit(#[expect(dead_code, reason = "held for its drop")] OwnedSemaphorePermit);
 
 impl Passwords {
-    /// A pool of the given cost, bounded as `limits` say. `salt` is for the hash that no password matches.
+    /// A pool of the given cost, bounded as `limits` say. `salt` is for the hash that no password
+    /// matches.
     #[must_use]
     pub fn new(cost: PasswordCost, limits: &Limits, salt: [u8; 16]) -> Self {
         let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, None)
@@ -184,10 +190,11 @@ impl Passwords {
         .await
     }
 
-    /// Whether the password matches the hash. Without a hash it returns `false`, after the same amount of work.
+    /// Whether the password matches the hash. Without a hash it returns `false`, after the same
+    /// amount of work.
     ///
-    /// The turn is returned with the result. Hold it until a failure is counted, or the next guess starts before the count
-    /// does.
+    /// The turn is returned with the result. Hold it until a failure is counted, or the next guess
+    /// starts before the count does.
     #[crate::boxed]
     pub async fn verify(
         &self,
@@ -210,8 +217,8 @@ impl Passwords {
         .await
     }
 
-    /// Runs `work` on a thread for blocking work. At the least cost, a hash is quicker than a switch of threads, so it runs right
-    /// here, which also keeps a simulation free of threads.
+    /// Runs `work` on a thread for blocking work. At the least cost, a hash is quicker than a
+    /// switch of threads, so it runs right here, which also keeps a simulation free of threads.
     async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,

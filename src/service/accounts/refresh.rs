@@ -1,7 +1,7 @@
 //! Refresh token rotation: exchanges a refresh token for a new pair of tokens.
 //!
-//! A retry gets the session that the first attempt continued, since the new refresh token is derived from the old one and the
-//! idempotency key.
+//! A retry gets the session that the first attempt continued, since the new refresh token is
+//! derived from the old one and the idempotency key.
 
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Refusal, query, secret::TokenHash};
@@ -85,8 +85,8 @@ impl Service {
     }
 }
 
-/// Refresh tokens. All tokens of a session share their first half, and so do their hashes. This identifies an exchanged token,
-/// however old it is. The second half is unique to each token.
+/// Refresh tokens. All tokens of a session share their first half, and so do their hashes. This
+/// identifies an exchanged token, however old it is. The second half is unique to each token.
 impl SecretToken {
     /// Returns the token that replaces this one, with `own` as its new half.
     fn renewed(&self, own: [u8; 16]) -> Self {
@@ -95,7 +95,8 @@ impl SecretToken {
         Self::from_bytes(bytes)
     }
 
-    /// Returns the replacement token for a request with an idempotency key. Only a holder of this token can compute it.
+    /// Returns the replacement token for a request with an idempotency key. Only a holder of this
+    /// token can compute it.
     fn successor(&self, key: &str) -> Self {
         let mut mac: Hmac<Sha256> =
             Hmac::new_from_slice(self.expose()).expect("HMAC takes a key of any length");
@@ -117,7 +118,8 @@ impl SecretToken {
     }
 }
 
-/// Returns the first half of a hash. Finding an input for it is as hard as guessing half of a token.
+/// Returns the first half of a hash. Finding an input for it is as hard as guessing half of a
+/// token.
 fn first_half(hash: &[u8]) -> [u8; 16] {
     let half = hash.first_chunk();
     *half.expect("SHA-256 gives thirty-two bytes")

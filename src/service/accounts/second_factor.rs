@@ -1,10 +1,13 @@
-//! Two-factor authentication (2FA): time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226) and recovery codes.
+//! Two-factor authentication (2FA): time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226)
+//! and recovery codes.
 //!
-//! Codes have six digits, a thirty-second step and HMAC-SHA-1, the defaults of every authenticator app. The codes of the
-//! previous and the next step are also accepted, because phones' clocks differ. This module finds the step, and the state
-//! machine ensures that no step is accepted twice.
+//! Codes have six digits, a thirty-second step and HMAC-SHA-1, the defaults of every authenticator
+//! app. The codes of the previous and the next step are also accepted, because phones' clocks
+//! differ. This module finds the step, and the state machine ensures that no step is accepted
+//! twice.
 //!
-//! The algorithm is short, and written here on `hmac` and `sha1`. A TOTP crate would also bring its own base 32 and its own clock.
+//! The algorithm is short, and written here on `hmac` and `sha1`. A TOTP crate would also bring its
+//! own base 32 and its own clock.
 
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::{
@@ -63,7 +66,8 @@ impl Service {
             .await
     }
 
-    /// Sets a second factor up. It is asked for once it was confirmed; until then a new one takes its place.
+    /// Sets a second factor up. It is asked for once it was confirmed; until then a new one takes
+    /// its place.
     ///
     /// # Errors
     /// Fails if there is one already or the sign-in was too long ago.
@@ -92,14 +96,16 @@ impl Service {
         outcome!(proposed, SecondFactor { .. } => NewFactor::new(email.as_ref(), &secret))
     }
 
-    /// The email address that labels a key in an app. Requires a fresh sign-in, as showing a key does.
+    /// The email address that labels a key in an app. Requires a fresh sign-in, as showing a key
+    /// does.
     async fn email_for_key(&self, caller: &Caller) -> Result<Option<Email>, Failure> {
         self.require_fresh_sign_in(caller).await?;
         let me = self.me(caller, Consistency::Linearizable).await?;
         Ok(me.value.email)
     }
 
-    /// Returns the setup details of the caller's second factor, as long as no code has confirmed it.
+    /// Returns the setup details of the caller's second factor, as long as no code has confirmed
+    /// it.
     ///
     /// # Errors
     /// Fails if the sign-in was too long ago to set one up.
@@ -118,7 +124,8 @@ impl Service {
         Ok(Some(NewFactor::new(email.as_ref(), secret.expose())))
     }
 
-    /// Turns a second factor on and returns the recovery codes. They are returned again only to a retry with the same key.
+    /// Turns a second factor on and returns the recovery codes. They are returned again only to a
+    /// retry with the same key.
     ///
     /// # Errors
     /// Fails if the code is wrong or there is nothing to confirm.
@@ -235,7 +242,8 @@ pub(crate) fn prove(
     })
 }
 
-/// Returns the proof for a code of an authenticator app. The state machine refuses it if its step was used.
+/// Returns the proof for a code of an authenticator app. The state machine refuses it if its step
+/// was used.
 fn prove_app_code(
     factor: &SecondFactor,
     secret: &TotpSecret,
@@ -272,7 +280,8 @@ fn totp(secret: &TotpSecret, step: u64) -> String {
     format!("{:06}", number % 1_000_000)
 }
 
-/// Normalises a recovery code to capitals without hyphens. Returns `None` if the text cannot be a recovery code.
+/// Normalises a recovery code to capitals without hyphens. Returns `None` if the text cannot be a
+/// recovery code.
 fn plain_recovery_code(code: &str) -> Option<String> {
     let plain = crate::text::code(code).to_ascii_uppercase();
     let is_well_formed = plain.len() == RECOVERY_BYTES * 8 / 5
@@ -294,7 +303,8 @@ fn grouped(code: &str) -> String {
     groups.join("-")
 }
 
-/// Base 32 of RFC 4648 without padding, as authenticator apps take it. Whole groups of five bytes only.
+/// Base 32 of RFC 4648 without padding, as authenticator apps take it. Whole groups of five bytes
+/// only.
 fn base32(bytes: &[u8]) -> String {
     const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     let (groups, rest) = bytes.as_chunks::<5>();

@@ -1,6 +1,7 @@
 //! Sessions: listing and closing them, and the tokens that a client gets for one.
 //!
-//! Tokens are never stored: the state has the hash of a refresh token, and nothing of an access token.
+//! Tokens are never stored: the state has the hash of a refresh token, and nothing of an access
+//! token.
 
 use mesto_booking::{
     Command,
@@ -114,7 +115,8 @@ impl Service {
         write: &Write,
         session: SessionId,
     ) -> Result<u64, Failure> {
-        // The state machine lets an administrator close anybody's session, so the owner is checked here.
+        // The state machine lets an administrator close anybody's session, so the owner is checked
+        // here.
         let is_own = self
             .read(Some(caller), Consistency::Linearizable, |view| {
                 query::session(view.store, session).is_some_and(|found| found.user == caller.user)

@@ -1,7 +1,8 @@
 //! Sign-in: checks the password and the two-factor code, within rate limits, and opens a session.
 //!
-//! A sign-in counts as failed until both the password and the code are right, so that knowing the password gives no extra
-//! guesses at the code. A sign-in that is retried without an idempotency key may open a second session; the first one expires.
+//! A sign-in counts as failed until both the password and the code are right, so that knowing the
+//! password gives no extra guesses at the code. A sign-in that is retried without an idempotency
+//! key may open a second session; the first one expires.
 
 use std::net::IpAddr;
 
@@ -59,8 +60,8 @@ struct OpenedSession {
 }
 
 impl SignInRequest {
-    /// Returns the parts of the request that a retry repeats. The password is not among them: it is checked each time, and a fast hash of it would
-    /// be worth stealing.
+    /// Returns the parts of the request that a retry repeats. The password is not among them: it is
+    /// checked each time, and a fast hash of it would be worth stealing.
     fn secret_request<'a>(
         &self,
         service: &Service,
@@ -89,12 +90,14 @@ impl SignInRequest {
 }
 
 impl Service {
-    /// Opens a session, given the password and any second factor. A retry with the same key returns that session while it is
-    /// unchanged, because a code is valid only once but a response may be lost.
+    /// Opens a session, given the password and any second factor. A retry with the same key returns
+    /// that session while it is unchanged, because a code is valid only once but a response may be
+    /// lost.
     ///
     /// # Errors
-    /// Returns [`Failure::BadCredentials`] for a wrong email or password alike. Also fails if the second factor is missing or
-    /// wrong, after too many failed attempts, or if the hashing queue is full.
+    /// Returns [`Failure::BadCredentials`] for a wrong email or password alike. Also fails if the
+    /// second factor is missing or wrong, after too many failed attempts, or if the hashing queue
+    /// is full.
     #[crate::boxed]
     pub async fn sign_in(
         &self,
@@ -107,7 +110,8 @@ impl Service {
         let SignInRequest { email, password, code, label } = wanted;
         self.require_passwords().await?;
 
-        // An unknown address takes the same steps as a wrong password, so that the timing does not reveal who has an account.
+        // An unknown address takes the same steps as a wrong password, so that the timing does not
+        // reveal who has an account.
         let found = self
             .read(None, Consistency::Linearizable, |view| stored_account(view, &email))
             .await?
@@ -132,7 +136,8 @@ impl Service {
         };
         drop(turn);
 
-        // Codes have a count of their own: a password reset ends the lockout, and must not bring more guesses at the code.
+        // Codes have a count of their own: a password reset ends the lockout, and must not bring
+        // more guesses at the code.
         let code_key = account
             .factor
             .as_ref()
@@ -160,7 +165,8 @@ impl Service {
         opened
     }
 
-    /// Opens a session once the password is checked, or returns the session that an earlier try opened.
+    /// Opens a session once the password is checked, or returns the session that an earlier try
+    /// opened.
     async fn open_session(
         &self,
         account: &StoredAccount,
@@ -172,8 +178,8 @@ impl Service {
 
         let mut opened = self.try_to_open(account, label.clone(), code, request).await?;
         if opened.is_replayed && request.key.is_some() && !self.is_unchanged(&opened).await? {
-            // The session has been refreshed or closed, so this is a new sign-in. The key that this node generates now is
-            // unused, so a third attempt is never needed.
+            // The session has been refreshed or closed, so this is a new sign-in. The key that this
+            // node generates now is unused, so a third attempt is never needed.
             let fresh = SecretRequest { dedup: self.node_key(), key: None, ..request };
             opened = self.try_to_open(account, label, code, fresh).await?;
         }
@@ -253,8 +259,8 @@ impl Service {
     }
 }
 
-/// The rate limiter keys of a sign-in. An account's failures count per client address, so that a stranger cannot lock its owner
-/// out, and again for all addresses together, with a higher limit.
+/// The rate limiter keys of a sign-in. An account's failures count per client address, so that a
+/// stranger cannot lock its owner out, and again for all addresses together, with a higher limit.
 struct RateLimitKeys {
     account_at_address: String,
     account: String,

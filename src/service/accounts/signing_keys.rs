@@ -15,7 +15,8 @@ use super::{
 };
 use crate::{Context, Failure, Service, Write, write::outcome};
 
-/// How much longer than an access token a retired key is valid: a node that is behind may still sign with it.
+/// How much longer than an access token a retired key is valid: a node that is behind may still
+/// sign with it.
 const RETIRED_KEY_MARGIN_S: u64 = 60;
 
 /// A signing key, unwrapped.
@@ -31,7 +32,8 @@ impl Service {
         self.limits.access_token_s.saturating_add(RETIRED_KEY_MARGIN_S)
     }
 
-    /// Returns the current signing key. Call it before opening or refreshing a session, because it can be slow or fail.
+    /// Returns the current signing key. Call it before opening or refreshing a session, because it
+    /// can be slow or fail.
     pub(crate) async fn newest_key(&self, context: &Context) -> Result<Signer, Failure> {
         // A node that is behind would sign with a key that has been revoked.
         if self.is_enabled(gate::HAS_DATA_KEY) {
@@ -63,7 +65,8 @@ impl Service {
             .map_err(|_| Failure::Internal("the signing key is of no use").after())
     }
 
-    /// Makes the first signing key. Several nodes may try at once; the first in the log wins, and all learn of it.
+    /// Makes the first signing key. Several nodes may try at once; the first in the log wins, and
+    /// all learn of it.
     ///
     /// If this node has a data key, as after `mesto init`, the cluster uses it from the start.
     async fn install_key(&self, context: &Context) -> Result<SigningKey, Failure> {

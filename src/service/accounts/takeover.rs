@@ -6,8 +6,9 @@ use super::user_list::user_named;
 use crate::{Admin, Context, Failure, Service, Write};
 
 impl Service {
-    /// Revokes an account's API tokens, calendar feed and second factor, for the operator; `name` is an id or an email. Set its
-    /// password first: that closes the sessions in which new ones could be made. Returns the last log index.
+    /// Revokes an account's API tokens, calendar feed and second factor, for the operator; `name`
+    /// is an id or an email. Set its password first: that closes the sessions in which new ones
+    /// could be made. Returns the last log index.
     ///
     /// # Errors
     /// Fails if there is no such user. A call that broke off can be repeated.

@@ -1,13 +1,14 @@
 //! Token formats: access tokens (JWT), with a cache of verified ones, and random secret tokens.
 //!
-//! An access token is a JSON Web Token signed with HMAC-SHA256 by a key of the replicated state, so that every node can
-//! check what any node has signed; `kid` names the key. It lives for minutes and is worth nothing once its session is
-//! closed: its holder is looked up in the state at each request. A refresh token is thirty-two random bytes; only its
-//! SHA-256 is stored.
+//! An access token is a JSON Web Token signed with HMAC-SHA256 by a key of the replicated state, so
+//! that every node can check what any node has signed; `kid` names the key. It lives for minutes
+//! and is worth nothing once its session is closed: its holder is looked up in the state at each
+//! request. A refresh token is thirty-two random bytes; only its SHA-256 is stored.
 //!
-//! The library takes its cryptography as a parameter. The provider here knows HMAC-SHA256 and nothing else, so no other
-//! algorithm can be talked into use. The library's own provider would also compile older releases of the elliptic curve crates, beside
-//! those of single sign-on. Expiry is compared against the clock that the service was given, not in the library.
+//! The library takes its cryptography as a parameter. The provider here knows HMAC-SHA256 and
+//! nothing else, so no other algorithm can be talked into use. The library's own provider would
+//! also compile older releases of the elliptic curve crates, beside those of single sign-on. Expiry
+//! is compared against the clock that the service was given, not in the library.
 
 use std::{
     fmt,
@@ -122,8 +123,8 @@ fn verify_signature(token: &str, secret: &[u8]) -> Result<Claims, TokenError> {
         .map_err(|_| TokenError::Invalid)
 }
 
-/// A cache of tokens whose signature was verified. A client sends the same token with each request, and a signature stays
-/// valid; the key, the expiry and the session are still checked each time.
+/// A cache of tokens whose signature was verified. A client sends the same token with each request,
+/// and a signature stays valid; the key, the expiry and the session are still checked each time.
 pub struct TokenCache(Cache<Box<str>, Arc<VerifiedToken>>);
 
 /// A token with a right signature.
@@ -145,8 +146,8 @@ impl TokenCache {
         self.0.get(token)
     }
 
-    /// Returns the claims of a token that names this key, as [`verify`] would. `cached` is the result of [`Self::get`] for the
-    /// token.
+    /// Returns the claims of a token that names this key, as [`verify`] would. `cached` is the
+    /// result of [`Self::get`] for the token.
     pub fn verify(
         &self,
         token: &str,
@@ -243,7 +244,8 @@ static PROVIDER: CryptoProvider = CryptoProvider {
 
 fn install_provider() {
     static ONCE: Once = Once::new();
-    // Another provider can only have been installed by this process itself, and nothing else in it does so.
+    // Another provider can only have been installed by this process itself, and nothing else in it
+    // does so.
     ONCE.call_once(|| {
         PROVIDER.install_default().expect("no other provider is installed in this process");
     });

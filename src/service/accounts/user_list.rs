@@ -52,8 +52,8 @@ impl Service {
             .found_or(Failure::NotFound("user"))
     }
 
-    /// Finds the user to book for in a space, by id or email. Staff who manage the space may book there for anyone, so they may
-    /// learn whether the account exists.
+    /// Finds the user to book for in a space, by id or email. Staff who manage the space may book
+    /// there for anyone, so they may learn whether the account exists.
     ///
     /// # Errors
     /// Fails if there is no such space or account, or the space is not theirs to manage.
@@ -93,7 +93,8 @@ impl Service {
     ) -> Result<Indexed<User>, Failure> {
         let UserChange { role, disabled, plan, details, membership, expected_version } = change;
 
-        // Errors of these lookups are raised only in the proposal, where a retry still gets its first reply: the address may have another holder by now, or none.
+        // Errors of these lookups are raised only in the proposal, where a retry still gets its
+        // first reply: the address may have another holder by now, or none.
         let found = self
             .read_as_admin(admin, |view| {
                 let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
@@ -145,7 +146,8 @@ impl Service {
     /// Erases an account, named by id or email, as its user could.
     ///
     /// # Errors
-    /// Fails if there is no such user. Refuses an administrator's own account: erasing that takes a recent sign-in.
+    /// Fails if there is no such user. Refuses an administrator's own account: erasing that takes a
+    /// recent sign-in.
     #[crate::boxed]
     pub async fn erase_user(
         &self,
@@ -176,7 +178,8 @@ impl Service {
         }
     }
 
-    /// Replaces a user's password and closes all their sessions, for the operator; `name` is an id or an email.
+    /// Replaces a user's password and closes all their sessions, for the operator; `name` is an id
+    /// or an email.
     ///
     /// # Errors
     /// Fails if there is no such user.
@@ -255,8 +258,9 @@ pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
     }
 }
 
-/// Checks that an account may be given something under this name. An address denotes its owner, who need not be the person who
-/// registered it. An id denotes the account, so the giver vouches for it.
+/// Checks that an account may be given something under this name. An address denotes its owner, who
+/// need not be the person who registered it. An id denotes the account, so the giver vouches for
+/// it.
 pub(crate) fn check_recipient(view: &ReadView<'_>, name: &str, user: &User) -> Result<(), Failure> {
     if name.trim().parse::<UserId>().is_err() && is_stranger(view.store, user) {
         return Err(Failure::AddressUnproven);

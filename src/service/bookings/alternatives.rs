@@ -1,6 +1,7 @@
 //! Alternative desks to offer when a booking is refused.
 //!
-//! When many want one desk, nearly every response is a refusal, so this uses the cached layout and reads few timetables.
+//! When many want one desk, nearly every response is a refusal, so this uses the cached layout and
+//! reads few timetables.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,8 +21,8 @@ use crate::{
 };
 
 impl Service {
-    /// Adds the affected user to a refusal, and alternative desks if they may help. Details that this node cannot determine are
-    /// omitted, because the result is a refusal either way.
+    /// Adds the affected user to a refusal, and alternative desks if they may help. Details that
+    /// this node cannot determine are omitted, because the result is a refusal either way.
     pub(super) async fn with_alternatives(
         &self,
         mut refused: Refused,
@@ -34,7 +35,8 @@ impl Service {
             return refused;
         }
 
-        // The second of two concurrent requests conflicts with a booking that this node may not have applied yet.
+        // The second of two concurrent requests conflicts with a booking that this node may not
+        // have applied yet.
         if self.replica.wait_applied(refused.index, self.read_deadline()).await.is_err() {
             return refused;
         }
@@ -59,9 +61,9 @@ impl Service {
         refused
     }
 
-    /// Returns the ids and labels of bookable desks near this one, other than `excluded`. All rules are checked for the user that
-    /// the dry run names; without a dry run, only the rules that are not about a person. Returns `None` if the desk does not
-    /// exist or the dry run is not allowed.
+    /// Returns the ids and labels of bookable desks near this one, other than `excluded`. All rules
+    /// are checked for the user that the dry run names; without a dry run, only the rules that are
+    /// not about a person. Returns `None` if the desk does not exist or the dry run is not allowed.
     pub(crate) fn alternatives(
         &self,
         view: &ReadView<'_>,

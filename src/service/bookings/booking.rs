@@ -1,7 +1,8 @@
 //! Single bookings: creating, cancelling and reading one.
 //!
-//! [`Service::book`] shows the shape of a use case that books. It decides nothing itself: it turns the request into a command,
-//! and the state machine says whether the desk can be booked. Each step has a module of its own:
+//! [`Service::book`] shows the shape of a use case that books. It decides nothing itself: it turns
+//! the request into a command, and the state machine says whether the desk can be booked. Each step
+//! has a module of its own:
 //!
 //! | module | step |
 //! |---|---|
@@ -69,7 +70,8 @@ impl Service {
     /// Books a desk.
     ///
     /// # Errors
-    /// Fails if the desk does not exist, the time or an answer is invalid, or a booking rule refuses it.
+    /// Fails if the desk does not exist, the time or an answer is invalid, or a booking rule
+    /// refuses it.
     #[crate::boxed]
     pub async fn book(
         &self,
@@ -107,7 +109,8 @@ impl Service {
         self.propose_and_show(caller.actor(), write, command).await
     }
 
-    /// Returns a booking. A member sees their own, a front desk those of its space, and an administrator all.
+    /// Returns a booking. A member sees their own, a front desk those of its space, and an
+    /// administrator all.
     ///
     /// # Errors
     /// Fails if the booking does not exist or the caller may not see it.
@@ -126,7 +129,8 @@ impl Service {
     }
 }
 
-/// Builds the command for a new booking from one view of the state. Also returns the interval that it would occupy.
+/// Builds the command for a new booking from one view of the state. Also returns the interval that
+/// it would occupy.
 fn prepare_booking(
     view: &ReadView<'_>,
     caller: &Caller,
@@ -162,8 +166,8 @@ fn prepare_booking(
     Ok((stored_command::create(draft), placement.interval))
 }
 
-/// Returns a booking if it is the viewer's own, or in a space that they manage. Any other is reported as not found, so that
-/// the viewer does not learn that it exists.
+/// Returns a booking if it is the viewer's own, or in a space that they manage. Any other is
+/// reported as not found, so that the viewer does not learn that it exists.
 pub(super) fn visible_booking(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure> {
     if let Some(booking) = query::booking(view.store, id)
         && let Some(caller) = view.caller

@@ -43,7 +43,8 @@ pub struct BookingList {
     pub limit: usize,
 }
 
-/// The order of a list of bookings. Its cursor is the last booking that was examined for the previous page.
+/// The order of a list of bookings. Its cursor is the last booking that was examined for the
+/// previous page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ListOrder {
     /// The newest first, the cancelled ones too.
@@ -115,12 +116,14 @@ pub struct BulkCancelled {
     pub cancelled: u32,
     /// The time to resume from, if there is more to cancel.
     pub resume_at: Option<Instant>,
-    /// The space's time zone, or UTC if a retry names a space that no longer exists under that name.
+    /// The space's time zone, or UTC if a retry names a space that no longer exists under that
+    /// name.
     pub time_zone: TimeZoneName,
 }
 
 impl Service {
-    /// Returns a page of the bookings that match the filter, with their users, and the cursor of the next page.
+    /// Returns a page of the bookings that match the filter, with their users, and the cursor of
+    /// the next page.
     ///
     /// # Errors
     /// Fails if the space or the user is not known.
@@ -144,7 +147,8 @@ impl Service {
         if caller.manages(booking.space) { Ok(user) } else { Ok(None) }
     }
 
-    /// Cancels as many bookings as one log entry may. If the request also blocks their desks, it cancels all of them.
+    /// Cancels as many bookings as one log entry may. If the request also blocks their desks, it
+    /// cancels all of them.
     ///
     /// # Errors
     /// Fails if the space, hall, zone or a desk is not known, or all of it has passed.
@@ -245,7 +249,8 @@ fn filter_for(view: &ReadView<'_>, wanted: &BookingList) -> Result<BookingFilter
         None => None,
         Some(name) => match (user_named(view, name), view.caller.map(|caller| caller.role)) {
             (Some(user), _) => Some(user.id),
-            // A front desk must not learn who has an account, so an unknown user looks like a user without bookings.
+            // A front desk must not learn who has an account, so an unknown user looks like a user
+            // without bookings.
             (None, Some(Role::FrontDesk(_))) => Some(UserId::NOBODY),
             (None, _) => return Err(Failure::NotFound("user")),
         },

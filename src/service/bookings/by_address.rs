@@ -1,7 +1,9 @@
-//! Bookings, series, waitlist entries and dry runs for a user whom a program names by email address.
+//! Bookings, series, waitlist entries and dry runs for a user whom a program names by email
+//! address.
 //!
-//! Only those who manage the space's bookings learn whether an address has an account; a team's manager finds its members. A retried write gets its first response,
-//! even if the address no longer has an account.
+//! Only those who manage the space's bookings learn whether an address has an account; a team's
+//! manager finds its members. A retried write gets its first response, even if the address no
+//! longer has an account.
 
 use mesto_booking::{
     accounts::{account::Role, unproven::is_stranger},

@@ -25,7 +25,8 @@ use crate::{
     meetings::questions::{Asking, GivenAnswers, resolve},
 };
 
-/// A change of a booking's desk or time. Omitted fields keep their values; a new start without an end keeps the length.
+/// A change of a booking's desk or time. Omitted fields keep their values; a new start without an
+/// end keeps the length.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Move {
     pub booking: BookingId,
@@ -136,8 +137,8 @@ impl Service {
 }
 
 impl ChangeRequest<'_> {
-    /// Builds the command for a move from one view of the state. Also returns the interval in which an alternative desk would
-    /// have to be free. `booking` is from the request's first read.
+    /// Builds the command for a move from one view of the state. Also returns the interval in which
+    /// an alternative desk would have to be free. `booking` is from the request's first read.
     fn prepare_move(
         &self,
         view: &ReadView<'_>,
@@ -226,8 +227,8 @@ impl ChangeRequest<'_> {
     }
 }
 
-/// The part of its new interval that a booking would spend at another desk. A running booking changes desks with the running
-/// slot.
+/// The part of its new interval that a booking would spend at another desk. A running booking
+/// changes desks with the running slot.
 fn remaining_interval(view: &ReadView<'_>, booking: &Booking, new: Interval) -> Interval {
     if let Some(running) = Running::of(view, booking)
         && new.contains(view.now)

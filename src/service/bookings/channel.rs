@@ -1,15 +1,18 @@
-//! The channel of a request, a program or a form, which decides what is asked before a booking is made.
+//! The channel of a request, a program or a form, which decides what is asked before a booking is
+//! made.
 
 use mesto_booking::{Command, Preview, memberships::charges::Cover};
 
 use crate::{Caller, Failure, Service, Write, write::Scheduled};
 
-/// Who sends a request. Every use case that books takes one, so no page can forget the questions and warnings.
+/// Who sends a request. Every use case that books takes one, so no page can forget the questions
+/// and warnings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Channel {
     /// A program. It books overage without being asked.
     Api,
-    /// A person. They are asked every required question, and warned of overage and of the bookings that an edit affects.
+    /// A person. They are asked every required question, and warned of overage and of the bookings
+    /// that an edit affects.
     Form {
         /// Whether they have seen the warning.
         is_confirmed: bool,
@@ -25,7 +28,8 @@ impl Channel {
 }
 
 impl Service {
-    /// As [`Self::propose_by_schedule`], for a command that books. A form is first warned of overage.
+    /// As [`Self::propose_by_schedule`], for a command that books. A form is first warned of
+    /// overage.
     pub(super) async fn propose_booking<T, F>(
         &self,
         caller: &Caller,
@@ -44,8 +48,8 @@ impl Service {
         self.propose_by_schedule(caller.actor(), write, prepare_and_check).await
     }
 
-    /// Fails with [`Failure::Overage`] if a form would book beyond an allowance and has not shown its warning. A command that
-    /// would be refused gets no warning: its refusal says more.
+    /// Fails with [`Failure::Overage`] if a form would book beyond an allowance and has not shown
+    /// its warning. A command that would be refused gets no warning: its refusal says more.
     fn check_consent(
         &self,
         caller: &Caller,

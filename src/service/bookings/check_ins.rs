@@ -52,7 +52,8 @@ impl Service {
     /// Records an arrival, regardless of the check-in rules.
     ///
     /// # Errors
-    /// Fails if the caller is not staff of the booking's space, or the booking is over or more than a day away.
+    /// Fails if the caller is not staff of the booking's space, or the booking is over or more than
+    /// a day away.
     #[crate::boxed]
     pub async fn record_arrival(
         &self,
@@ -64,8 +65,9 @@ impl Service {
         self.propose_and_show(caller.actor(), write, command).await
     }
 
-    /// Checks the caller in to whichever booking of theirs is at a desk now. A caller who has none, and may book the running slot,
-    /// books the desk until `ends_at`, or for the shortest time that the rules allow.
+    /// Checks the caller in to whichever booking of theirs is at a desk now. A caller who has none,
+    /// and may book the running slot, books the desk until `ends_at`, or for the shortest time that
+    /// the rules allow.
     ///
     /// # Errors
     /// Fails if the code is not the desk's, there is no matching booking, or check-in is not open.
@@ -99,7 +101,8 @@ impl Service {
         self.propose_and_explain(caller, write, channel, requested, prepare).await
     }
 
-    /// The times of today until which the caller could book a desk from its running slot on, by this node's state.
+    /// The times of today until which the caller could book a desk from its running slot on, by
+    /// this node's state.
     #[crate::boxed]
     pub async fn walk_in_ends(
         &self,
@@ -146,8 +149,8 @@ impl Service {
     }
 }
 
-/// Builds the command that checks the caller in, or books the desk if they have no booking there. Also returns the interval that
-/// a new booking would occupy.
+/// Builds the command that checks the caller in, or books the desk if they have no booking there.
+/// Also returns the interval that a new booking would occupy.
 fn prepare_walk_in(
     view: &ReadView<'_>,
     caller: &Caller,
@@ -170,8 +173,8 @@ fn prepare_walk_in(
     Ok((command(answers), placement.interval))
 }
 
-/// Places a booking that starts with the running slot. Returns `None` if the desk does not exist, no slot is running, or the
-/// caller may not book it.
+/// Places a booking that starts with the running slot. Returns `None` if the desk does not exist,
+/// no slot is running, or the caller may not book it.
 fn place_walk_in(
     view: &ReadView<'_>,
     caller: &Caller,

@@ -1,8 +1,9 @@
 //! A bulk cancel that keeps the time closed.
 //!
-//! It is a series of blocks that cancel the bookings in their way. Each is one log entry, so a freed desk is never open to the waitlist.
-//! A block that is refused for having too many in its way is split in half. A booking that has started stays under its block, so
-//! its desk stays closed if it ends early.
+//! It is a series of blocks that cancel the bookings in their way. Each is one log entry, so a
+//! freed desk is never open to the waitlist. A block that is refused for having too many in its way
+//! is split in half. A booking that has started stays under its block, so its desk stays closed if
+//! it ends early.
 
 use mesto_booking::{
     Command, Instant, Interval, Refusal, Store,
@@ -27,7 +28,8 @@ struct BlockExtent {
 }
 
 impl Service {
-    /// Blocks the selected desks and cancels their bookings, one part at a time. Returns how many bookings were cancelled.
+    /// Blocks the selected desks and cancels their bookings, one part at a time. Returns how many
+    /// bookings were cancelled.
     pub(super) async fn cancel_and_block(
         &self,
         staff: &Staff,
@@ -48,7 +50,8 @@ impl Service {
                 block: BlockDraft {
                     desks: part.desks.iter().copied().collect(),
                     interval: part.interval,
-                    // The notice is for those who lose a booking, and a reason is shown to every member.
+                    // The notice is for those who lose a booking, and a reason is shown to every
+                    // member.
                     reason: None,
                 },
                 cancel_bookings: true,
@@ -117,7 +120,8 @@ fn first_parts(
             && (wanted.desks.is_empty() || wanted.desks.contains(&desk.id))
     });
 
-    // A desk without room for another block would stop the work halfway. One with this block is from an earlier attempt.
+    // A desk without room for another block would stop the work halfway. One with this block is
+    // from an earlier attempt.
     let is_full = |desk| {
         let mut blocks = query::desk_blocked(store, desk);
         blocks.retain(|block| block.interval.ends() > now);

@@ -1,7 +1,8 @@
 //! Dry run of a booking or a move: each rule's verdict on each candidate interval.
 //!
-//! A dry run is a read: each interval is judged separately against one view of the state, and nothing is changed or reserved.
-//! As for all reads, the time is the later of the replicated time and this node's clock.
+//! A dry run is a read: each interval is judged separately against one view of the state, and
+//! nothing is changed or reserved. As for all reads, the time is the later of the replicated time
+//! and this node's clock.
 
 use mesto_booking::{
     Actor, Instant, Interval, Refusal,
@@ -38,8 +39,8 @@ pub struct DryRunQuery {
     pub moving: Option<BookingId>,
     /// The desk. For a move, it defaults to the booking's current desk.
     pub desk: Option<DeskId>,
-    /// The start and end of each interval. An omitted end is the end of the slot, or keeps the length of the booking that would
-    /// move.
+    /// The start and end of each interval. An omitted end is the end of the slot, or keeps the
+    /// length of the booking that would move.
     pub spans: Vec<(Instant, Option<Instant>)>,
 }
 
@@ -58,7 +59,8 @@ impl Service {
     /// Returns the verdict of each rule for each interval.
     ///
     /// # Errors
-    /// Fails if the caller may not ask that, there is no such desk, user or booking, or an interval is invalid.
+    /// Fails if the caller may not ask that, there is no such desk, user or booking, or an interval
+    /// is invalid.
     #[crate::boxed]
     pub async fn check(
         &self,
@@ -82,7 +84,8 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Why the caller could not book a desk, as this node knows; `None` if they could, or it cannot tell.
+    /// Why the caller could not book a desk, as this node knows; `None` if they could, or it cannot
+    /// tell.
     #[must_use]
     pub fn refusal_of(&self, caller: &Caller, desk: DeskId, time: Interval) -> Option<Refusal> {
         self.refusal_of_move(caller, None, desk, time)
@@ -181,7 +184,8 @@ fn judge(
     })
 }
 
-/// The start and end that a span would have: as a move of `moving` to `desk`, or else as a new booking.
+/// The start and end that a span would have: as a move of `moving` to `desk`, or else as a new
+/// booking.
 fn complete_span(
     view: &ReadView<'_>,
     schedule: &Schedule<'_>,

@@ -1,9 +1,11 @@
 //! Calendar feeds: a user's own, opened by a token, and a desk's, for administrators.
 //!
-//! A calendar program cannot sign in, so the address that it fetches carries a token. The token opens that one feed and
-//! nothing else; the state keeps its hash only, and a new one, or closing the feed, makes it worthless at once.
+//! A calendar program cannot sign in, so the address that it fetches carries a token. The token
+//! opens that one feed and nothing else; the state keeps its hash only, and a new one, or closing
+//! the feed, makes it worthless at once.
 //!
-//! A retry under the same `Idempotency-Key` gets the same token, which was never written down: see `crate::secrets`.
+//! A retry under the same `Idempotency-Key` gets the same token, which was never written down: see
+//! `crate::secrets`.
 
 use std::fmt::Display;
 
@@ -160,8 +162,8 @@ impl Service {
     }
 }
 
-/// The UID of an event. It survives a restore into a new cluster, and differs from any other cluster's, which would have to
-/// make the same id in the same millisecond.
+/// The UID of an event. It survives a restore into a new cluster, and differs from any other
+/// cluster's, which would have to make the same id in the same millisecond.
 pub(super) fn uid(id: impl Display, created_at: Instant) -> String {
     format!("{id}.{}@mesto", created_at.as_ms())
 }
@@ -287,8 +289,8 @@ impl IcalEvent {
     }
 }
 
-/// Cuts a list of events, in order of time, to the length of a feed. It keeps the next ones, and fills any room that is left with
-/// the latest past ones.
+/// Cuts a list of events, in order of time, to the length of a feed. It keeps the next ones, and
+/// fills any room that is left with the latest past ones.
 pub(super) fn keep_what_is_near(events: &mut Vec<IcalEvent>, now: Instant) {
     let over = events.partition_point(|event| event.interval.ends() <= now);
     let first = over.min(events.len().saturating_sub(FEED_ITEMS_MAX));

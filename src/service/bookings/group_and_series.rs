@@ -1,4 +1,5 @@
-//! Code shared by group bookings and series: proposing several bookings as one command, and reporting every conflict.
+//! Code shared by group bookings and series: proposing several bookings as one command, and
+//! reporting every conflict.
 
 use std::collections::BTreeSet;
 
@@ -39,9 +40,10 @@ pub(crate) struct PreparedCommand {
 }
 
 impl Service {
-    /// Prepares a command from this node's schedule and proposes it, with a bounded number of retries if the schedule has
-    /// changed. `build` receives whether the state that it sees is the newest. `name` is what clients call a part; `blank`
-    /// holds the parts as far as the request alone describes them.
+    /// Prepares a command from this node's schedule and proposes it, with a bounded number of
+    /// retries if the schedule has changed. `build` receives whether the state that it sees is the
+    /// newest. `name` is what clients call a part; `blank` holds the parts as far as the request
+    /// alone describes them.
     pub(crate) async fn propose_parts(
         &self,
         caller: &Caller,
@@ -153,8 +155,8 @@ impl Service {
         desk.is_ok_and(|desk| desk.value.is_some_and(|desk| caller.manages(desk.space)))
     }
 
-    /// Returns alternatives to a desk, excluding the desks already requested. The list is empty if this node cannot determine
-    /// any.
+    /// Returns alternatives to a desk, excluding the desks already requested. The list is empty if
+    /// this node cannot determine any.
     fn alternatives_but(
         &self,
         desk: DeskId,
@@ -169,8 +171,8 @@ impl Service {
     }
 }
 
-/// Whether the caller may see a booking that `maker` made with others: staff see those of their own space, wherever the rest
-/// was moved.
+/// Whether the caller may see a booking that `maker` made with others: staff see those of their own
+/// space, wherever the rest was moved.
 pub(crate) fn may_see(caller: &Caller, maker: UserId, booking: &Booking) -> bool {
     [maker, booking.user].contains(&caller.user) || caller.manages(booking.space)
 }

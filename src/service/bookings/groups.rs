@@ -1,6 +1,7 @@
 //! Group bookings: several desks for several people, all or none.
 //!
-//! Addresses are resolved to users when the booking is decided, so that a user who has just registered is found.
+//! Addresses are resolved to users when the booking is decided, so that a user who has just
+//! registered is found.
 
 use std::collections::BTreeMap;
 
@@ -69,7 +70,8 @@ pub struct OrganisedGroup {
 }
 
 impl OrganisedGroup {
-    /// Reads a group with the seats that have not been cancelled or moved away. Returns `None` if no seat is left.
+    /// Reads a group with the seats that have not been cancelled or moved away. Returns `None` if
+    /// no seat is left.
     pub(crate) fn of(view: &ReadView<'_>, id: GroupId) -> Option<Self> {
         let (group, mut seats) = query::group(view.store, id)?;
         let interval = query::group_interval(view.store, &group)?;
@@ -120,7 +122,8 @@ impl Service {
         self.show_group(caller, proposed).await
     }
 
-    /// Cancels the bookings of a group that can still be given up; cancelling twice changes nothing.
+    /// Cancels the bookings of a group that can still be given up; cancelling twice changes
+    /// nothing.
     ///
     /// # Errors
     /// Fails if the caller did not make it or none can be given up.
@@ -181,9 +184,9 @@ impl Service {
         Ok(self.read_own(caller, Consistency::LOCAL, find).await?.value)
     }
 
-    /// Returns the users of a group's seats as its organiser may know them: by name if they have agreed to be shown, or else by a
-    /// part of their address. The organiser may have picked them by name, and must not learn the whole. The result is empty for any
-    /// other caller.
+    /// Returns the users of a group's seats as its organiser may know them: by name if they have
+    /// agreed to be shown, or else by a part of their address. The organiser may have picked them
+    /// by name, and must not learn the whole. The result is empty for any other caller.
     pub fn named_in_group(
         &self,
         caller: &Caller,
@@ -241,9 +244,9 @@ fn requested_part(seat: &NewSeat) -> RequestedPart {
     }
 }
 
-/// Places each seat by the rules of its desk's zone. The interval is the first desk's; an omitted end defaults to the end of
-/// that desk's slot. A desk that even the newest state lacks is left for the state machine to report, together with all other
-/// conflicts.
+/// Places each seat by the rules of its desk's zone. The interval is the first desk's; an omitted
+/// end defaults to the end of that desk's slot. A desk that even the newest state lacks is left for
+/// the state machine to report, together with all other conflicts.
 fn prepare_group(
     view: &ReadView<'_>,
     caller: &Caller,
@@ -287,8 +290,8 @@ fn prepare_group(
     Ok(PreparedCommand { command: Command::CreateGroup { seats, answers }, wanted: parts })
 }
 
-/// The placement of a desk that does not exist. No schedule has revision 0, so if the desk exists by the time of the decision,
-/// the command is refused as stale and placed again.
+/// The placement of a desk that does not exist. No schedule has revision 0, so if the desk exists
+/// by the time of the decision, the command is refused as stale and placed again.
 fn placement_of_missing_desk(first: Placement) -> Placement {
     Placement { schedule_revision: 0, ..first }
 }

@@ -1,11 +1,12 @@
 //! iCalendar (RFC 5545) output: the part that bookings need.
 //!
-//! Events have times in UTC. A recurring one has local times, and brings its time zone. The RFC has three requirements: lines end with CR LF, they are folded before they have
-//! more than 75 octets and never within a character, and commas, semicolons, backslashes and line breaks in a text are escaped. Two
-//! third-party parsers check the output: `scripts/messages-from-outside`.
+//! Events have times in UTC. A recurring one has local times, and brings its time zone. The RFC has
+//! three requirements: lines end with CR LF, they are folded before they have more than 75 octets
+//! and never within a character, and commas, semicolons, backslashes and line breaks in a text are
+//! escaped. Two third-party parsers check the output: `scripts/messages-from-outside`.
 //!
-//! The `icalendar` crate, which reads imported calendars, does not write this output: it can fold a line at 76 octets, keeps control
-//! characters, and stamps every component with the system's clock.
+//! The `icalendar` crate, which reads imported calendars, does not write this output: it can fold a
+//! line at 76 octets, keeps control characters, and stamps every component with the system's clock.
 
 use std::fmt::Write as _;
 
@@ -46,7 +47,8 @@ pub struct IcalEvent {
     pub location: String,
     pub description: String,
     pub status: EventStatus,
-    /// Whether the person is busy meanwhile, as in a room. At a desk they can still be invited to meetings.
+    /// Whether the person is busy meanwhile, as in a room. At a desk they can still be invited to
+    /// meetings.
     pub is_busy: bool,
     /// The sender and recipient, if the event is sent by email.
     pub parties: Option<Parties>,
@@ -76,7 +78,8 @@ pub enum Recurring {
 pub struct Parties {
     pub organizer: String,
     pub attendee: String,
-    /// The name of the meeting's host. Mesto reads no mail, so the organizer's address stays its own, and replies come by a link.
+    /// The name of the meeting's host. Mesto reads no mail, so the organizer's address stays its
+    /// own, and replies come by a link.
     pub host: Option<String>,
     pub has_accepted: bool,
 }

@@ -166,8 +166,8 @@ pub(crate) fn on_grid(
     Err(Failure::field(pointer, code, why))
 }
 
-/// Converts an inclusive end to an exclusive one. Other systems export the last second of a booking, or 23:59, where Mesto has
-/// the moment after it.
+/// Converts an inclusive end to an exclusive one. Other systems export the last second of a
+/// booking, or 23:59, where Mesto has the moment after it.
 fn exclusive_end(schedule: &Schedule<'_>, at: Instant) -> Instant {
     const SECOND_MS: u64 = 1_000;
     let into_minute_ms = at.as_ms() % MINUTE_MS;

@@ -95,7 +95,8 @@ impl Service {
         Ok(Indexed { value: placed.value.ok_or(MISSING)?, index: indexed.index })
     }
 
-    /// Returns a booking's user from this node's state, if the caller manages the bookings of its space.
+    /// Returns a booking's user from this node's state, if the caller manages the bookings of its
+    /// space.
     pub fn whose(&self, caller: &Caller, booking: &Booking) -> Result<Option<User>, Failure> {
         if !caller.manages(booking.space) {
             return Ok(None);
@@ -103,8 +104,8 @@ impl Service {
         Ok(self.read_local(|view| query::user(view.store, booking.user))?.value)
     }
 
-    /// Adds the places to bookings that were just shown. A desk that has had a booking is never deleted, so a local read is
-    /// enough.
+    /// Adds the places to bookings that were just shown. A desk that has had a booking is never
+    /// deleted, so a local read is enough.
     #[crate::boxed]
     pub async fn with_places(
         &self,
@@ -117,7 +118,8 @@ impl Service {
         placed?.value.ok_or(MISSING)
     }
 
-    /// The bookings that the waitlist gave the caller when this one of theirs last changed, and that they still have.
+    /// The bookings that the waitlist gave the caller when this one of theirs last changed, and
+    /// that they still have.
     pub fn promoted_with(
         &self,
         caller: &Caller,

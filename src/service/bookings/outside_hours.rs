@@ -1,8 +1,9 @@
 //! Counts the bookings that lie outside a space's current opening hours.
 //!
-//! A change of opening hours, closures or the time zone cancels nothing, though it [tells](super::review) the users. The administrator decides what happens to the bookings
-//! that now fall on closed days or outside the hours, and so needs a list of them. The list is recomputed on each request from
-//! the timetables of the coming days, without reading any booking.
+//! A change of opening hours, closures or the time zone cancels nothing, though it
+//! [tells](super::review) the users. The administrator decides what happens to the bookings that
+//! now fall on closed days or outside the hours, and so needs a list of them. The list is
+//! recomputed on each request from the timetables of the coming days, without reading any booking.
 
 use std::collections::BTreeMap;
 
@@ -47,7 +48,8 @@ impl OutsideHours {
 }
 
 impl Service {
-    /// Counts the upcoming bookings of a space that lie outside its current opening hours, or in a closure.
+    /// Counts the upcoming bookings of a space that lie outside its current opening hours, or in a
+    /// closure.
     ///
     /// # Errors
     /// Fails if the space is not known or is not theirs to manage.

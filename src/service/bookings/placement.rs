@@ -39,8 +39,9 @@ pub(crate) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Arc<Space>, 
     query::space_at_desk(view.store, &desk).ok_or(Failure::NotFound("space"))
 }
 
-/// The placement of a booking that moves to `desk`. A booking that was made on an earlier grid may keep its time at any desk of
-/// its space that is open then, and at its own desk only the time that it adds must fit the schedule.
+/// The placement of a booking that moves to `desk`. A booking that was made on an earlier grid may
+/// keep its time at any desk of its space that is open then, and at its own desk only the time that
+/// it adds must fit the schedule.
 pub(crate) fn for_move(
     view: &ReadView<'_>,
     booking: &Booking,
@@ -75,8 +76,9 @@ pub(crate) fn for_move(
     Ok(placement)
 }
 
-/// The slots of a booking with a new start or end, if those are edges of slots and the space is open in the time that it adds.
-/// The time that it keeps may lie in a closure, outside the hours or on an earlier grid.
+/// The slots of a booking with a new start or end, if those are edges of slots and the space is
+/// open in the time that it adds. The time that it keeps may lie in a closure, outside the hours or
+/// on an earlier grid.
 fn grid_of_change(schedule: &Schedule<'_>, booking: &Booking, new: Interval) -> Option<Grid> {
     let old = booking.interval;
 

@@ -1,11 +1,12 @@
 //! Proposing a command that puts one booking on a desk, and turning the decision into a response.
 //!
-//! The local-time data of a booking is computed from this node's schedule, and sent with the schedule's revision. If the state
-//! machine finds that revision stale, this node catches up to the index of the refusal, recomputes, and proposes again under
-//! the same key. The state machine does not store that refusal under the key, so the second attempt takes effect.
+//! The local-time data of a booking is computed from this node's schedule, and sent with the
+//! schedule's revision. If the state machine finds that revision stale, this node catches up to the
+//! index of the refusal, recomputes, and proposes again under the same key. The state machine does
+//! not store that refusal under the key, so the second attempt takes effect.
 //!
-//! A retry may arrive when the interval can no longer be placed, because the booking has moved or the schedule has changed. It
-//! still gets the first reply: see `Service::replay_or`.
+//! A retry may arrive when the interval can no longer be placed, because the booking has moved or
+//! the schedule has changed. It still gets the first reply: see `Service::replay_or`.
 
 use mesto_booking::{
     Command, Interval,
@@ -47,9 +48,11 @@ impl RequestedBooking {
 }
 
 impl Service {
-    /// Proposes the command that `prepare` builds. Returns the booking that results, or the refusal with its alternatives.
+    /// Proposes the command that `prepare` builds. Returns the booking that results, or the refusal
+    /// with its alternatives.
     ///
-    /// `prepare` may run several times. It also returns the interval in which an alternative desk must be free.
+    /// `prepare` may run several times. It also returns the interval in which an alternative desk
+    /// must be free.
     pub(super) async fn propose_and_explain(
         &self,
         caller: &Caller,
@@ -102,8 +105,8 @@ impl Service {
     }
 }
 
-/// Replaces a failure with the one that the caller would get anyway, so that it does not reveal what exists. `user` is whose
-/// booking it would be.
+/// Replaces a failure with the one that the caller would get anyway, so that it does not reveal
+/// what exists. `user` is whose booking it would be.
 pub(super) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -> Failure {
     match failure {
         // A member may not book for others, whether or not the desk exists. Staff might have meant

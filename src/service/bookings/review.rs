@@ -1,7 +1,8 @@
-//! Finds the bookings that an edit of desks or opening hours affects: before it is saved, and for the steps of the
-//! [review](mesto_booking::bookings::review) that follows.
+//! Finds the bookings that an edit of desks or opening hours affects: before it is saved, and for
+//! the steps of the [review](mesto_booking::bookings::review) that follows.
 //!
-//! The request that makes the edit takes the first steps, which in most spaces are all. The leader takes the rest.
+//! The request that makes the edit takes the first steps, which in most spaces are all. The leader
+//! takes the rest.
 
 use std::collections::BTreeMap;
 
@@ -47,7 +48,8 @@ impl Service {
         .await;
     }
 
-    /// Fails with the bookings that an edit would affect, if the request is a form that has not shown them yet.
+    /// Fails with the bookings that an edit would affect, if the request is a form that has not
+    /// shown them yet.
     pub(crate) fn check_affected(
         &self,
         admin: &Admin,
@@ -89,7 +91,8 @@ fn affected(
     if bookings.is_empty() { None } else { Some(AffectedBookings { bookings, has_more }) }
 }
 
-/// Reviews the bookings in `edited`, the state that an edit would leave of `view`. Also returns whether some were not examined.
+/// Reviews the bookings in `edited`, the state that an edit would leave of `view`. Also returns
+/// whether some were not examined.
 fn findings_of_edit(
     view: &ReadView<'_>,
     edited: &dyn Store,
@@ -188,8 +191,8 @@ fn why_unavailable(
     }
 }
 
-/// Whether the space is closed during any part of a booking. The past part of a running booking counts only for a user who may
-/// have found the door closed.
+/// Whether the space is closed during any part of a booking. The past part of a running booking
+/// counts only for a user who may have found the door closed.
 fn is_closed(schedule: &Schedule<'_>, booking: &Booking, now: Instant) -> bool {
     let may_be_absent = booking.checked_in_at.is_none()
         && (booking.check_in.is_some() || booking.unavailable.is_some());

@@ -1,4 +1,5 @@
-//! The feed of a room's busy times. People share such links, so it has its own token and its own UIDs, and names nobody.
+//! The feed of a room's busy times. People share such links, so it has its own token and its own
+//! UIDs, and names nobody.
 
 use mesto_booking::{
     Command, Interval, bookings::feed::RoomFeed, format::Since, ids::DeskId,

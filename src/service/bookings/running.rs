@@ -64,7 +64,8 @@ impl Running {
 }
 
 impl Service {
-    /// Ends a running booking with its running slot; doing it again within that slot changes nothing.
+    /// Ends a running booking with its running slot; doing it again within that slot changes
+    /// nothing.
     ///
     /// # Errors
     /// Fails if it is not the caller's or is not running.
@@ -107,8 +108,9 @@ fn early_end(schedule: &Schedule<'_>, now: Instant) -> Instant {
     slot.map_or(minute_ends, Interval::ends)
 }
 
-/// The start and end of a moved booking, by its new desk's schedule. Omitted values stay, and a new start without an end keeps the length. A
-/// running booking keeps its end instead, and starts at another desk with the running slot.
+/// The start and end of a moved booking, by its new desk's schedule. Omitted values stay, and a new
+/// start without an end keeps the length. A running booking keeps its end instead, and starts at
+/// another desk with the running slot.
 pub(super) fn moved_span(
     view: &ReadView<'_>,
     booking: &Booking,

@@ -1,5 +1,5 @@
-//! Bookings as a reader gets them, from a read or from the reply to a command. The domain [decides](query::booking_details) what
-//! each reader sees.
+//! Bookings as a reader gets them, from a read or from the reply to a command. The domain
+//! [decides](query::booking_details) what each reader sees.
 
 use mesto_booking::{
     Actor, Command,
@@ -67,8 +67,8 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Shows the bookings of the reply at `index`. A booked desk and its space are never deleted, so this node's state is enough,
-    /// unless it is too old to have them.
+    /// Shows the bookings of the reply at `index`. A booked desk and its space are never deleted,
+    /// so this node's state is enough, unless it is too old to have them.
     pub(super) async fn show_all(
         &self,
         bookings: &[Booking],

@@ -1,7 +1,8 @@
 //! Chooses the stored command for creating, changing or cancelling a booking.
 //!
-//! Several commands exist for each of these. A released command must keep its bytes, because old logs hold it and nodes of an
-//! older release read it during an upgrade. So a feature may come with a new command, and the superseded one stays.
+//! Several commands exist for each of these. A released command must keep its bytes, because old
+//! logs hold it and nodes of an older release read it during an upgrade. So a feature may come with
+//! a new command, and the superseded one stays.
 //!
 //! | request | command | format |
 //! |---|---|--:|
@@ -14,11 +15,13 @@
 //! | a cancellation | [`Command::CancelBooking`] | 6 |
 //! | with a reason | [`Command::CancelBookingWithReason`] | 7 |
 //!
-//! The last column is the [format](mesto_booking::format) that introduced the command; some of its fields may need a later one.
+//! The last column is the [format](mesto_booking::format) that introduced the command; some of its
+//! fields may need a later one.
 //!
-//! Each function here returns the oldest command that can express its request. A request that uses nothing new therefore keeps
-//! its bytes, and works in a cluster that has not raised its format yet. None of them looks at the active format:
-//! `Service::send` refuses a command that is too new for it.
+//! Each function here returns the oldest command that can express its request. A request that uses
+//! nothing new therefore keeps its bytes, and works in a cluster that has not raised its format
+//! yet. None of them looks at the active format: `Service::send` refuses a command that is too new
+//! for it.
 
 use mesto_booking::{
     Command, Placement,

@@ -18,7 +18,8 @@ pub struct BookingTerms {
 }
 
 impl Service {
-    /// The strictest terms at these desks, or anywhere in the space if none is given, as this node knows them.
+    /// The strictest terms at these desks, or anywhere in the space if none is given, as this node
+    /// knows them.
     #[must_use]
     pub fn terms(&self, space: SpaceId, desks: &[DeskId]) -> BookingTerms {
         let found = self.read_local(|view| {

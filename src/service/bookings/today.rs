@@ -1,4 +1,5 @@
-//! A day in a space, for the front desk: who is expected, who has come, and which desks a walk-in can have.
+//! A day in a space, for the front desk: who is expected, who has come, and which desks a walk-in
+//! can have.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
@@ -88,8 +89,8 @@ pub struct TodayDesk {
     pub kept_for: Option<String>,
     /// Whether it is blocked or out of service then.
     pub is_blocked: bool,
-    /// The free slots in a row from the running one on, or from the next if the desk's zone is closed now. At most as many as one
-    /// booking can have. Empty on another date than today.
+    /// The free slots in a row from the running one on, or from the next if the desk's zone is
+    /// closed now. At most as many as one booking can have. Empty on another date than today.
     pub free: Vec<Interval>,
 }
 
@@ -231,7 +232,8 @@ fn bookings_of_day(
     (bookings, has_all_no_shows && ids.len() <= BOOKINGS_MAX)
 }
 
-/// The bookings that were released on this day, and whether the search got as far back as its start.
+/// The bookings that were released on this day, and whether the search got as far back as its
+/// start.
 fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<BookingId>, bool) {
     let mut found = BTreeSet::new();
 
@@ -322,8 +324,8 @@ fn halls(
     halls.into_iter().map(of_hall).collect()
 }
 
-/// The free slots in a row that begin with the first one that has not ended, as many as one booking may have. Empty if they are
-/// too few for a booking.
+/// The free slots in a row that begin with the first one that has not ended, as many as one booking
+/// may have. Empty if they are too few for a booking.
 fn free_slots(
     slots: &[Interval],
     rules: &Rules,

@@ -32,7 +32,8 @@ impl Service {
         self.propose_and_show(caller.actor(), write, command).await
     }
 
-    /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has started, if it is only minutes old.
+    /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has
+    /// started, if it is only minutes old.
     #[crate::boxed]
     pub async fn undo_booking_as_staff(
         &self,
@@ -69,7 +70,8 @@ impl Service {
         read.ok()?.value.then(|| undo::deadline(booking))
     }
 
-    /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.
+    /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format
+    /// allows that.
     #[must_use]
     pub fn no_host(&self) -> Option<UserId> {
         self.is_enabled(gate::HAS_GUESTS_WITHOUT_HOSTS).then_some(UserId::NOBODY)
@@ -94,12 +96,12 @@ impl Service {
         read.is_ok_and(|indexed| indexed.value)
     }
 
-    /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's format has that, it makes a new
-    /// booking with the same title and guest.
+    /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's
+    /// format has that, it makes a new booking with the same title and guest.
     ///
     /// # Errors
-    /// Fails as a new booking would, if the booking's guest has been erased, or if a member has not cancelled it
-    /// themselves.
+    /// Fails as a new booking would, if the booking's guest has been erased, or if a member has not
+    /// cancelled it themselves.
     #[crate::boxed]
     pub async fn restore_booking(
         &self,
@@ -171,7 +173,8 @@ fn restore_command(
     })
 }
 
-/// A member takes back only their own cancellation: not a decision of staff, or of a group's organiser.
+/// A member takes back only their own cancellation: not a decision of staff, or of a group's
+/// organiser.
 fn check_may_restore(
     view: &ReadView<'_>,
     caller: &Caller,

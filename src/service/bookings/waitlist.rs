@@ -1,7 +1,8 @@
-//! The waitlist: joining, leaving, confirming, reading, and re-resolving entries when a schedule changes.
+//! The waitlist: joining, leaving, confirming, reading, and re-resolving entries when a schedule
+//! changes.
 //!
-//! As with bookings, an entry's local-time data is computed here and sent with the revision of the schedule that was used. When
-//! the schedule changes, the leader places the entries again.
+//! As with bookings, an entry's local-time data is computed here and sent with the revision of the
+//! schedule that was used. When the schedule changes, the leader places the entries again.
 
 use std::collections::BTreeSet;
 
@@ -38,7 +39,8 @@ pub struct NewWait {
     pub wanted: WaitTarget,
     /// Only desks with all of these amenities.
     pub features: BTreeSet<Amenity>,
-    /// The kind of desk in a zone or hall. Defaults to the first kind that exists there: desks, then rooms, then parking.
+    /// The kind of desk in a zone or hall. Defaults to the first kind that exists there: desks,
+    /// then rooms, then parking.
     pub kind: Option<DeskKind>,
     pub starts_at: Instant,
     /// Until when; one slot if left out.
@@ -60,7 +62,8 @@ pub enum WaitTarget {
 }
 
 impl Service {
-    /// Joins the waitlist for a desk that is not free. The space is optional; if given, it must contain the target.
+    /// Joins the waitlist for a desk that is not free. The space is optional; if given, it must
+    /// contain the target.
     ///
     /// # Errors
     /// Fails if a desk is free, or the rules refuse the interval or the user.
@@ -113,8 +116,8 @@ impl Service {
         self.read(crate::Viewer::System, Consistency::Linearizable, prepare).await?.value
     }
 
-    /// Finds the space that contains a zone. A zone is stored only in its hall's record, so this scans the halls, one space at
-    /// a time.
+    /// Finds the space that contains a zone. A zone is stored only in its hall's record, so this
+    /// scans the halls, one space at a time.
     pub(super) async fn space_with_zone(&self, zone: ZoneId) -> Result<SpaceId, Failure> {
         self.ensure_consistency(Consistency::Linearizable).await?;
 
@@ -198,8 +201,8 @@ impl Service {
             .await
     }
 
-    /// Returns a waitlist entry if the caller may end it: the caller's own, or any in a space whose bookings the caller
-    /// manages.
+    /// Returns a waitlist entry if the caller may end it: the caller's own, or any in a space whose
+    /// bookings the caller manages.
     ///
     /// # Errors
     /// Fails if the entry does not exist or the caller may not see it.
@@ -221,7 +224,8 @@ impl Service {
             .found_or(Failure::NotFound("waitlist entry"))
     }
 
-    /// Re-resolves the waitlist entries that depend on an outdated schedule. The leader calls this periodically.
+    /// Re-resolves the waitlist entries that depend on an outdated schedule. The leader calls this
+    /// periodically.
     #[crate::boxed]
     pub async fn resolve_waitlists(&self) {
         for _ in 0..CATCH_UP_TRIES {
@@ -245,8 +249,8 @@ impl Service {
         }
     }
 
-    /// The next command that re-resolves a waitlist, if this node can make one. A waitlist that it cannot resolve now does not
-    /// hold up the others.
+    /// The next command that re-resolves a waitlist, if this node can make one. A waitlist that it
+    /// cannot resolve now does not hold up the others.
     fn next_resolution(&self) -> Option<Command> {
         let indexed = self.read_local(|view| {
             let mut spaces = query::outdated_lists(view.store).into_iter();
@@ -274,8 +278,9 @@ fn next_resolution_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
     Some(Command::ResolveWaitlist { space: space.id, waits })
 }
 
-/// The result of re-resolving an entry: its placements, or that it definitely has none. `None` if only this node cannot tell: a
-/// node of another release may know the time zone, so the entry must not be dropped.
+/// The result of re-resolving an entry: its placements, or that it definitely has none. `None` if
+/// only this node cannot tell: a node of another release may know the time zone, so the entry must
+/// not be dropped.
 fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlacements>> {
     match placed {
         Ok(placements) => Some(Some(placements)),
@@ -356,7 +361,8 @@ fn join_command(
     })
 }
 
-/// Returns the hall of the target, and its zone or desk if it is one. The target must be in the space.
+/// Returns the hall of the target, and its zone or desk if it is one. The target must be in the
+/// space.
 fn find_target(
     view: &ReadView<'_>,
     space: SpaceId,
@@ -381,7 +387,8 @@ fn find_target(
     }
 }
 
-/// Places an interval for desks under the space's own rules, and for those of each zone of the hall with rules of its own.
+/// Places an interval for desks under the space's own rules, and for those of each zone of the hall
+/// with rules of its own.
 fn place(
     view: &ReadView<'_>,
     space: &Space,

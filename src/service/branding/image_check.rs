@@ -62,8 +62,9 @@ pub(super) fn check(file: &[u8]) -> Result<ImageFormat, ImageError> {
 
 const HEIF_BRANDS: [&[u8]; 4] = [b"ftyphe", b"ftypmif1", b"ftypmsf1", b"ftypavi"];
 
-/// Whether the end marker follows the first scan. The decoder would fill the rest of a truncated file with grey. The segments before
-/// the scan are skipped, since a thumbnail in them has its own end marker.
+/// Whether the end marker follows the first scan. The decoder would fill the rest of a truncated
+/// file with grey. The segments before the scan are skipped, since a thumbnail in them has its own
+/// end marker.
 fn is_complete_jpeg(file: &[u8]) -> bool {
     let mut rest = &file[2..];
     loop {
@@ -83,13 +84,14 @@ fn is_complete_jpeg(file: &[u8]) -> bool {
     }
 }
 
-/// The WebP decoder ignores allocation limits. It allocates the length that a chunk claims, and the size that a lossy frame claims
-/// whatever the size of the canvas.
+/// The WebP decoder ignores allocation limits. It allocates the length that a chunk claims, and the
+/// size that a lossy frame claims whatever the size of the canvas.
 fn check_webp(file: &[u8]) -> Result<(), ImageError> {
     let little_endian =
         |bytes: &[u8]| bytes.iter().rfold(0, |sum, byte| sum << 8 | usize::from(*byte));
 
-    // After the RIFF header, each chunk has a name, a length and its data, padded to an even length.
+    // After the RIFF header, each chunk has a name, a length and its data, padded to an even
+    // length.
     let mut rest = file.get(12..).unwrap_or_default();
     while let Some((header, after)) = rest.split_first_chunk::<8>() {
         let name = &header[..4];

@@ -1,7 +1,8 @@
-//! Converts an uploaded image: decodes it under limits, turns it upright, scales it down and encodes it anew.
+//! Converts an uploaded image: decodes it under limits, turns it upright, scales it down and
+//! encodes it anew.
 //!
-//! Only pixels survive, so no metadata and nothing hidden in the file is served. A drawing stays lossless (PNG) while that fits; a
-//! photo becomes JPEG; an image with transparency is always PNG.
+//! Only pixels survive, so no metadata and nothing hidden in the file is served. A drawing stays
+//! lossless (PNG) while that fits; a photo becomes JPEG; an image with transparency is always PNG.
 
 use std::io::Cursor;
 
@@ -27,7 +28,8 @@ use crate::limits::{
     ROOM_PHOTO_BYTES, ROOM_PHOTO_SIDE_PIXELS,
 };
 
-/// The memory that a decoder may allocate in addition to the pixels, for example for a compressed colour profile.
+/// The memory that a decoder may allocate in addition to the pixels, for example for a compressed
+/// colour profile.
 const DECODER_BYTES: u64 = 32 << 20;
 const JPEG_QUALITY: u8 = 85;
 
@@ -78,7 +80,8 @@ pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageErro
         if format == ImageFormat::Png && !is_transparent {
             format = ImageFormat::Jpeg;
         } else {
-            // The size grows with the area. Aiming at 81% of the limit makes the factor at most 90%.
+            // The size grows with the area. Aiming at 81% of the limit makes the factor at most
+            // 90%.
             let percent = u32::try_from((max_bytes * 8_100 / bytes.len()).isqrt()).unwrap_or(90);
             let side = (width.max(height) * percent / 100).max(1);
             bounds = (side.min(bounds.0), side.min(bounds.1));
@@ -124,7 +127,8 @@ impl From<image::ImageError> for ImageError {
     }
 }
 
-/// As grey, RGB or RGBA with 8 bits per channel. The result has an alpha channel only if some pixel is not opaque.
+/// As grey, RGB or RGBA with 8 bits per channel. The result has an alpha channel only if some pixel
+/// is not opaque.
 fn with_8_bits(pixels: DynamicImage) -> DynamicImage {
     match pixels {
         DynamicImage::ImageLuma8(_) => pixels,
@@ -146,10 +150,12 @@ fn scaled(mut pixels: DynamicImage, (width, height): (u32, u32)) -> DynamicImage
         return pixels;
     }
 
-    // Premultiplied alpha: otherwise the colour of invisible pixels would bleed into the edges of lines.
+    // Premultiplied alpha: otherwise the colour of invisible pixels would bleed into the edges of
+    // lines.
     change_colors(&mut pixels, |color, alpha| (color * alpha + 127) / 255);
 
-    // Averaging boxes needs little memory, but makes lines uneven unless each box has several pixels.
+    // Averaging boxes needs little memory, but makes lines uneven unless each box has several
+    // pixels.
     let mut pixels = if pixels.width() >= 2 * width || pixels.height() >= 2 * height {
         pixels.thumbnail(width, height)
     } else {

@@ -60,7 +60,8 @@ impl Weighter<ImageId, Image> for ImageWeight {
 }
 
 impl Service {
-    /// The picture of a hall; space and hall are given by id or name. Only staff see the picture of an archived hall.
+    /// The picture of a hall; space and hall are given by id or name. Only staff see the picture of
+    /// an archived hall.
     #[crate::boxed]
     pub async fn hall_image(
         &self,
@@ -159,7 +160,8 @@ impl Service {
         converted.map_err(|error| Failure::field(pointer, error.code(), error.to_string()))
     }
 
-    /// Uploads the parts of an image that the state lacks, then proposes the command that puts it in use.
+    /// Uploads the parts of an image that the state lacks, then proposes the command that puts it
+    /// in use.
     pub(crate) async fn propose_with_image(
         &self,
         admin: &Admin,

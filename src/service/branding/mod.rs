@@ -1,4 +1,5 @@
-//! Branding (name, accent colour and logo), and the pictures of halls, which are stored like the logo.
+//! Branding (name, accent colour and logo), and the pictures of halls, which are stored like the
+//! logo.
 
 mod image_check;
 mod image_codec;
@@ -17,7 +18,8 @@ use self::images::Image;
 use crate::{Admin, Consistency, Failure, Indexed, Service, Viewer, Write};
 
 impl Service {
-    /// Returns the branding from this node's state, for a page. It is one lookup and needs no quorum.
+    /// Returns the branding from this node's state, for a page. It is one lookup and needs no
+    /// quorum.
     #[must_use]
     pub fn local_branding(&self) -> Branding {
         let read = self.read_local(|view| query::branding(view.store));
@@ -46,7 +48,8 @@ impl Service {
     /// Changes the branding in one step. A new logo is given as the uploaded file.
     ///
     /// # Errors
-    /// Fails at the field `/logo` if the file is not a usable image, and if the branding has another version.
+    /// Fails at the field `/logo` if the file is not a usable image, and if the branding has
+    /// another version.
     #[crate::boxed]
     pub async fn change_branding(
         &self,

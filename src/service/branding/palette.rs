@@ -1,6 +1,8 @@
-//! The colours that follow from an accent colour, adjusted to the contrast that WCAG 2 level AA asks for.
+//! The colours that follow from an accent colour, adjusted to the contrast that WCAG 2 level AA
+//! asks for.
 //!
-//! The backgrounds and the secondary text here are those of the pages' style sheets; a test of the pages compares them.
+//! The backgrounds and the secondary text here are those of the pages' style sheets; a test of the
+//! pages compares them.
 
 use mesto_booking::branding::Color;
 
@@ -71,7 +73,8 @@ impl Palette {
     }
 }
 
-/// The first colour on the way from `color` to `towards` that has the contrast of text with all `others`.
+/// The first colour on the way from `color` to `towards` that has the contrast of text with all
+/// `others`.
 fn adjusted(color: Color, towards: Color, others: &[Color]) -> Color {
     let mut steps = (0..100).map(|percent| mix(color, towards, percent));
     let found =

@@ -1,7 +1,9 @@
-//! The configuration that is stored in the cluster: showing it, changing it, and sending a test email with it.
+//! The configuration that is stored in the cluster: showing it, changing it, and sending a test
+//! email with it.
 //!
-//! A key has its name in `cluster.toml`, such as `mail.smtp_host`. A node's file or environment overrides the stored value on that
-//! node. The node parses and applies the values, and the service reaches it through [`Configurator`].
+//! A key has its name in `cluster.toml`, such as `mail.smtp_host`. A node's file or environment
+//! overrides the stored value on that node. The node parses and applies the values, and the service
+//! reaches it through [`Configurator`].
 
 mod stored;
 
@@ -33,7 +35,8 @@ use crate::{
 /// The longest secret, in bytes.
 const MAX_SECRET_BYTES: usize = 2_048;
 
-/// New values by key. `null` removes the stored value. A number, a switch or a list may be given as text.
+/// New values by key. `null` removes the stored value. A number, a switch or a list may be given as
+/// text.
 pub type SettingChanges = BTreeMap<String, Value>;
 
 /// The node's side of the configuration.
@@ -47,8 +50,8 @@ pub trait Configurator: Send + Sync + 'static {
     /// The value as it is stored, or why the key cannot have it.
     fn parse(&self, key: &str, value: &Value) -> Result<Value, FieldError>;
 
-    /// Checks the configuration that a change would make, and tests the mail server and the archive if the change concerns
-    /// them.
+    /// Checks the configuration that a change would make, and tests the mail server and the archive
+    /// if the change concerns them.
     fn check<'a>(
         &'a self,
         new: &'a StoredConfig,
@@ -98,7 +101,8 @@ impl SettingSource {
 pub struct Setting {
     pub key: String,
     pub is_secret: bool,
-    /// The value on this node; `null` if there is none, and for every secret. A secret is set unless its source is the default.
+    /// The value on this node; `null` if there is none, and for every secret. A secret is set
+    /// unless its source is the default.
     pub value: Value,
     pub source: SettingSource,
     /// The value in the cluster, if it has one; `null` for a secret.
@@ -199,15 +203,16 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Checks and stores values; all of them or none. It can take ten seconds, because it tests the mail server and the
-    /// archive.
+    /// Checks and stores values; all of them or none. It can take ten seconds, because it tests the
+    /// mail server and the archive.
     ///
-    /// An administrator may change only `[mail]`, and keys that this node's file or environment sets are left out of that change. A
-    /// server that an administrator names is under the address guard of webhooks, and does not get a secret that was stored before.
+    /// An administrator may change only `[mail]`, and keys that this node's file or environment
+    /// sets are left out of that change. A server that an administrator names is under the address
+    /// guard of webhooks, and does not get a secret that was stored before.
     ///
     /// # Errors
-    /// [`Failure::Fields`] with the [`pointer()`] of each key, and the code `unknown`, `malformed`, `no_data_key`, `secret_missing` or
-    /// `unreachable`; [`Failure::UpgradePending`].
+    /// [`Failure::Fields`] with the [`pointer()`] of each key, and the code `unknown`, `malformed`,
+    /// `no_data_key`, `secret_missing` or `unreachable`; [`Failure::UpgradePending`].
     #[crate::boxed]
     pub async fn change_cluster_config(
         &self,
@@ -251,7 +256,8 @@ impl Service {
         shown.await.map_err(Failure::after)
     }
 
-    /// Stores the values that this node's file and environment set. Secrets are left out if the cluster has no data key.
+    /// Stores the values that this node's file and environment set. Secrets are left out if the
+    /// cluster has no data key.
     #[crate::boxed]
     pub async fn adopt_cluster_config(
         &self,
@@ -338,7 +344,8 @@ impl Service {
         let old = self.read_local(|view| StoredConfig::read(view.store, &self.data_keys))?.value;
         let by_admin = *admin != Admin::Operator;
 
-        // The operator who names the host is responsible for its port too, which lifts the address guard.
+        // The operator who names the host is responsible for its port too, which lifts the address
+        // guard.
         if !by_admin
             && change.values.contains_key("mail.smtp_host")
             && let Some((key, port)) = old.config.values.get_key_value("mail.smtp_port")
@@ -395,7 +402,8 @@ struct ParsedChange {
     secrets: BTreeMap<ConfigSecret, Option<String>>,
 }
 
-/// A fingerprint is stored, and a fast hash of a password could be guessed, so it has only the names of secrets.
+/// A fingerprint is stored, and a fast hash of a password could be guessed, so it has only the
+/// names of secrets.
 fn fingerprint(changes: &SettingChanges) -> Fingerprint {
     let shown = changes.iter().map(|(key, value)| match ConfigSecret::of_key(key) {
         Some(_) => format!("{key:?}={};", value.is_null()),

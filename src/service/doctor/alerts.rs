@@ -1,8 +1,9 @@
 //! Alerts: a problem that lasts is emailed to the administrators once, and so is its end.
 //!
-//! A lost majority must be reported too, so alerts do not go through the log. Each problem has a counter that rises by one with
-//! each email, and is odd while the problem is known. Nodes pass their counters to each other in their reports, and keep the
-//! highest. A self-repair is emailed at once and has no end, so its counter rises by two.
+//! A lost majority must be reported too, so alerts do not go through the log. Each problem has a
+//! counter that rises by one with each email, and is odd while the problem is known. Nodes pass
+//! their counters to each other in their reports, and keep the highest. A self-repair is emailed at
+//! once and has no end, so its counter rises by two.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -99,8 +100,9 @@ impl Alerts {
         self.merge(&due.counters);
     }
 
-    /// Records the current findings, and returns the alerts that are due. A problem is due after `delay`; a node that is not
-    /// the first to send waits `turn` longer, and hears in that time whether another has.
+    /// Records the current findings, and returns the alerts that are due. A problem is due after
+    /// `delay`; a node that is not the first to send waits `turn` longer, and hears in that time
+    /// whether another has.
     pub fn observe(
         &mut self,
         findings: &[Finding],
@@ -128,7 +130,8 @@ impl Alerts {
         }
 
         let is_open = |key: &str| counter(key) % 2 == 1;
-        // Silence from a node says nothing about its problems, and a node without a majority knows too little.
+        // Silence from a node says nothing about its problems, and a node without a majority knows
+        // too little.
         let is_down = |id| view.nodes.iter().any(|node| node.id == id && !node.up);
         let is_cut_off =
             view.problems.iter().any(|problem| matches!(problem.kind, "no_majority" | "network"));

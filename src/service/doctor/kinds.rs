@@ -173,7 +173,8 @@ pub const KINDS: [(&str, Severity, &str); 36] = {
     ]
 };
 
-/// The remedies that differ for a cluster of one node, which has no other member to copy from or to wait for.
+/// The remedies that differ for a cluster of one node, which has no other member to copy from or to
+/// wait for.
 pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 5] = [
     (
         "member_down",

@@ -20,7 +20,8 @@ pub use report::{BackupReport, MailRoute, NodeReport};
 use crate::{Admin, Indexed, Service, mail::outage_advice, replica::ClusterView};
 
 pub const MAIL_OUTAGE: &str = "mail_outage";
-/// The findings about a process that runs no node yet. It names them in `/readyz`, because it sends no report.
+/// The findings about a process that runs no node yet. It names them in `/readyz`, because it sends
+/// no report.
 pub const WAITING_TO_JOIN: &str = "waiting_to_join";
 pub const WAITING_TO_REPAIR: &str = "waiting_to_repair";
 /// The only advice that is emailed.
@@ -35,7 +36,8 @@ pub enum Severity {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Finding {
-    /// A stable name, such as `member_down`. A member with a later build may report a kind that this one does not know.
+    /// A stable name, such as `member_down`. A member with a later build may report a kind that
+    /// this one does not know.
     pub kind: String,
     pub severity: Severity,
     /// `None` if it concerns the whole cluster.

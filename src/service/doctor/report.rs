@@ -1,7 +1,7 @@
 //! The report that each node gives the other members with its status.
 //!
-//! It travels as JSON outside the log, so it arrives without a majority and in every format. Builds with more or fewer fields read each
-//! other's reports. Nodes before 0.3.0 send none.
+//! It travels as JSON outside the log, so it arrives without a majority and in every format. Builds
+//! with more or fewer fields read each other's reports. Nodes before 0.3.0 send none.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,8 @@ pub struct NodeReport {
     pub config_version: u32,
     /// The keys that its file or environment sets.
     pub overrides: BTreeSet<String>,
-    /// A digest of each override that differs from the stored value or the default. Secrets are left out.
+    /// A digest of each override that differs from the stored value or the default. Secrets are
+    /// left out.
     pub deviations: BTreeMap<String, String>,
     pub mail: MailRoute,
     /// `None` if continuous backup is off.
@@ -25,7 +26,8 @@ pub struct NodeReport {
     pub archive_note: Option<String>,
     /// The kind and the detail of a finding, if a restored cluster leaves some of its settings off.
     pub paused: Option<(String, String)>,
-    /// The detail of the advice `repaired`. It is not among the problems, because an older build would take it for one.
+    /// The detail of the advice `repaired`. It is not among the problems, because an older build
+    /// would take it for one.
     pub repaired: Option<String>,
     /// Whether `/metrics` asks for no token.
     pub has_open_metrics: bool,

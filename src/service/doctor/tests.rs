@@ -87,7 +87,8 @@ fn the_node_that_differs_is_named_with_its_keys() {
     assert_eq!(found(&view(&[]), vec![usual.clone(), other, usual]), []);
 }
 
-/// Observes for the given number of seconds, sends the due alerts, and returns the emails as `(began, ended)`.
+/// Observes for the given number of seconds, sends the due alerts, and returns the emails as
+/// `(began, ended)`.
 async fn watch(
     alerts: &mut Alerts,
     (findings, down): (&[Finding], &[u64]),

@@ -1,4 +1,5 @@
-//! The doctor's findings about webhooks that deliver nothing, though no administrator has switched them off.
+//! The doctor's findings about webhooks that deliver nothing, though no administrator has switched
+//! them off.
 
 use mesto_booking::{
     Actor, Store, query,

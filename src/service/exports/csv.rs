@@ -1,6 +1,8 @@
-//! Writing CSV in which text stays text in a spreadsheet, and undoing that protection when such a file is read.
+//! Writing CSV in which text stays text in a spreadsheet, and undoing that protection when such a
+//! file is read.
 //!
-//! The `csv` crate, which reads imports, quotes a field only for the file's own separator. A spreadsheet may split at another one.
+//! The `csv` crate, which reads imports, quotes a field only for the file's own separator. A
+//! spreadsheet may split at another one.
 
 use std::borrow::Cow;
 
@@ -10,12 +12,14 @@ pub enum Dialect {
     /// A program. Clients depend on these exact bytes, so they must not change.
     #[default]
     Api,
-    /// A person with a spreadsheet: a byte-order mark, names beside ids, and names that do not turn into numbers or dates.
+    /// A person with a spreadsheet: a byte-order mark, names beside ids, and names that do not turn
+    /// into numbers or dates.
     Spreadsheet { separator: char },
 }
 
-/// Each character, and whether a spreadsheet could begin a formula there once the apostrophes are gone. One that splits lines
-/// at another separator than ours ignores our quotes, so a cell may also begin in the middle of the text.
+/// Each character, and whether a spreadsheet could begin a formula there once the apostrophes are
+/// gone. One that splits lines at another separator than ours ignores our quotes, so a cell may
+/// also begin in the middle of the text.
 fn formula_starts(text: &str) -> impl Iterator<Item = (char, bool)> {
     let mut may_begin_cell = true;
     text.char_indices().map(move |(at, character)| {
@@ -29,7 +33,8 @@ fn formula_starts(text: &str) -> impl Iterator<Item = (char, bool)> {
     })
 }
 
-/// Puts an apostrophe wherever a formula could begin. Text that has one there gets another, so that reading can tell them apart.
+/// Puts an apostrophe wherever a formula could begin. Text that has one there gets another, so that
+/// reading can tell them apart.
 fn without_formulas(text: &str) -> String {
     let mut guarded = String::with_capacity(text.len());
     for (character, begins) in formula_starts(text) {
@@ -41,7 +46,8 @@ fn without_formulas(text: &str) -> String {
     guarded
 }
 
-/// A cell without the apostrophes that [`Csv::name`] adds, or the `="007"` that other programs write for the same purpose.
+/// A cell without the apostrophes that [`Csv::name`] adds, or the `="007"` that other programs
+/// write for the same purpose.
 pub(crate) fn unguarded(cell: &str) -> Cow<'_, str> {
     let quoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     if let Some(text) = quoted.filter(|text| !text.contains('"')) {
@@ -71,7 +77,8 @@ pub(super) fn guarded_for_workbook(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Whether a spreadsheet would turn a name into a number or a date that reads differently, as it does with `007`, `1.10` and `2-14`.
+/// Whether a spreadsheet would turn a name into a number or a date that reads differently, as it
+/// does with `007`, `1.10` and `2-14`.
 fn would_be_converted(name: &str) -> bool {
     let is_plain_number = name.parse::<u32>().is_ok_and(|number| number.to_string() == name);
     let is_numeric =
@@ -129,7 +136,8 @@ impl Csv {
         }
     }
 
-    /// Writes text. An apostrophe goes wherever a spreadsheet could begin a formula (CSV injection).
+    /// Writes text. An apostrophe goes wherever a spreadsheet could begin a formula (CSV
+    /// injection).
     pub fn text(&mut self, text: &str) {
         let mut guarded = without_formulas(text);
         if self.dialect == Dialect::Api && text.starts_with(['\t', '\r']) {
@@ -155,7 +163,8 @@ impl Csv {
         self.field(&number.map_or(String::new(), |number| number.to_string()));
     }
 
-    /// Writes a number that is given in hundredths. Where the separator is a semicolon, the decimal mark is a comma.
+    /// Writes a number that is given in hundredths. Where the separator is a semicolon, the decimal
+    /// mark is a comma.
     pub fn hundredths(&mut self, number: Option<i64>) {
         let Some(number) = number else {
             return self.field("");

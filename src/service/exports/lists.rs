@@ -42,8 +42,9 @@ fn text(value: Option<impl ToString>) -> String {
 
 /// Writes the header row.
 ///
-/// A file of one space does not name it, so that it can be imported into any. `last` holds the columns that only some files need;
-/// they come after all others, so that those keep their positions.
+/// A file of one space does not name it, so that it can be imported into any. `last` holds the
+/// columns that only some files need; they come after all others, so that those keep their
+/// positions.
 fn header<'a>(
     writer: &mut SpreadsheetWriter,
     headings: &[Heading<'a>],
@@ -240,7 +241,8 @@ fn time_zone(space: &Space) -> Result<TimeZone, Failure> {
     zone.map_err(|_| Failure::Internal("a space's time zone is not known"))
 }
 
-/// Goes through the selected bookings of a space page by page. Only `read` runs while the state is held.
+/// Goes through the selected bookings of a space page by page. Only `read` runs while the state is
+/// held.
 fn for_each_booking<T>(
     service: &Service,
     space: &Space,

@@ -81,10 +81,12 @@ pub struct Export {
 }
 
 impl Service {
-    /// Writes a file from many short reads, so a change during a long export may or may not be in it.
+    /// Writes a file from many short reads, so a change during a long export may or may not be in
+    /// it.
     ///
     /// # Errors
-    /// Fails if there is no such space, if there are too many rows for one file, or if other exports keep the node busy.
+    /// Fails if there is no such space, if there are too many rows for one file, or if other
+    /// exports keep the node busy.
     #[crate::boxed]
     pub async fn export_list(
         self: &'async_recursion Arc<Self>,

@@ -52,7 +52,8 @@ impl SpreadsheetWriter {
             }
             ExportFormat::Xlsx => {
                 let mut workbook = Workbook::new();
-                // Rows go to a temporary file. A container may have no place for one; they then stay in memory.
+                // Rows go to a temporary file. A container may have no place for one; they then
+                // stay in memory.
                 if workbook.add_worksheet_with_constant_memory().is_err() {
                     workbook.add_worksheet();
                 }

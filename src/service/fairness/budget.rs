@@ -1,13 +1,15 @@
 //! The write budget: a token bucket for each account, which refills in an hour.
 //!
-//! A write is admitted while one unit is left, and may overdraw the bucket. So no write is too large for a small budget.
+//! A write is admitted while one unit is left, and may overdraw the bucket. So no write is too
+//! large for a small budget.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{ids::UserId, instant::HOUR_MS};
 use parking_lot::Mutex;
 
-/// Time in milliseconds, multiplied by the budget, so that a unit refills in a whole number of ticks.
+/// Time in milliseconds, multiplied by the budget, so that a unit refills in a whole number of
+/// ticks.
 type Ticks = u128;
 
 const TICKS_PER_UNIT: Ticks = HOUR_MS as Ticks;
@@ -20,7 +22,8 @@ pub(crate) struct WriteBudget {
     buckets: Mutex<Buckets>,
 }
 
-/// A bucket is stored as the time at which it is full again. An account without an entry has a full one.
+/// A bucket is stored as the time at which it is full again. An account without an entry has a full
+/// one.
 #[derive(Debug, Default)]
 struct Buckets {
     full_at: BTreeMap<UserId, Ticks>,
@@ -75,7 +78,8 @@ impl WriteBudget {
         let full_at = buckets.full_at.get(&account).copied().unwrap_or(0);
         let spent = full_at.saturating_sub(self.ticks(now_ms));
 
-        // No debit reaches so far ahead, so the clock has been set back. That must not lock the account out.
+        // No debit reaches so far ahead, so the clock has been set back. That must not lock the
+        // account out.
         if spent > self.ticks(3 * HOUR_MS) { 0 } else { spent }
     }
 

@@ -1,7 +1,7 @@
 //! Which commands are costly, and how much of the write budget each takes.
 //!
-//! A command is costly if its sender chooses its size: the number of dates, the text or the attendees. The others cost about as much
-//! as a plain booking, or are an administrator's.
+//! A command is costly if its sender chooses its size: the number of dates, the text or the
+//! attendees. The others cost about as much as a plain booking, or are an administrator's.
 
 use std::iter;
 
@@ -61,7 +61,8 @@ impl Service {
         Ok(work.map(|work| (account, work)))
     }
 
-    /// An organiser can invite their own addresses, so the replies by link take turns under the organiser.
+    /// An organiser can invite their own addresses, so the replies by link take turns under the
+    /// organiser.
     fn work_by_link(&self, command: &Command) -> Result<Option<(UserId, WorkKind)>, Failure> {
         let Command::Meeting { command, .. } = command else {
             return Ok(None);

@@ -1,9 +1,11 @@
 //! Fairness between accounts: costly work takes turns, and costly writes have a budget.
 //!
-//! Every command passes through [`Service::send_fairly`]. A use case that is costly before or after its command, such as the change
-//! of a series, takes its turn earlier with [`Service::write_in_turn`].
+//! Every command passes through [`Service::send_fairly`]. A use case that is costly before or after
+//! its command, such as the change of a series, takes its turn earlier with
+//! [`Service::write_in_turn`].
 //!
-//! Each node counts for itself, in memory. Nothing here is replicated, and `apply` knows nothing of it.
+//! Each node counts for itself, in memory. Nothing here is replicated, and `apply` knows nothing of
+//! it.
 
 mod budget;
 mod cost;
@@ -31,7 +33,8 @@ pub enum AccountLimit {
 }
 
 impl Service {
-    /// Waits for the caller's turn, and returns a copy of `write` that holds the turn until it is dropped.
+    /// Waits for the caller's turn, and returns a copy of `write` that holds the turn until it is
+    /// dropped.
     pub(crate) async fn write_in_turn(
         &self,
         caller: &Caller,
@@ -45,7 +48,8 @@ impl Service {
         Ok(write)
     }
 
-    /// Runs `decision`, which proposes `envelope`: at once if the command is cheap, else in its account's turn and within its budget.
+    /// Runs `decision`, which proposes `envelope`: at once if the command is cheap, else in its
+    /// account's turn and within its budget.
     pub(crate) async fn send_fairly(
         &self,
         context: &Context,
@@ -57,7 +61,8 @@ impl Service {
         };
         let turn = self.turns.take(context, account, work).await?;
 
-        // The budget is checked within the turn, when the writes ahead of this one have been debited.
+        // The budget is checked within the turn, when the writes ahead of this one have been
+        // debited.
         let now_ms = self.now_ms();
         let cost = if work == WorkKind::Exempt {
             Cost::default()
@@ -67,7 +72,8 @@ impl Service {
             self.read_local(|view| Cost::of(view, &envelope.command))?.value
         };
 
-        // A request is dropped when its client disconnects. The task keeps the turn until the decision, and debits it.
+        // A request is dropped when its client disconnects. The task keeps the turn until the
+        // decision, and debits it.
         let budget = Arc::clone(&self.budget);
         let task = async move {
             let result = decision.await;

@@ -1,4 +1,5 @@
-//! Turns: an account has little costly work in progress, and the rest waits in a bounded queue, in order of arrival.
+//! Turns: an account has little costly work in progress, and the rest waits in a bounded queue, in
+//! order of arrival.
 
 use std::{
     collections::BTreeMap,
@@ -23,7 +24,8 @@ pub(crate) enum WorkKind {
     Small,
     /// Work on many bookings, which runs alone.
     Large,
-    /// Large work that the account's other work must not prevent, such as cancelling a series. It has its own queue and no budget.
+    /// Large work that the account's other work must not prevent, such as cancelling a series. It
+    /// has its own queue and no budget.
     Exempt,
 }
 
@@ -46,12 +48,14 @@ impl WorkKind {
     }
 }
 
-/// A request's place among the node's requests in flight. The request gives it up if it must wait for its turn.
+/// A request's place among the node's requests in flight. The request gives it up if it must wait
+/// for its turn.
 #[derive(Debug, Clone, Default)]
 pub struct AdmissionPermit(Weak<Mutex<Option<OwnedSemaphorePermit>>>);
 
 impl AdmissionPermit {
-    /// Returns the handle for a [`Context`], and the guard that owns `permit`. A context that outlives its request holds nothing.
+    /// Returns the handle for a [`Context`], and the guard that owns `permit`. A context that
+    /// outlives its request holds nothing.
     #[must_use]
     pub fn share(permit: Option<OwnedSemaphorePermit>) -> (Self, impl Send) {
         let guard = Arc::new(Mutex::new(permit));
@@ -110,7 +114,8 @@ impl Turns {
         Self {
             queues: Queues::default(),
             waiting: Arc::new(Semaphore::new(QUEUED_PER_NODE)),
-            // Leaves time for the write. A request that times out as a whole has an unknown outcome.
+            // Leaves time for the write. A request that times out as a whole has an unknown
+            // outcome.
             wait_max: Duration::from_millis(limits.request_ms / 3),
         }
     }
@@ -141,7 +146,8 @@ impl Turns {
         };
         let turn = Turn { _slots: slots, _ticket: ticket, _waiting: waiting };
 
-        // A dry run may never await. Without this, a thread would run a burst of them before any other request.
+        // A dry run may never await. Without this, a thread would run a burst of them before any
+        // other request.
         tokio::task::yield_now().await;
         Ok(Arc::new(turn))
     }

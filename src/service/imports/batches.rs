@@ -34,7 +34,8 @@ pub(super) trait RowResolver: Send + 'static {
     type Row;
     const BATCH_ROWS: usize;
 
-    /// Returns how much of [`Self::BATCH_ROWS`] a record uses up. The last record of a batch may exceed that limit.
+    /// Returns how much of [`Self::BATCH_ROWS`] a record uses up. The last record of a batch may
+    /// exceed that limit.
     fn size_in_rows(_record: &RowValues) -> usize {
         1
     }
@@ -118,8 +119,8 @@ struct ImportState<R> {
     /// The parts of the last row that did not fit into the batch.
     waiting: VecDeque<RowPart>,
     dry_run: Option<DryRun>,
-    /// Whether the last batch changed something. If it did not, the next one gets a dry run first, so that a repeated import writes
-    /// nothing to the log.
+    /// Whether the last batch changed something. If it did not, the next one gets a dry run first,
+    /// so that a repeated import writes nothing to the log.
     is_changing: bool,
 }
 
@@ -342,7 +343,8 @@ impl Job<'_> {
         Ok((prepared, outcome!(proposed, Batch)?))
     }
 
-    /// Proposes one command of the import, through a failover too. Waits until this node has applied it, and then pauses.
+    /// Proposes one command of the import, through a failover too. Waits until this node has
+    /// applied it, and then pauses.
     pub(super) async fn commit(&self, command: Command) -> Result<Proposed, Failure> {
         let service = self.service;
         let actor = self.admin.actor();

@@ -1,4 +1,5 @@
-//! Importing bookings: finding their members, and making one booking of each row, or of each of its days.
+//! Importing bookings: finding their members, and making one booking of each row, or of each of its
+//! days.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,5 @@
-//! Importing desks: the rows are merged into the floors of a space in memory, and the changed floors are then saved.
+//! Importing desks: the rows are merged into the floors of a space in memory, and the changed
+//! floors are then saved.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -310,7 +311,8 @@ impl PlannedHall {
         }
     }
 
-    /// Enlarges the plan for the desks that have a position, and gives the others one, as far as there is room.
+    /// Enlarges the plan for the desks that have a position, and gives the others one, as far as
+    /// there is room.
     fn place_desks(&mut self) {
         let (placed, mut new): (Vec<_>, Vec<_>) =
             self.desks.iter_mut().partition(|desk| desk.has_position);
@@ -372,7 +374,8 @@ impl PlannedHall {
         }
     }
 
-    /// Saves the hall with some of its desks, and returns the log index. `names` are the names of the space's stored halls.
+    /// Saves the hall with some of its desks, and returns the log index. `names` are the names of
+    /// the space's stored halls.
     async fn save(
         &mut self,
         job: &Job<'_>,

@@ -1,8 +1,9 @@
 //! The links with which imported members set their first password.
 //!
-//! The state holds only the hash of a link's token. The token is derived from a signing key, the user and its expiry, so any node
-//! can write the same link again, and an email that is sent twice does not cancel itself. A link that an administrator copies also
-//! derives from that administrator, so that it can end with their right while the emailed one stays.
+//! The state holds only the hash of a link's token. The token is derived from a signing key, the
+//! user and its expiry, so any node can write the same link again, and an email that is sent twice
+//! does not cancel itself. A link that an administrator copies also derives from that
+//! administrator, so that it can end with their right while the emailed one stays.
 
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
@@ -33,7 +34,8 @@ impl Service {
         !self.mail_queue.is_off()
     }
 
-    /// Emails their invitation to those of these members who have no password and have not been sent one. Returns their number.
+    /// Emails their invitation to those of these members who have no password and have not been
+    /// sent one. Returns their number.
     #[crate::boxed]
     pub async fn invite_members(
         &self,
@@ -61,19 +63,21 @@ impl Service {
             .await?
             .value;
 
-        // The invitations are sent by importing the members again, with nothing but their addresses.
+        // The invitations are sent by importing the members again, with nothing but their
+        // addresses.
         let batch = Batch::Members { rows, invite: true };
         let proposed =
             self.propose(admin.actor(), write, Command::Import { since: Since, batch }).await?;
         Ok(outcome!(proposed, Batch)?.value.invited)
     }
 
-    /// The path and query of the link with which an imported member sets their password. No email is sent. The link works only
-    /// while its maker could copy it, and each call is audited.
+    /// The path and query of the link with which an imported member sets their password. No email
+    /// is sent. The link works only while its maker could copy it, and each call is audited.
     ///
     /// # Errors
-    /// Refuses with `invite_invalid` if the member does not [need an invitation](mesto_booking::imports::needs_invitation).
-    /// Refuses an administrator's link: the person who copied it would keep that role after losing their own.
+    /// Refuses with `invite_invalid` if the member does not [need an
+    /// invitation](mesto_booking::imports::needs_invitation). Refuses an administrator's link: the
+    /// person who copied it would keep that role after losing their own.
     #[crate::boxed]
     pub async fn invitation_link(
         &self,
@@ -97,7 +101,8 @@ impl Service {
         Ok(Secret::new(format!("{PASSWORD_RESET_PATH}?token={token}")))
     }
 
-    /// The maker's own token for the member: the present one if it lasts long enough, or else a new one.
+    /// The maker's own token for the member: the present one if it lasts long enough, or else a new
+    /// one.
     async fn copied_token(
         &self,
         maker: Actor,
@@ -118,7 +123,8 @@ impl Service {
                     return copy.expires_at;
                 }
 
-                // A link that has ended stays stored, and may have been made in this very millisecond.
+                // A link that has ended stays stored, and may have been made in this very
+                // millisecond.
                 let mut at = view.now.plus_ms(Purpose::Invitation.ttl_ms());
                 while query::one_time_token(view.store, hash_of(at)).is_some() {
                     at = at.minus_ms(1);

@@ -1,4 +1,5 @@
-//! Automatic layout: places desks that have no position in rows, beside the existing contents of a floor plan.
+//! Automatic layout: places desks that have no position in rows, beside the existing contents of a
+//! floor plan.
 
 use mesto_booking::spaces::layout::{DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
 
@@ -56,8 +57,8 @@ fn side(units: i32) -> u16 {
     u16::try_from(units.clamp(0, SIDE_MAX)).unwrap_or(MAX_PLAN_SIDE)
 }
 
-/// Positions for desks of these kinds, in order, that overlap no desk, wall or label. The plan grows if it must. There are fewer
-/// positions than desks only if the largest plan is full.
+/// Positions for desks of these kinds, in order, that overlap no desk, wall or label. The plan
+/// grows if it must. There are fewer positions than desks only if the largest plan is full.
 pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) -> Vec<Point> {
     let walls = plan.walls.iter().map(|wall| Area {
         left: wall.from.x.min(wall.to.x).into(),

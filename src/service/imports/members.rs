@@ -1,4 +1,5 @@
-//! Importing members: their addresses, roles, plans and teams, and the protection of administrators.
+//! Importing members: their addresses, roles, plans and teams, and the protection of
+//! administrators.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -67,7 +68,8 @@ pub(super) async fn import(
 
 struct MemberResolver {
     invite: bool,
-    /// An administrator cannot change their own role, so one remains. The operator's import must count them.
+    /// An administrator cannot change their own role, so one remains. The operator's import must
+    /// count them.
     is_operator: bool,
     plans: NameIndex<MembershipPlanId>,
     /// The spelling of each team that exists, or that an earlier row has named.
@@ -81,7 +83,8 @@ struct MemberResolver {
     namesakes: HashMap<String, Email>,
 }
 
-/// The code of the warning about a new account that may be an existing member's second. It refuses no row.
+/// The code of the warning about a new account that may be an existing member's second. It refuses
+/// no row.
 pub(super) const POSSIBLE_DUPLICATE: &str = "possible_duplicate";
 
 /// The name and the phone number, which identify a member after a change of address.

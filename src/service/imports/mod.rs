@@ -5,8 +5,9 @@
 //!                    └── desks, layout ─────▶ floors ──┘
 //! ```
 //!
-//! A row that is stored already changes nothing, so an import that was interrupted is simply repeated. A node runs one import at a
-//! time, on a blocking thread, with one batch in the log at a time.
+//! A row that is stored already changes nothing, so an import that was interrupted is simply
+//! repeated. A node runs one import at a time, on a blocking thread, with one batch in the log at a
+//! time.
 
 mod batches;
 mod bookings;
@@ -45,11 +46,13 @@ pub const WARNINGS: [&str; 2] = [unproven::UNVERIFIED_ADDRESS, members::POSSIBLE
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Import {
     pub kind: FileKind,
-    /// The id or slug of the space of desks and bookings. It may be left out if there is only one space.
+    /// The id or slug of the space of desks and bookings. It may be left out if there is only one
+    /// space.
     pub space: Option<String>,
     /// Reports what would happen, and changes nothing.
     pub dry_run: bool,
-    /// Emails an invitation to each member of the file who cannot sign in yet and has not been sent one.
+    /// Emails an invitation to each member of the file who cannot sign in yet and has not been sent
+    /// one.
     pub invite: bool,
 }
 
@@ -93,7 +96,8 @@ impl Default for Imports {
     }
 }
 
-/// The right to run an import. Blocking work holds a clone, because it continues when its request is dropped.
+/// The right to run an import. Blocking work holds a clone, because it continues when its request
+/// is dropped.
 #[derive(Clone)]
 struct ImportPermit(Arc<Running>);
 
@@ -179,7 +183,8 @@ impl Service {
         job.run_table(table).await
     }
 
-    /// The first half of [`Self::import_file`], for a caller who shows a preview or offers the refused rows.
+    /// The first half of [`Self::import_file`], for a caller who shows a preview or offers the
+    /// refused rows.
     #[crate::boxed]
     pub async fn read_import_file(
         &self,
@@ -203,8 +208,8 @@ impl Service {
         job.run_table(Arc::clone(table)).await
     }
 
-    /// Imports desks that are given directly, without a file; the report counts them from 1. Missing halls are made, and desks without a position are
-    /// laid out in rows.
+    /// Imports desks that are given directly, without a file; the report counts them from 1.
+    /// Missing halls are made, and desks without a position are laid out in rows.
     #[crate::boxed]
     pub async fn import_desks(
         self: &'async_recursion Arc<Self>,

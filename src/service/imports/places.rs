@@ -1,4 +1,5 @@
-//! The desks and schedules of a space: finding the desk of an imported booking, and placing its local times on the grid.
+//! The desks and schedules of a space: finding the desk of an imported booking, and placing its
+//! local times on the grid.
 
 use std::collections::BTreeMap;
 
@@ -90,8 +91,9 @@ impl Places {
         Schedule::of(space.unwrap_or(&self.space))
     }
 
-    /// The unbroken stretches of opening hours in a row that lasts from midnight to midnight, each with its first date. Any other
-    /// row has none. Each day after the first is taken from `days_left`.
+    /// The unbroken stretches of opening hours in a row that lasts from midnight to midnight, each
+    /// with its first date. Any other row has none. Each day after the first is taken from
+    /// `days_left`.
     pub(super) fn stretches(
         &self,
         row: &file::BookingValues,
@@ -228,8 +230,8 @@ impl Places {
         found.into_iter().map(|(_, place)| *place).collect()
     }
 
-    /// Returns the desks that a location can mean. A location is a label joined with up to `depth` names, in any order: those of its hall
-    /// and of the space.
+    /// Returns the desks that a location can mean. A location is a label joined with up to `depth`
+    /// names, in any order: those of its hall and of the space.
     fn located(&self, location: &str, hall: Option<HallId>, depth: u8) -> Vec<DeskLocation> {
         let mut found = Vec::new();
         let joints = JOINERS.iter().flat_map(|joiner| location.match_indices(joiner));

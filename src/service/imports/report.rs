@@ -26,7 +26,8 @@ pub struct ImportReport {
     pub invited: usize,
     /// The worksheet that was read, if the file is a workbook.
     pub sheet: Option<String>,
-    /// The ignored worksheets and columns, and then one for each refused row, in the order of the file.
+    /// The ignored worksheets and columns, and then one for each refused row, in the order of the
+    /// file.
     pub problems: Vec<ImportProblem>,
     /// Warnings about rows that are not refused, in the order of the file.
     pub warnings: Vec<ImportProblem>,

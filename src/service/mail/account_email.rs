@@ -1,4 +1,5 @@
-//! Renders the emails about an account: password reset, verification, invitation and a change of address.
+//! Renders the emails about an account: password reset, verification, invitation and a change of
+//! address.
 
 use maud::html;
 use mesto_booking::{
@@ -50,7 +51,8 @@ impl EmailKind {
 #[derive(Debug, Clone)]
 pub struct TokenEmail {
     pub to: text::Email,
-    /// The name in the greeting. Only a name that staff have entered goes here: anybody can type a stranger's address.
+    /// The name in the greeting. Only a name that staff have entered goes here: anybody can type a
+    /// stranger's address.
     pub name: Option<DisplayName>,
     /// The room and the time of a request.
     pub about: Option<String>,
@@ -94,7 +96,8 @@ impl TokenEmail {
         self.render_link("invitation-sso", public_url, "/sign-in", &[])
     }
 
-    /// Renders the Fluent message `id` with a link to `path`. `more` has the variables of the text beside `link` and `brand`.
+    /// Renders the Fluent message `id` with a link to `path`. `more` has the variables of the text
+    /// beside `link` and `brand`.
     pub(super) fn render_link(
         &self,
         id: &str,
@@ -116,7 +119,8 @@ impl TokenEmail {
                 "{}\n\n{text}",
                 texts.greeting(self.name.as_ref().map(DisplayName::as_str))
             );
-            // The subject leaves out the product's name, which an invited person does not know. They do know the brand's.
+            // The subject leaves out the product's name, which an invited person does not know.
+            // They do know the brand's.
             if let Some(name) = &self.brand.branding.name {
                 subject = format!("{name}: {subject}");
             }

@@ -1,6 +1,8 @@
-//! Resolves the host of a mail server or a token endpoint, and applies the SSRF protection if an administrator chose it.
+//! Resolves the host of a mail server or a token endpoint, and applies the SSRF protection if an
+//! administrator chose it.
 //!
-//! The caller connects to the returned addresses and resolves nothing again, so DNS rebinding has no effect.
+//! The caller connects to the returned addresses and resolves nothing again, so DNS rebinding has
+//! no effect.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -10,7 +12,8 @@ use crate::{
     webhooks::ssrf::{is_public, may_call},
 };
 
-/// The addresses of `host` that may be connected to; never none. `allowed` is `None` for a host that the operator chose.
+/// The addresses of `host` that may be connected to; never none. `allowed` is `None` for a host
+/// that the operator chose.
 pub(super) async fn resolve(
     host: &str,
     port: u16,

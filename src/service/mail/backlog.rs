@@ -1,6 +1,8 @@
-//! A summary of the ledger after the mail cursor, so that the mailer can merge emails and take turns between accounts.
+//! A summary of the ledger after the mail cursor, so that the mailer can merge emails and take
+//! turns between accounts.
 //!
-//! It lives in the leader's memory. Losing it costs at most a few emails that could have been merged.
+//! It lives in the leader's memory. Losing it costs at most a few emails that could have been
+//! merged.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -23,7 +25,8 @@ pub(super) struct Backlog {
     /// The ledger has been read up to here.
     pub(super) end: u64,
     latest: BTreeMap<Thread, Latest>,
-    /// The last email of each of the two accounts that caused one most recently. `None` stands for the cluster.
+    /// The last email of each of the two accounts that caused one most recently. `None` stands for
+    /// the cluster.
     last_causes: [(Option<UserId>, u64); 2],
 }
 

@@ -1,5 +1,5 @@
-//! The content of an email about a booking or a waitlist entry. It describes the state at the time when it is written, so the order in
-//! which emails arrive does not matter.
+//! The content of an email about a booking or a waitlist entry. It describes the state at the time
+//! when it is written, so the order in which emails arrive does not matter.
 
 use mesto_booking::{
     Actor, Instant, Interval,
@@ -180,7 +180,8 @@ impl BookingEmail {
             Subject::Wait(wait) => (about_wait(view, event, wait)?, None, None),
         };
 
-        // A person who registers another's address must not be able to send them text through the name.
+        // A person who registers another's address must not be able to send them text through the
+        // name.
         let account = if to.is_verified { query::user(view.store, to.user) } else { None };
 
         Some(Self {
@@ -198,7 +199,8 @@ impl BookingEmail {
     }
 }
 
-/// The link of an email: an attendee's invitation, or the booking's page for its user. Other recipients get none.
+/// The link of an email: an attendee's invitation, or the booking's page for its user. Other
+/// recipients get none.
 fn link_to(
     view: &ReadView<'_>,
     origin: &StatedOrigin,
@@ -264,7 +266,8 @@ fn about_booking(
         Addressee::Attendee(_) => Wording::ToAttendee,
     };
 
-    // The other records of a change's log entry say why it was made, and which dates of a series it reached.
+    // The other records of a change's log entry say why it was made, and which dates of a series it
+    // reached.
     let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
     let entry_events = if is_of_series || topic == Topic::Changed {
         query::events_of_entry(view.store, event.index).map(|other| other.kind).collect()
@@ -302,7 +305,8 @@ fn change_reason(
     wording: Wording,
 ) -> Option<ChangeReason> {
     if entry_events.contains(&EventKind::Declined { booking: booking.id }) {
-        // A declined change leaves the booking as it was approved, while a declined request cancels it.
+        // A declined change leaves the booking as it was approved, while a declined request cancels
+        // it.
         let still_stands = booking.is_active() && !booking.is_pending();
         return still_stands.then_some(ChangeReason::NotApproved);
     }

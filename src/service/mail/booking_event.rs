@@ -1,4 +1,5 @@
-//! The details of a booking that one recipient of an email may see, and the calendar event that they get for it.
+//! The details of a booking that one recipient of an email may see, and the calendar event that
+//! they get for it.
 
 use mesto_booking::{
     Actor,
@@ -119,7 +120,8 @@ impl EventRecipient<'_> {
         dates
     }
 
-    /// The parts of the event in the email about `date`. `dates` are those beside it, for a recurring event.
+    /// The parts of the event in the email about `date`. `dates` are those beside it, for a
+    /// recurring event.
     pub(super) fn events(
         &self,
         cause: &Event,
@@ -148,7 +150,8 @@ impl EventRecipient<'_> {
     }
 }
 
-/// Whether a booking's texts are by proven authors. The authors are its user, and the account that made it.
+/// Whether a booking's texts are by proven authors. The authors are its user, and the account that
+/// made it.
 pub(super) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
     let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
     let made = events.find(|event| event.kind.booking() == Some(booking.id));
@@ -162,8 +165,8 @@ pub(super) fn is_removal(topic: Topic) -> bool {
     matches!(topic, Topic::Cancelled | Topic::NoShow | Topic::HoldExpired)
 }
 
-/// The event of an invitation to a booking that has ended since. It is sent one version back if the cancellation is still to come,
-/// which then finds an event to remove; otherwise it is left out.
+/// The event of an invitation to a booking that has ended since. It is sent one version back if the
+/// cancellation is still to come, which then finds an event to remove; otherwise it is left out.
 fn before_removal(
     view: &ReadView<'_>,
     event: &Event,

@@ -77,7 +77,8 @@ pub(super) fn rows(
         rows.push(EmailDetail::Overage);
     }
 
-    // The reason belongs to the cancellation or the decision that is in force, and to no earlier event.
+    // The reason belongs to the cancellation or the decision that is in force, and to no earlier
+    // event.
     let owns_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
         || cause == Some(ChangeReason::NotApproved);
     if owns_reason && !to_attendee {
@@ -112,7 +113,8 @@ fn push_not_emailed(rows: &mut Vec<EmailDetail>, date: &Date) {
     }
 }
 
-/// The host of an attendee's meeting, or the organiser of a group who has just booked this seat for somebody else.
+/// The host of an attendee's meeting, or the organiser of a group who has just booked this seat for
+/// somebody else.
 fn organiser(viewer: &EventRecipient<'_>, topic: Topic, booking: &Booking) -> Option<Quoted> {
     if let Some(host) = &viewer.parties.host {
         return Some(Quoted::trusted(host));
@@ -148,8 +150,8 @@ fn reason(viewer: &EventRecipient<'_>, event: &Event, date: &Date) -> Option<Quo
     }
 }
 
-/// The rows about a series: how many dates the log entry has changed, and every date that is unusual now, because this email may
-/// have taken the place of earlier ones.
+/// The rows about a series: how many dates the log entry has changed, and every date that is
+/// unusual now, because this email may have taken the place of earlier ones.
 pub(super) fn series_rows(
     now: Instant,
     entry_events: &[EventKind],
@@ -166,7 +168,8 @@ pub(super) fn series_rows(
     let last_start = booked.last().map(|date| date.event.interval.starts());
     rows.extend(last_start.map(|start| EmailDetail::Dates(booked.len(), start)));
 
-    // A date is unusual if it is off the rule, or lacks the most common desk, time of day and length.
+    // A date is unusual if it is off the rule, or lacks the most common desk, time of day and
+    // length.
     let shape = |date: &Date| {
         let booking = &date.details.booking;
         (booking.desk, booking.local.minute, date.event.interval.length_ms())
@@ -181,7 +184,8 @@ pub(super) fn series_rows(
         EmailDetail::OtherDate(date.details.desk_label.to_string(), date.event.interval)
     }));
 
-    // Cancelled dates after the last booked one are not listed: the `Dates` row says where the series ends.
+    // Cancelled dates after the last booked one are not listed: the `Dates` row says where the
+    // series ends.
     let is_booked = |day| booked.iter().any(|date| date.details.booking.local.date == day);
     let cancelled = upcoming().filter(|date| {
         !is_booked(date.details.booking.local.date)

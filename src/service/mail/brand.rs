@@ -8,7 +8,8 @@ use crate::{
     branding::{images::Image, palette::Palette},
 };
 
-/// The `Content-ID` of the logo. It is part of the email, because mail programs block remote images and may not reach the cluster.
+/// The `Content-ID` of the logo. It is part of the email, because mail programs block remote images
+/// and may not reach the cluster.
 pub(super) const LOGO_ID: &str = "logo@mesto";
 /// The greatest height at which the logo is shown, in pixels.
 const LOGO_HEIGHT: u32 = 48;
@@ -24,7 +25,8 @@ pub struct Brand {
 }
 
 impl Service {
-    /// Returns the branding from this node's state. An email is better sent without branding than not at all.
+    /// Returns the branding from this node's state. An email is better sent without branding than
+    /// not at all.
     pub(crate) fn brand(&self) -> Brand {
         let read = self.read_local(|view| {
             let branding = query::branding(view.store);

@@ -47,8 +47,8 @@ pub(super) struct Retry {
 }
 
 impl Service {
-    /// The next emails after the cursor, or after `looked`, up to which an earlier batch found nothing to send. It leaves out
-    /// those that a later email overtakes.
+    /// The next emails after the cursor, or after `looked`, up to which an earlier batch found
+    /// nothing to send. It leaves out those that a later email overtakes.
     pub(super) async fn mail_batch(
         &self,
         backlog: &mut Backlog,
@@ -83,7 +83,8 @@ impl Service {
         Ok(batch)
     }
 
-    /// Adds the ledger's new records to the backlog. Returns whether it has reached the ledger's end.
+    /// Adds the ledger's new records to the backlog. Returns whether it has reached the ledger's
+    /// end.
     async fn look_ahead(&self, backlog: &mut Backlog, position: u64) -> Result<bool, Failure> {
         if !backlog.trim(position) {
             return Ok(false);
@@ -152,8 +153,8 @@ impl Service {
 }
 
 impl DueEmails {
-    /// Adds the emails of the ledger's next page. Returns whether it has read the whole page. `successors` remembers which later
-    /// emails will be sent.
+    /// Adds the emails of the ledger's next page. Returns whether it has read the whole page.
+    /// `successors` remembers which later emails will be sent.
     fn read_page(
         &mut self,
         view: &ReadView<'_>,

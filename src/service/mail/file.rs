@@ -1,7 +1,8 @@
 //! The file transport: writes each email to an `.eml` file, for a cluster without a mail server.
 //!
-//! A file is named after its email, so an email that is sent twice is one file. It appears whole or not at all (written as
-//! `.part`, then renamed), with mode 0600 in a folder of mode 0700. When the folder is full, the oldest email is removed.
+//! A file is named after its email, so an email that is sent twice is one file. It appears whole or
+//! not at all (written as `.part`, then renamed), with mode 0600 in a folder of mode 0700. When the
+//! folder is full, the oldest email is removed.
 
 use std::{
     collections::VecDeque,
@@ -21,9 +22,11 @@ use super::{Email, SendError, Sender, Transport, mime};
 /// The kind of emails that a folder holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FolderKind {
-    /// People and scripts pick these up: the files are plain text and synced, and their names sort by time.
+    /// People and scripts pick these up: the files are plain text and synced, and their names sort
+    /// by time.
     Tokens,
-    /// Whole MIME messages. There can be many in a second, so a write neither syncs nor lists the folder.
+    /// Whole MIME messages. There can be many in a second, so a write neither syncs nor lists the
+    /// folder.
     Bookings,
 }
 
@@ -43,7 +46,8 @@ struct Folder {
 }
 
 impl FileTransport {
-    /// Creates the folder, or restricts an existing one and its emails to their owner. It keeps `capacity` emails.
+    /// Creates the folder, or restricts an existing one and its emails to their owner. It keeps
+    /// `capacity` emails.
     pub fn open(path: &Path, kind: FolderKind, from: Sender, capacity: usize) -> io::Result<Self> {
         DirBuilder::new().recursive(true).mode(0o700).create(path)?;
         fs::set_permissions(path, Permissions::from_mode(0o700))?;

@@ -1,15 +1,18 @@
-//! Forwarding of emails with a token, from a node without a mail server to the queue of one that has one.
+//! Forwarding of emails with a token, from a node without a mail server to the queue of one that
+//! has one.
 
 use mesto_booking::{format::Added, settings::Language, text};
 
 use super::{EmailKind, TokenEmail};
 use crate::{Service, accounts::sessions::Secret};
 
-/// The recipient, language, message id, time, purpose and token. The receiver adds the branding from its own state.
+/// The recipient, language, message id, time, purpose and token. The receiver adds the branding
+/// from its own state.
 type Forwarded = (text::Email, Language, String, u64, EmailKind, String);
 
 impl TokenEmail {
-    /// The message for [`Service::queue_forwarded_email`]. It holds the token, so it must travel encrypted.
+    /// The message for [`Service::queue_forwarded_email`]. It holds the token, so it must travel
+    /// encrypted.
     #[must_use]
     pub fn to_forward(&self) -> Vec<u8> {
         let to = self.to.clone();

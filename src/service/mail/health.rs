@@ -1,8 +1,10 @@
-//! Outage detection: distinguishes a mail server that accepts no email from one that refuses only some recipients.
+//! Outage detection: distinguishes a mail server that accepts no email from one that refuses only
+//! some recipients.
 //!
-//! An inconclusive failure is the recipient's own once the server has accepted another email between two such failures. Until then
-//! it may be an outage. While that is open, retries go one at a time, as probes, and use up no attempts. The verdict never decides
-//! whether a new email is offered to the server, so a wrong one holds up nobody.
+//! An inconclusive failure is the recipient's own once the server has accepted another email
+//! between two such failures. Until then it may be an outage. While that is open, retries go one at
+//! a time, as probes, and use up no attempts. The verdict never decides whether a new email is
+//! offered to the server, so a wrong one holds up nobody.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -20,7 +22,8 @@ const OUTAGE_FAILURES: usize = 3;
 const RECENT: Duration = Duration::from_secs(3_600);
 /// This many consecutive failing recipients are an outage, even if each has failed before.
 const OUTAGE_RECIPIENTS: usize = 10;
-/// A recipient who fails again after this many separate successes is at fault, regardless of what the reply blames.
+/// A recipient who fails again after this many separate successes is at fault, regardless of what
+/// the reply blames.
 const OWN_FAULT_ROUNDS: usize = 10;
 const RECIPIENTS_MAX: usize = 8_192;
 const PROBE_WAIT_MIN: Duration = Duration::from_secs(1);
@@ -63,8 +66,8 @@ impl MailHealth {
         Self { is_rarely_used: true, ..Self::default() }
     }
 
-    /// Records the result of an attempt. Returns whether the result is attributed to this email; if not, it may be part of an
-    /// outage.
+    /// Records the result of an attempt. Returns whether the result is attributed to this email; if
+    /// not, it may be part of an outage.
     pub(super) fn note(&mut self, id: &str, to: &str, result: Result<(), SendError>) -> bool {
         self.attempts += 1;
 
@@ -138,7 +141,8 @@ impl MailHealth {
         false
     }
 
-    /// An attempt that began at `began` has long had no reply. That is an outage, unless another has succeeded meanwhile.
+    /// An attempt that began at `began` has long had no reply. That is an outage, unless another
+    /// has succeeded meanwhile.
     pub(super) fn note_silence(&mut self, began: Instant) {
         if self.last_success.is_none_or(|(_, at)| at < began) {
             let cause = OutageCause::Timeout;
@@ -147,7 +151,8 @@ impl MailHealth {
         }
     }
 
-    /// Forgets the failures in a row: after a success, or when no email is left that could show an outage.
+    /// Forgets the failures in a row: after a success, or when no email is left that could show an
+    /// outage.
     pub(super) fn end_streak(&mut self) {
         self.streak = Streak::default();
     }
@@ -183,8 +188,8 @@ impl MailHealth {
         }
     }
 
-    /// The email with the lowest rank is the best probe. Recipients take turns, and so do the emails of each, so that a bad one
-    /// cannot hide the end of an outage.
+    /// The email with the lowest rank is the best probe. Recipients take turns, and so do the
+    /// emails of each, so that a bad one cannot hide the end of an outage.
     pub(super) fn probe_rank(&self, id: &str, to: &str) -> (u64, bool) {
         let rank = |failing: &Failing| (failing.last_attempt, id <= failing.last_email.as_str());
         self.failing.get(to).map(rank).unwrap_or_default()

@@ -1,5 +1,5 @@
-//! Short emails that link to a page: a team invitation, a pass, a request for staff to decide, a visitor who has come, a group,
-//! and a change of security.
+//! Short emails that link to a page: a team invitation, a pass, a request for staff to decide, a
+//! visitor who has come, a group, and a change of security.
 
 use mesto_booking::{
     Actor, Interval,
@@ -29,7 +29,8 @@ use crate::{ReadView, bookings::groups::OrganisedGroup};
 
 #[derive(Debug, Clone)]
 pub(super) enum LinkEmail {
-    /// It quotes only the team's name, which an administrator chose, because the address may be anybody's.
+    /// It quotes only the team's name, which an administrator chose, because the address may be
+    /// anybody's.
     TeamInvitation(Name),
     Pass(Pass),
     /// A booking that staff are to look at. It quotes nothing that the requester has written.
@@ -65,7 +66,8 @@ impl LinkEmail {
         let (user, address, email) = Self::addressed(view, event)?;
 
         let account = query::user_by_email(view.store, &address);
-        // A manager can invite one address again and again, so invitations count towards the rate limit of unverified addresses.
+        // A manager can invite one address again and again, so invitations count towards the rate
+        // limit of unverified addresses.
         let is_verified = !matches!(email, LinkEmail::TeamInvitation(_))
             && account.is_some_and(|account| account.email_verified_at.is_some());
         Some((Recipient { has_account: true, user, address, is_verified }, email))
@@ -194,14 +196,16 @@ fn pass_summary(texts: &Texts, pass: &Pass) -> String {
     Vec::from_iter([amount].into_iter().chain(kinds).chain(until)).join(", ")
 }
 
-/// The email to a member of staff, while the booking needs their attention and they still manage its space.
+/// The email to a member of staff, while the booking needs their attention and they still manage
+/// its space.
 fn staff_request(view: &ReadView<'_>, booking: BookingId, user: UserId) -> Option<Addressed> {
     let booking = query::booking(view.store, booking).filter(Booking::is_active)?;
     let (id, path) = match (booking.is_pending(), booking.approved_as.as_ref()) {
         (true, None) => ("staff-request", "/admin/requests".to_owned()),
         (true, Some(_)) => ("staff-change", "/admin/requests".to_owned()),
         (false, _) => {
-            // A booking that is not pending needs attention only if its answers have changed since the approval.
+            // A booking that is not pending needs attention only if its answers have changed since
+            // the approval.
             view.details(&booking, Actor::Member(user)).approved_answers?;
             ("staff-answers", format!("/bookings/{}", booking.id))
         }

@@ -4,19 +4,21 @@
 //! read barrier ─ retry failed emails ─ send a batch after the cursor ─ propose the new cursor ─ report an outage ─ repeat
 //! ```
 //!
-//! Every email is sent at least once: the cursor advances only after the emails before it are sent or recorded as failed. In an
-//! ordinary failover it is sent once: a node that is stopped finishes its batch first, and a new leader waits a moment for the
-//! old leader's proposal to commit. If a leader dies between sending and committing, at most one batch, `BATCH_EMAILS`, is sent
-//! twice, with the same `Message-ID`, by which mail programs recognise duplicates. The other order, committing before sending,
-//! would silently lose emails instead.
+//! Every email is sent at least once: the cursor advances only after the emails before it are sent
+//! or recorded as failed. In an ordinary failover it is sent once: a node that is stopped finishes
+//! its batch first, and a new leader waits a moment for the old leader's proposal to commit. If a
+//! leader dies between sending and committing, at most one batch, `BATCH_EMAILS`, is sent twice,
+//! with the same `Message-ID`, by which mail programs recognise duplicates. The other order,
+//! committing before sending, would silently lose emails instead.
 //!
-//! The cursor does not wait for an email that fails or is slow: that email is recorded as waiting, and a slow attempt continues
-//! in the background. So an outage fills the list of waiting emails, which every node can show. Only a full list stops the
-//! cursor. A few bad recipients can fill it too, so the mailer then tries the later emails of others: one that is accepted
-//! shows that there is no outage.
+//! The cursor does not wait for an email that fails or is slow: that email is recorded as waiting,
+//! and a slow attempt continues in the background. So an outage fills the list of waiting emails,
+//! which every node can show. Only a full list stops the cursor. A few bad recipients can fill it
+//! too, so the mailer then tries the later emails of others: one that is accepted shows that there
+//! is no outage.
 //!
-//! The list also holds the emails that are over a rate limit, and those of an account that has had its turn while others wait.
-//! It keeps one email of a [`Thread`], the last.
+//! The list also holds the emails that are over a rate limit, and those of an account that has had
+//! its turn while others wait. It keeps one email of a [`Thread`], the last.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -52,7 +54,8 @@ use crate::{Context, Failure, Service, entropy::random};
 const BATCH_EMAILS: usize = 16;
 /// A batch starts no further email after this time, and waits no longer for one.
 const BATCH_TIME: Duration = Duration::from_secs(2);
-/// The maximum number of slow attempts that continue in the background. One connection is left to password resets.
+/// The maximum number of slow attempts that continue in the background. One connection is left to
+/// password resets.
 const SLOW_MAX: usize = super::smtp::CONNECTIONS_MAX - 1;
 /// A slow attempt counts as a sign of an outage after this time.
 const SILENCE: Duration = Duration::from_secs(20);
@@ -90,7 +93,8 @@ struct Term {
     backlog: Backlog,
     /// The account that caused the last emails, and how many in a row.
     streak: (Option<UserId>, usize),
-    /// Whether the last batch only set emails aside, to reach those of another account. Retries wait until then.
+    /// Whether the last batch only set emails aside, to reach those of another account. Retries
+    /// wait until then.
     is_making_way: bool,
     /// The emails that this leader has put on the waiting list.
     waiting: BTreeMap<Thread, EmailId>,
@@ -99,7 +103,8 @@ struct Term {
     health: MailHealth,
     retries: VecDeque<Retry>,
     next_retry_scan: Instant,
-    /// Whether a full list may have stopped the cursor since it was last at the end of the ledger. Then no email is too old.
+    /// Whether a full list may have stopped the cursor since it was last at the end of the ledger.
+    /// Then no email is too old.
     is_catching_up: bool,
     /// When to try the email at which a full list has stopped the cursor.
     blocked_until: Instant,
@@ -179,7 +184,8 @@ impl Term {
         }
     }
 
-    /// Whether the account that caused the email has had a batch, and another's email waits behind it.
+    /// Whether the account that caused the email has had a batch, and another's email waits behind
+    /// it.
     fn has_had_turn(&self, email: &Delivery) -> bool {
         let (account, emails) = self.streak;
         account.is_some()
@@ -188,9 +194,9 @@ impl Term {
             && self.backlog.has_others_after(&email.event)
     }
 
-    /// Whether an email that is over a rate limit gets a place on the waiting list, which has `room` of `limit` places left. An
-    /// account with more than a sixteenth floods, and must leave half of them to the emails of others. All rate limits
-    /// together must leave an eighth.
+    /// Whether an email that is over a rate limit gets a place on the waiting list, which has
+    /// `room` of `limit` places left. An account with more than a sixteenth floods, and must leave
+    /// half of them to the emails of others. All rate limits together must leave an eighth.
     fn may_wait(&mut self, email: &Delivery, room: u16, limit: u16) -> bool {
         if Thread::of(&email.event.kind).is_some_and(|thread| self.waiting.contains_key(&thread)) {
             return true;
@@ -209,7 +215,8 @@ impl Term {
         self.streak = (cause, if account == cause { emails + 1 } else { 1 });
     }
 
-    /// One recipient has one attempt at a time, so that their emails keep their order and cannot take every connection.
+    /// One recipient has one attempt at a time, so that their emails keep their order and cannot
+    /// take every connection.
     fn has_connection_for(&self, to: &Recipient) -> bool {
         self.slow.len() < SLOW_MAX
             && self.slow.iter().all(|sending| sending.email.to.address != to.address)
@@ -283,9 +290,11 @@ impl Mailer {
         PAUSE.max(Duration::from_secs(1) * emails / self.emails_per_second.max(1))
     }
 
-    /// One pass of the mailer. Returns how many emails were attempted, or `None` if there is nothing to do for now.
+    /// One pass of the mailer. Returns how many emails were attempted, or `None` if there is
+    /// nothing to do for now.
     async fn turn(&self, term: &mut Term) -> Result<Option<usize>, Failure> {
-        // The read must include the decisions of earlier leaders. A proposal that was just applied has seen to that.
+        // The read must include the decisions of earlier leaders. A proposal that was just applied
+        // has seen to that.
         if !term.is_making_way {
             let deadline = self.service.read_deadline();
             self.service.replica().read_barrier(deadline).await?;
@@ -306,7 +315,8 @@ impl Mailer {
         Ok((retried + sent > 0 || more).then_some(retried + sent))
     }
 
-    /// Sends a batch after the cursor. Returns how many emails were attempted, and whether more may be due.
+    /// Sends a batch after the cursor. Returns how many emails were attempted, and whether more may
+    /// be due.
     async fn send_new(&self, term: &mut Term, limit: u16) -> Result<(usize, bool), Failure> {
         let waiting = self.service.mail_outbox()?.waiting;
         let room = limit.saturating_sub(waiting);
@@ -314,7 +324,8 @@ impl Mailer {
             return self.send_ahead(term).await;
         }
 
-        // Reset this leader's notes on the waiting list once they are stale or have grown too large.
+        // Reset this leader's notes on the waiting list once they are stale or have grown too
+        // large.
         if waiting == 0 || term.waiting.len() > 2 * usize::from(limit) {
             term.waiting.clear();
         }
@@ -347,8 +358,9 @@ impl Mailer {
         if (sent > 0 && to > batch.from) || !failed.is_empty() || passed >= QUIET_RECORDS {
             let cursor = self.service.advance_mail(&context(), batch.from, to, failed).await?;
             if cursor != to {
-                // An earlier proposal by this node or another, whose outcome was unknown, came first. The results just obtained
-                // for the emails covered by its cursor are not recorded, so those emails are tried again.
+                // An earlier proposal by this node or another, whose outcome was unknown, came
+                // first. The results just obtained for the emails covered by its cursor are not
+                // recorded, so those emails are tried again.
                 term.looked = 0;
                 return Ok((sent, true));
             }
@@ -360,8 +372,8 @@ impl Mailer {
         Ok((sent, more))
     }
 
-    /// Sends each email or sets it aside, in order, until the batch is over its limits or the waiting list is full. The list has
-    /// `room` of `limit` places left.
+    /// Sends each email or sets it aside, in order, until the batch is over its limits or the
+    /// waiting list is full. The list has `room` of `limit` places left.
     async fn send_batch(
         &self,
         term: &mut Term,
@@ -389,7 +401,8 @@ impl Mailer {
             } else {
                 progress.sent += 1;
                 term.extend_streak(&email);
-                // A slow attempt can continue in the background only if the list has a place for it.
+                // A slow attempt can continue in the background only if the list has a place for
+                // it.
                 match self.send(term, email, progress.room > 0).await {
                     Some(Tried { result: Ok(()), .. }) => {
                         progress.threads.extend(thread.map(|thread| (thread, None)));
@@ -430,7 +443,8 @@ impl Mailer {
         room: u16,
         limit: u16,
     ) -> Option<Unsent> {
-        // An old backlog goes through the list. That keeps the list full, by which a new leader knows to send old emails.
+        // An old backlog goes through the list. That keeps the list full, by which a new leader
+        // knows to send old emails.
         let is_backlog = term.is_catching_up
             && room > 0
             && email.event.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
@@ -457,7 +471,8 @@ impl Mailer {
         must_wait.then(|| Unsent::waiting(email.id))
     }
 
-    /// Takes the earlier emails of these threads off the waiting list. With each comes its new email, if that waits too.
+    /// Takes the earlier emails of these threads off the waiting list. With each comes its new
+    /// email, if that waits too.
     async fn drop_overtaken(
         &self,
         term: &mut Term,
@@ -484,7 +499,8 @@ impl Mailer {
         self.service.mail_throttle.check(email, now_ms)
     }
 
-    /// While the cursor is stopped, tries the next later email whose recipient has not failed. Returns what `send_new` does.
+    /// While the cursor is stopped, tries the next later email whose recipient has not failed.
+    /// Returns what `send_new` does.
     async fn send_ahead(&self, term: &mut Term) -> Result<(usize, bool), Failure> {
         if term.health.is_unavailable() {
             return Ok((0, false));
@@ -562,10 +578,12 @@ impl Mailer {
         Ok(sent)
     }
 
-    /// Lists the retries that may go now, oldest first. Returns whether the first is to go alone, as a probe.
+    /// Lists the retries that may go now, oldest first. Returns whether the first is to go alone,
+    /// as a probe.
     fn scan_retries(&self, term: &mut Term) -> Result<bool, Failure> {
         let next_probe = term.health.next_probe();
-        // Only an administrator's retry, which resets the attempts, does not wait for the next probe.
+        // Only an administrator's retry, which resets the attempts, does not wait for the next
+        // probe.
         let is_early = next_probe.is_some_and(|at| Instant::now() < at);
         let mut due = self.service.due_retries(|failed| !is_early || failed.attempts == 0)?;
         due.retain(|retry| {
@@ -581,7 +599,8 @@ impl Mailer {
                 to.map(|to| term.health.probe_rank(&retry.id.to_string(), to))
             });
         } else {
-            // Accounts take turns, and the next scan lets in those whose emails have come to wait since.
+            // Accounts take turns, and the next scan lets in those whose emails have come to wait
+            // since.
             let mut turns = BTreeMap::<_, usize>::new();
             due.sort_by_cached_key(|retry| {
                 let cause = retry.email.as_ref().map(|email| cause_of(&email.event));
@@ -615,8 +634,8 @@ impl Mailer {
         self.service.settle_emails(&context(), settled).await
     }
 
-    /// Returns the attempt to record for a retry. Recording uses up an attempt, so a failure that may be part of an outage is
-    /// left out.
+    /// Returns the attempt to record for a retry. Recording uses up an attempt, so a failure that
+    /// may be part of an outage is left out.
     fn settlement(&self, failed: &FailedEmail, tried: &Tried) -> Option<SendAttempt> {
         let attempt = self.attempt(failed.email, tried.result, failed.attempts);
         let is_last = failed.attempts + 1 >= MAX_ATTEMPTS;
@@ -631,7 +650,8 @@ impl Mailer {
             return Some(attempt);
         }
 
-        // An inconclusive failure is still recorded if it is the first, or brings the first reply code.
+        // An inconclusive failure is still recorded if it is the first, or brings the first reply
+        // code.
         if failed.attempts == 0 || (is_first_reply && !is_last) {
             Some(SendAttempt { retry_in_ms: 0, ..attempt })
         } else {
@@ -639,7 +659,8 @@ impl Mailer {
         }
     }
 
-    /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is returned.
+    /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is
+    /// returned.
     async fn send(&self, term: &mut Term, email: Delivery, may_detach: bool) -> Option<Tried> {
         let transport = Arc::clone(match email.content {
             Content::Booking | Content::Link(_) => &self.transport,
@@ -701,7 +722,8 @@ impl Mailer {
         }
     }
 
-    /// Shows the start and the end of an outage in the log, on this node and in the replicated state.
+    /// Shows the start and the end of an outage in the log, on this node and in the replicated
+    /// state.
     async fn report_outage(&self, term: &mut Term) -> Result<(), Failure> {
         let outbox = self.service.mail_outbox()?;
         if outbox.waiting == 0 {

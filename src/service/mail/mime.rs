@@ -16,13 +16,14 @@ use super::{Email, SendError, brand::LOGO_ID};
 
 const MALFORMED: SendError = SendError::Rejected(MailFailure::Malformed);
 
-/// The most bytes of text in one encoded word, so that a line with it has at most 76 characters (RFC 2047).
+/// The most bytes of text in one encoded word, so that a line with it has at most 76 characters
+/// (RFC 2047).
 const ENCODED_WORD_BYTES: usize = 39;
 
 /// The whole email: text, HTML with the logo, and its calendar event.
 ///
-/// Outlook acts on an event only if it is an alternative to the text (RFC 6047). Other programs want a file, so it is attached too,
-/// under a type that keeps it from being shown twice.
+/// Outlook acts on an event only if it is an alternative to the text (RFC 6047). Other programs
+/// want a file, so it is attached too, under a type that keeps it from being shown twice.
 pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendError> {
     let kind = |text: &str| ContentType::parse(text).map_err(|_| MALFORMED);
 
@@ -49,7 +50,8 @@ pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendErro
     headers(email, from)?.multipart(body).map_err(|_| MALFORMED)
 }
 
-/// Only the text, as 8-bit UTF-8. Quoted-printable or Base64 would break a link for someone who reads the raw file.
+/// Only the text, as 8-bit UTF-8. Quoted-printable or Base64 would break a link for someone who
+/// reads the raw file.
 pub(super) fn text_message(email: &Email, from: &Mailbox) -> Result<Message, SendError> {
     let text = email.text.replace('\n', "\r\n").into_bytes();
     let body = Body::dangerous_pre_encoded(text, ContentTransferEncoding::EightBit);
@@ -81,8 +83,9 @@ fn headers(email: &Email, from: &Mailbox) -> Result<MessageBuilder, SendError> {
         .raw_header(header("Content-Language", email.language)))
 }
 
-/// lettre encodes only the words that are not ASCII. A reader would then decode text that looks like an encoded word, and drop the
-/// spaces between two encoded words, so such a subject is encoded as a whole.
+/// lettre encodes only the words that are not ASCII. A reader would then decode text that looks
+/// like an encoded word, and drop the spaces between two encoded words, so such a subject is
+/// encoded as a whole.
 fn subject(text: &str) -> HeaderValue {
     let name = HeaderName::new_from_ascii_str("Subject");
     if !text.contains("=?") && !text.contains("  ") && !text.contains(char::is_control) {

@@ -6,8 +6,9 @@
 //! ledger ──► plan ─► Mailer (the leader) ───── BookingEmail ┘
 //! ```
 //!
-//! No error holds an address, a subject or the text of a mail server's reply: errors get into logs, and those name people. Only
-//! an [`SmtpReport`] quotes a reply, for the person who asked for a test.
+//! No error holds an address, a subject or the text of a mail server's reply: errors get into logs,
+//! and those name people. Only an [`SmtpReport`] quotes a reply, for the person who asked for a
+//! test.
 
 mod account_email;
 mod address_guard;
@@ -66,7 +67,8 @@ pub use smtp_reply::{outage_advice, outage_reply_code};
 pub use smtp_report::{SmtpProblem, SmtpReport};
 pub(crate) use throttle::Throttle;
 
-/// A rendered email, ready to send. Its `Debug` shows only the id, because the text may hold a token.
+/// A rendered email, ready to send. Its `Debug` shows only the id, because the text may hold a
+/// token.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Email {
     /// The `Message-ID` without its angle brackets: the same for every attempt, on every node.

@@ -6,8 +6,9 @@ use mesto_booking::Instant;
 use super::{Email, i18n::Texts, languages};
 
 impl Email {
-    /// A plain text, which the HTML part shows escaped. `language` is a tag such as `en`; one that this build lacks means English.
-    /// `id` is the `Message-ID` in visible ASCII, without its angle brackets; `@mesto` is added if it has no domain.
+    /// A plain text, which the HTML part shows escaped. `language` is a tag such as `en`; one that
+    /// this build lacks means English. `id` is the `Message-ID` in visible ASCII, without its angle
+    /// brackets; `@mesto` is added if it has no domain.
     #[must_use]
     pub fn notice(
         to: &str,

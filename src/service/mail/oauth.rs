@@ -1,4 +1,5 @@
-//! Access tokens for XOAUTH2: the OAuth client credentials grant (RFC 6749, section 4.4), and a cache of its token.
+//! Access tokens for XOAUTH2: the OAuth client credentials grant (RFC 6749, section 4.4), and a
+//! cache of its token.
 
 use std::{error::Error, iter, time::Duration};
 
@@ -10,7 +11,8 @@ use url::{Host, Url, form_urlencoded};
 use super::{SmtpProblem, SmtpReport, address_guard};
 use crate::{http_client, network::IpNetwork};
 
-/// For the whole request. Shorter than a test of the transport, so that the test can blame the token endpoint.
+/// For the whole request. Shorter than a test of the transport, so that the test can blame the
+/// token endpoint.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
 const MAX_RESPONSE_BYTES: usize = 64 * 1024;
 /// A token is replaced this long before it expires.
@@ -19,7 +21,8 @@ const EXPIRY_MARGIN: Duration = Duration::from_secs(120);
 const DEFAULT_LIFETIME_S: u64 = 600;
 const MAX_LIFETIME_S: u64 = 86_400;
 
-/// Parses a token URL. The client secret goes there, so it must be https, or http to a loopback address.
+/// Parses a token URL. The client secret goes there, so it must be https, or http to a loopback
+/// address.
 #[must_use]
 pub fn parse_token_url(text: &str) -> Option<Url> {
     let url = Url::parse(text).ok()?;
@@ -47,7 +50,8 @@ pub(super) struct TokenSource {
     /// The client secret, both raw and form-encoded.
     secrets: [String; 2],
     tls: rustls::ClientConfig,
-    /// The token and when to replace it. The lock is held during a request, so that concurrent sessions share one.
+    /// The token and when to replace it. The lock is held during a request, so that concurrent
+    /// sessions share one.
     cached: Mutex<Option<(String, Instant)>>,
 }
 
@@ -93,7 +97,8 @@ impl TokenSource {
         Ok(OauthToken { text, is_cached: false })
     }
 
-    /// Drops a token that the mail server has refused, unless another session has replaced it already.
+    /// Drops a token that the mail server has refused, unless another session has replaced it
+    /// already.
     pub(super) async fn forget(&self, token: &OauthToken) {
         let mut cached = self.cached.lock().await;
         cached.take_if(|(text, _)| *text == token.text);
@@ -152,7 +157,8 @@ impl TokenSource {
     }
 }
 
-/// The token and its lifetime, or the endpoint's error. Only OAuth's own error fields are quoted, never another service's page.
+/// The token and its lifetime, or the endpoint's error. Only OAuth's own error fields are quoted,
+/// never another service's page.
 fn parse(status: StatusCode, body: &[u8]) -> Result<(String, Duration), String> {
     let body: Value = serde_json::from_slice(body).unwrap_or_default();
 

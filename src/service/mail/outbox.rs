@@ -1,4 +1,5 @@
-//! The email outbox: its state, the proposals of the [`Mailer`](super::mailer::Mailer), and administrators' actions on failed emails.
+//! The email outbox: its state, the proposals of the [`Mailer`](super::mailer::Mailer), and
+//! administrators' actions on failed emails.
 
 use mesto_booking::{
     Actor, Instant,
@@ -65,7 +66,8 @@ impl Service {
         Ok(proposed)
     }
 
-    /// Advances the mail cursor and returns its position, which differs if another proposal moved it first.
+    /// Advances the mail cursor and returns its position, which differs if another proposal moved
+    /// it first.
     pub(super) async fn advance_mail(
         &self,
         context: &Context,
@@ -194,7 +196,8 @@ impl Service {
         Ok(proposed.index)
     }
 
-    /// Makes this the language of the caller's emails, unless they have chosen one or it is the cluster's anyway.
+    /// Makes this the language of the caller's emails, unless they have chosen one or it is the
+    /// cluster's anyway.
     #[crate::boxed]
     pub async fn adopt_language(
         &self,
@@ -215,7 +218,8 @@ impl Service {
     }
 }
 
-/// After how long to try again, with up to a quarter more by chance, so that emails that failed together are not retried together.
+/// After how long to try again, with up to a quarter more by chance, so that emails that failed
+/// together are not retried together.
 pub(super) fn retry_in_ms(error: SendError, attempts: u16, chance: u8) -> u64 {
     let attempts = u32::from(attempts.min(10));
     let wait_ms = match error {

@@ -1,8 +1,9 @@
 //! The in-memory mail queue for emails that carry a token: password reset and email verification.
 //!
-//! A token must not be stored in the replicated state, so these emails bypass the ledger. A bounded number waits in the memory
-//! of the node that served the request, and no request waits for a transport. An email is retried until its token expires. Attempts
-//! run side by side, so that one failing or slow email holds up no other.
+//! A token must not be stored in the replicated state, so these emails bypass the ledger. A bounded
+//! number waits in the memory of the node that served the request, and no request waits for a
+//! transport. An email is retried until its token expires. Attempts run side by side, so that one
+//! failing or slow email holds up no other.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -28,7 +29,8 @@ const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(30);
 const WAIT_MAX: Duration = Duration::from_secs(600);
 /// The most emails that wait for a retry; more push out the oldest.
 const RETRIES_MAX: usize = 256;
-/// The most emails of public requests that wait, and after how many retries of any kind they get none.
+/// The most emails of public requests that wait, and after how many retries of any kind they get
+/// none.
 const REQUESTS_MAX: usize = 32;
 /// One connection is left to the emails about bookings.
 const CONNECTIONS_MAX: usize = super::smtp::CONNECTIONS_MAX - 1;
@@ -57,7 +59,8 @@ struct Pending {
 #[derive(Debug)]
 pub struct MailQueue {
     emails: Mutex<VecDeque<TokenEmail>>,
-    /// The emails of requests from the public wait apart and go last, so that they hold up no password reset.
+    /// The emails of requests from the public wait apart and go last, so that they hold up no
+    /// password reset.
     requests: Mutex<VecDeque<TokenEmail>>,
     capacity: AtomicUsize,
     pushed: Notify,
@@ -137,8 +140,8 @@ impl MailQueue {
         newest
     }
 
-    /// Sends queued emails until the task is dropped. `public_url` gives the base of their links, or `None` while new emails are
-    /// to stay in the queue.
+    /// Sends queued emails until the task is dropped. `public_url` gives the base of their links,
+    /// or `None` while new emails are to stay in the queue.
     pub async fn run(
         self: Arc<Self>,
         transport: Arc<dyn Transport>,
@@ -154,7 +157,8 @@ impl MailQueue {
             // Start attempts until the connections are used up.
             let now = Instant::now();
             while sending.len() < CONNECTIONS_MAX {
-                // In an outage the queue fills and refuses requests, which is better than pushing out an email.
+                // In an outage the queue fills and refuses requests, which is better than pushing
+                // out an email.
                 let is_full =
                     health.outage().is_some() && retries.len() + sending.len() >= RETRIES_MAX;
                 let url = public_url();

@@ -1,4 +1,5 @@
-//! Users' text in emails. Anybody can register, and type anybody's address, so an email must not advertise for a stranger.
+//! Users' text in emails. Anybody can register, and type anybody's address, so an email must not
+//! advertise for a stranger.
 
 use mesto_booking::{
     accounts::account::{Role, User},
@@ -29,7 +30,8 @@ impl UserText {
         if is_proven { Self::Proven(text.into()) } else { Self::Unproven(text.into()) }
     }
 
-    /// A link, an address or a phone number goes only from a proven author, and to a verified address or from a trusted host.
+    /// A link, an address or a phone number goes only from a proven author, and to a verified
+    /// address or from a trusted host.
     pub(super) fn quote(self, to_verified: bool) -> Option<Quoted> {
         match self {
             Self::Proven(text) if to_verified => Some(Quoted(text)),
@@ -41,7 +43,8 @@ impl UserText {
 }
 
 impl Quoted {
-    /// Text that nobody can choose freely in order to have it sent: by staff, or the address of an account.
+    /// Text that nobody can choose freely in order to have it sent: by staff, or the address of an
+    /// account.
     pub(super) fn trusted(text: impl Into<String>) -> Self {
         Self(text.into())
     }
@@ -51,7 +54,8 @@ impl Quoted {
     }
 }
 
-/// An organiser's name, or else their address. A recipient who may be a stranger learns only a verified address.
+/// An organiser's name, or else their address. A recipient who may be a stranger learns only a
+/// verified address.
 pub(super) fn name_of(organiser: User, is_colleague: bool, takes_any_text: bool) -> Option<Quoted> {
     let is_proven = is_proven(&organiser);
     let is_known = is_colleague || takes_any_text;

@@ -1,6 +1,7 @@
 //! Renders emails about bookings as text and HTML, in the recipient's language.
 //!
-//! The texts are in `i18n/<tag>/*.ftl`. The HTML templates (maud) escape the names that people have chosen.
+//! The texts are in `i18n/<tag>/*.ftl`. The HTML templates (maud) escape the names that people have
+//! chosen.
 
 use maud::html;
 use mesto_booking::{
@@ -90,7 +91,8 @@ impl BookingEmail {
         }
     }
 
-    /// The subject line. It names the meeting to an attendee, and counts the dates if it is about several.
+    /// The subject line. It names the meeting to an attendee, and counts the dates if it is about
+    /// several.
     fn subject(&self, texts: &Texts, title: &str, desk: &str, when: &str) -> String {
         let mut meeting = String::new();
         let mut dates = String::new();

@@ -1,4 +1,5 @@
-//! The email that tells a member of a change to their account's security, and of the credentials that ended with it.
+//! The email that tells a member of a change to their account's security, and of the credentials
+//! that ended with it.
 
 use std::collections::BTreeSet;
 

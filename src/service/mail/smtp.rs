@@ -1,7 +1,8 @@
-//! The SMTP transport: sends the emails of the mailer and the queue, and tests the settings for a person who waits.
+//! The SMTP transport: sends the emails of the mailer and the queue, and tests the settings for a
+//! person who waits.
 //!
-//! A connection is used again only after a complete success: any other may have a reply outstanding, which the next email would
-//! take for its own.
+//! A connection is used again only after a complete success: any other may have a reply
+//! outstanding, which the next email would take for its own.
 
 use std::{fmt, sync::Arc, time::Duration};
 
@@ -33,7 +34,8 @@ const ADVICE_INTERVAL: Duration = Duration::from_secs(5 * 60);
 
 pub struct SmtpTransport {
     server: SmtpServer,
-    /// Each email in progress holds a permit. The idle connection needs none, because the next email takes it.
+    /// Each email in progress holds a permit. The idle connection needs none, because the next
+    /// email takes it.
     permits: Arc<Semaphore>,
     /// A connection between two emails, and since when.
     idle: Arc<Mutex<Option<(AsyncSmtpConnection, Instant)>>>,
@@ -79,7 +81,8 @@ impl SmtpTransport {
         })
     }
 
-    /// Connects, sets up TLS, logs in, names the sender and quits, within ten seconds. It sends no email.
+    /// Connects, sets up TLS, logs in, names the sender and quits, within ten seconds. It sends no
+    /// email.
     #[crate::boxed]
     pub async fn check(&self) -> Result<(), SmtpReport> {
         let mut session = SmtpSession::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
@@ -87,7 +90,8 @@ impl SmtpTransport {
         Ok(())
     }
 
-    /// Sends one email over a new connection, within ten seconds. Returns the server's final reply, such as `250 2.0.0 queued`.
+    /// Sends one email over a new connection, within ten seconds. Returns the server's final reply,
+    /// such as `250 2.0.0 queued`.
     #[crate::boxed]
     pub async fn send_reporting(&self, email: &Email) -> Result<String, SmtpReport> {
         let mut session = SmtpSession::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));

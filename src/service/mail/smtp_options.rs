@@ -15,8 +15,9 @@ pub struct SmtpOptions {
     pub login: Option<SmtpLogin>,
     /// The name for `EHLO`; see [`helo_name`].
     pub helo_name: String,
-    /// `Some` if an administrator chose the server, and not the operator. The host and the token URL must then lead to public
-    /// addresses or into these networks, and a login goes to a public address only over TLS.
+    /// `Some` if an administrator chose the server, and not the operator. The host and the token
+    /// URL must then lead to public addresses or into these networks, and a login goes to a public
+    /// address only over TLS.
     pub allowed_networks: Option<Vec<IpNetwork>>,
 }
 
@@ -59,7 +60,8 @@ impl fmt::Debug for SmtpLogin {
     }
 }
 
-/// The default name for `EHLO`: the host of `public_url` if that is a fully qualified name, or else the sender's domain.
+/// The default name for `EHLO`: the host of `public_url` if that is a fully qualified name, or else
+/// the sender's domain.
 #[must_use]
 pub fn helo_name(public_url: Option<&str>, from: &Mailbox) -> String {
     let url = public_url.and_then(|url| Url::parse(url).ok());

@@ -1,8 +1,10 @@
-//! Classifies a mail server's refusal of a recipient or a message: is it about this email, or may it be about all of them?
+//! Classifies a mail server's refusal of a recipient or a message: is it about this email, or may
+//! it be about all of them?
 //!
-//! Only a reply that clearly names the mailbox is taken as final. Servers give the same `554 5.7.1` to one recipient and to a
-//! client that may not relay at all, so every other reply is inconclusive, and [`MailHealth`](super::health::MailHealth) decides by what
-//! happens to other emails.
+//! Only a reply that clearly names the mailbox is taken as final. Servers give the same `554 5.7.1`
+//! to one recipient and to a client that may not relay at all, so every other reply is
+//! inconclusive, and [`MailHealth`](super::health::MailHealth) decides by what happens to other
+//! emails.
 
 use mesto_booking::mail::{MailFailure, NO_REPLY, OutageCause, OutageReason};
 
@@ -25,8 +27,9 @@ const ACCOUNT_WORDS: [&str; 6] = [
 
 /// One of Microsoft 365's refusals of any password.
 struct PasswordRetired {
-    /// An outage stores one number, and older builds must read it. The reply code would look like a wrong password, so these outages
-    /// store the digits of the enhanced code, which no reply code can equal.
+    /// An outage stores one number, and older builds must read it. The reply code would look like a
+    /// wrong password, so these outages store the digits of the enhanced code, which no reply code
+    /// can equal.
     stored_code: u16,
     reply_code: u16,
     advice: &'static str,
@@ -57,7 +60,8 @@ impl PasswordRetired {
     }
 }
 
-/// The outage, if a reply says that passwords are not accepted at all. `text` is the reply after its code.
+/// The outage, if a reply says that passwords are not accepted at all. `text` is the reply after
+/// its code.
 pub(super) fn password_retired(code: u16, text: &str) -> Option<OutageReason> {
     let retired = match (code / 100, enhanced_code(code, text)?) {
         (5, (7, 30)) => &PASSWORD_RETIRED[0],
@@ -75,7 +79,8 @@ pub fn outage_reply_code(reason: OutageReason) -> Option<u16> {
     (code != NO_REPLY).then_some(code)
 }
 
-/// An explanation with a remedy, for an outage whose cause and code would mislead: Microsoft 365 takes no password. It may be logged.
+/// An explanation with a remedy, for an outage whose cause and code would mislead: Microsoft 365
+/// takes no password. It may be logged.
 #[must_use]
 pub fn outage_advice(reason: OutageReason) -> Option<&'static str> {
     PasswordRetired::of(reason).map(|retired| retired.advice)
@@ -121,7 +126,8 @@ pub(super) fn classify(refused: RefusedItem, code: u16, text: &str) -> SendError
     }
 }
 
-/// The subject and detail of the enhanced status code. By RFC 2034 it is the first word, and its class is that of the reply.
+/// The subject and detail of the enhanced status code. By RFC 2034 it is the first word, and its
+/// class is that of the reply.
 fn enhanced_code(code: u16, text: &str) -> Option<(u16, u16)> {
     let word = text.split_whitespace().next()?;
     let numbers: Option<Vec<u16>> = word.split('.').map(|part| part.parse().ok()).collect();

@@ -1,4 +1,5 @@
-//! Explains a failed SMTP session to the person who tests it: the step, the server's reply and the likely remedy.
+//! Explains a failed SMTP session to the person who tests it: the step, the server's reply and the
+//! likely remedy.
 //!
 //! A reply may name people, so a report goes to that person and never to a log.
 
@@ -10,7 +11,8 @@ use super::SendError;
 
 /// The most characters of a reply that are quoted.
 const QUOTE_CHARS: usize = 400;
-/// A word that shares so many bytes in a row with a secret is hidden, because a server may echo a part of a command.
+/// A word that shares so many bytes in a row with a secret is hidden, because a server may echo a
+/// part of a command.
 const SECRET_RUN_BYTES: usize = 12;
 const HIDDEN: &str = "[hidden]";
 
@@ -175,7 +177,8 @@ impl SmtpProblem {
     }
 }
 
-/// A failed session. `Display` gives one English sentence, and the fields let a page translate it. `Debug` shows only the problem.
+/// A failed session. `Display` gives one English sentence, and the fields let a page translate it.
+/// `Debug` shows only the problem.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SmtpReport {
     pub problem: SmtpProblem,
@@ -223,7 +226,8 @@ impl fmt::Debug for SmtpReport {
 
 impl std::error::Error for SmtpReport {}
 
-/// Makes another machine's text safe to show. `secrets` holds each secret in every form in which it was sent.
+/// Makes another machine's text safe to show. `secrets` holds each secret in every form in which it
+/// was sent.
 pub(super) fn quote(text: &str, secrets: &[String]) -> String {
     let secrets = || secrets.iter().filter(|secret| !secret.is_empty());
     let text = secrets().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN));

@@ -1,7 +1,7 @@
 //! The steps of one SMTP session: connection, TLS, login, sender, recipient and message.
 //!
-//! It sends the commands one by one, because the meaning of a failure depends on the step. Before `RCPT` the server knows nothing of
-//! the email, so a failure is an outage.
+//! It sends the commands one by one, because the meaning of a failure depends on the step. Before
+//! `RCPT` the server knows nothing of the email, so a failure is an outage.
 
 use std::{error::Error as _, io, iter, time::Duration};
 
@@ -28,12 +28,14 @@ use super::{
     smtp_report::quote,
 };
 
-/// For each address of the server. A test waits less, so that a silent address leaves time for the next.
+/// For each address of the server. A test waits less, so that a silent address leaves time for the
+/// next.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 const TEST_CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 /// For the greeting and for each command (RFC 5321, section 4.5.3.2).
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(5 * 60);
-/// For the reply to the final dot. Giving up sooner would send a second copy of an email that the server is still checking.
+/// For the reply to the final dot. Giving up sooner would send a second copy of an email that the
+/// server is still checking.
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 
 /// The state that all sessions with one server share.
@@ -68,7 +70,8 @@ impl<'a> SmtpSession<'a> {
                 self.log_in(&mut connection, user, password).await?;
             }
             (Some(SmtpLogin::OAuth2 { user, .. }), Some(tokens)) => {
-                // A cached token may have been revoked, or may lack a permission that was granted since.
+                // A cached token may have been revoked, or may lack a permission that was granted
+                // since.
                 let first = self.log_in_with_token(&mut connection, user, tokens).await;
                 if let Err((report, was_cached)) = first {
                     if !was_cached {
@@ -205,7 +208,8 @@ impl<'a> SmtpSession<'a> {
 
         let login = async {
             let reply = connection.command(command).await?;
-            // Google and Dovecot send their error as a challenge, and refuse after an empty line. lettre's `auth` loses that reply.
+            // Google and Dovecot send their error as a challenge, and refuse after an empty line.
+            // lettre's `auth` loses that reply.
             if reply.has_code(334) {
                 return connection.command("\r\n").await;
             }
@@ -234,7 +238,8 @@ impl<'a> SmtpSession<'a> {
         }
     }
 
-    /// Runs a step until the session's deadline, or for `limit` if there is none. `None` if the time runs out.
+    /// Runs a step until the session's deadline, or for `limit` if there is none. `None` if the
+    /// time runs out.
     async fn within<T>(&self, limit: Duration, step: impl Future<Output = T>) -> Option<T> {
         let end = self.deadline.unwrap_or_else(|| Instant::now() + limit);
         timeout_at(end, Box::pin(step)).await.ok()
@@ -287,7 +292,8 @@ impl<'a> SmtpSession<'a> {
         })
     }
 
-    /// The report for one of lettre's errors. `classify` gives the meaning of a refusal from its code and text.
+    /// The report for one of lettre's errors. `classify` gives the meaning of a refusal from its
+    /// code and text.
     fn failure(
         &self,
         refused: SmtpProblem,
@@ -320,7 +326,8 @@ impl<'a> SmtpSession<'a> {
     }
 }
 
-/// lettre reports a failed handshake as a connection error inside another, with the error of rustls at the bottom.
+/// lettre reports a failed handshake as a connection error inside another, with the error of rustls
+/// at the bottom.
 fn is_from_tls(error: &Error) -> bool {
     let mut inner = causes(error).filter_map(|cause| cause.downcast_ref::<io::Error>()?.get_ref());
     error.is_tls() || inner.any(<dyn std::error::Error + Send + Sync>::is::<rustls::Error>)

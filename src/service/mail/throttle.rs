@@ -1,4 +1,5 @@
-//! The rate limits that protect a recipient. An email that is over one waits, and then tells the state at that time.
+//! The rate limits that protect a recipient. An email that is over one waits, and then tells the
+//! state at that time.
 
 use mesto_booking::{instant::DAY_MS, mail::Thread};
 
@@ -14,7 +15,8 @@ pub(crate) struct Throttle {
     by_thread: RateLimiter,
     /// From all accounts together to an unverified address, which may be a stranger's.
     to_unverified: RateLimiter,
-    /// From one account to another person, if either address is unverified. It leaves a share of `to_unverified` to others.
+    /// From one account to another person, if either address is unverified. It leaves a share of
+    /// `to_unverified` to others.
     between_unverified: RateLimiter,
     /// From one verified account to another.
     between_verified: RateLimiter,

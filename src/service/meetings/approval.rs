@@ -32,7 +32,8 @@ impl Service {
         self.propose_and_show(staff.actor(), write, command.into()).await
     }
 
-    /// Declines a booking, which cancels it or takes its change back; declining it again changes nothing.
+    /// Declines a booking, which cancels it or takes its change back; declining it again changes
+    /// nothing.
     ///
     /// # Errors
     /// As [`Self::approve`].
@@ -52,7 +53,8 @@ impl Service {
     /// Approves or declines the pending bookings of a series that start within a range.
     ///
     /// # Errors
-    /// Fails if the caller manages none of its bookings, or none in the range is pending or has this decision.
+    /// Fails if the caller manages none of its bookings, or none in the range is pending or has
+    /// this decision.
     #[crate::boxed]
     pub async fn decide_series(
         &self,
@@ -87,7 +89,8 @@ impl Service {
         }
     }
 
-    /// Approves or declines those of these bookings of a series that still have these versions. Returns their number.
+    /// Approves or declines those of these bookings of a series that still have these versions.
+    /// Returns their number.
     #[crate::boxed]
     pub async fn decide_dates(
         &self,

@@ -36,7 +36,8 @@ impl Service {
         listing: Listing,
     ) -> Result<Indexed<(Vec<Invitation>, Option<Next>)>, Failure> {
         self.read_own(caller, consistency, |view| {
-            // Invitations are for the owner of the address, and a stranger has not proven to be that.
+            // Invitations are for the owner of the address, and a stranger has not proven to be
+            // that.
             if view.caller.is_none_or(|reader| reader.is_stranger) {
                 return (Vec::new(), None);
             }
@@ -94,7 +95,8 @@ fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invita
     }
 }
 
-/// A page of the meetings that the caller is invited to. They have no index by start, but are erased some days after their end.
+/// A page of the meetings that the caller is invited to. They have no index by start, but are
+/// erased some days after their end.
 fn attended(
     view: &ReadView<'_>,
     caller: &Caller,

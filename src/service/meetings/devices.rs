@@ -178,7 +178,8 @@ impl Service {
         }))
     }
 
-    /// Returns the token for a tablet on which somebody has typed a pairing code, or a display's token.
+    /// Returns the token for a tablet on which somebody has typed a pairing code, or a display's
+    /// token.
     ///
     /// # Errors
     /// Fails if the code is wrong, used or has expired, or after too many wrong codes.
@@ -265,7 +266,8 @@ fn reveal(token: [u8; 32]) -> Secret {
     Secret::new(SecretToken::from_bytes(token).reveal())
 }
 
-/// The hash of a pairing code. Case, separators and the letters that look like digits make no difference.
+/// The hash of a pairing code. Case, separators and the letters that look like digits make no
+/// difference.
 fn hash_of_code(typed: &str) -> TokenHash {
     let code: String = crate::text::clean(typed)
         .to_uppercase()

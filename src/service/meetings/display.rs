@@ -196,7 +196,8 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
     })
 }
 
-/// Whether a display offers to check in to a booking. Without a check-in window, it does so from shortly before the start.
+/// Whether a display offers to check in to a booking. Without a check-in window, it does so from
+/// shortly before the start.
 fn can_check_in(booking: &Booking, now: Instant) -> bool {
     let opens = booking
         .check_in

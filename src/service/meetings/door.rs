@@ -17,8 +17,9 @@ use crate::{
 };
 
 impl Service {
-    /// Whether the person with this address may come in now; if so, their bookings are checked in. The door has just been
-    /// [authenticated](Self::authenticate_device), so this node's state is the newest.
+    /// Whether the person with this address may come in now; if so, their bookings are checked in.
+    /// The door has just been [authenticated](Self::authenticate_device), so this node's state is
+    /// the newest.
     ///
     /// # Errors
     /// Fails if the device is not a door of this space, which is named by id or slug.

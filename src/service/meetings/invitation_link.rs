@@ -1,4 +1,5 @@
-//! The link in an invitation: showing the meeting, replying, checking in and opting out, all without signing in.
+//! The link in an invitation: showing the meeting, replying, checking in and opting out, all
+//! without signing in.
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{

@@ -1,7 +1,8 @@
 //! Requests for a room by people without an account.
 //!
-//! A request only sends an email, and holds and stores nothing. The link in it makes the pending booking, and manages it afterwards.
-//! These calls show a private space's open rooms and when they are free, and nothing else of it.
+//! A request only sends an email, and holds and stores nothing. The link in it makes the pending
+//! booking, and manages it afterwards. These calls show a private space's open rooms and when they
+//! are free, and nothing else of it.
 
 use std::net::IpAddr;
 
@@ -185,7 +186,8 @@ impl Service {
     /// Emails the link that confirms a request.
     ///
     /// # Errors
-    /// Fails if the room cannot be had then, after too many requests, or if the cluster sends no email.
+    /// Fails if the room cannot be had then, after too many requests, or if the cluster sends no
+    /// email.
     #[crate::boxed]
     pub async fn request_room(
         &self,
@@ -346,7 +348,8 @@ fn check_request(
     query::check_request(view.judged(), wanted.desk, &placement, None)
         .map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
 
-    // The token's language and the email's line about the room came with format 9, and other nodes may have to read both.
+    // The token's language and the email's line about the room came with format 9, and other nodes
+    // may have to read both.
     let has_details = gate::HAS_PUBLIC_REQUEST_DETAILS.is_enabled(view.format);
     let language = wanted.language.unwrap_or_else(|| language_of(view, None));
     let about = if has_details && let Some(room) = query::desk(view.store, wanted.desk) {
@@ -370,7 +373,8 @@ fn check_request(
     Ok(CheckedRequest { request, language, about })
 }
 
-/// The command that confirms a request. A link that cannot succeed can be sent again and again, so it is refused here and fills no log.
+/// The command that confirms a request. A link that cannot succeed can be sent again and again, so
+/// it is refused here and fills no log.
 fn confirmation(
     view: &ReadView<'_>,
     token: TokenHash,

@@ -65,7 +65,8 @@ impl Asking {
         Self { channel, is_strict: origin.policy().must_answer }
     }
 
-    /// Requires answers only from a form, for a kind of request that API clients may send without them.
+    /// Requires answers only from a form, for a kind of request that API clients may send without
+    /// them.
     pub(crate) fn optional_for_api(self, format: u32) -> Self {
         let is_asked =
             self.channel != Channel::Api && gate::TAKES_ANSWERS_EVERYWHERE.is_enabled(format);
@@ -98,7 +99,8 @@ impl Asking {
                 continue;
             }
 
-            // Two zones can have the same numbered key for different questions. The second is asked as `question_1_2`.
+            // Two zones can have the same numbered key for different questions. The second is asked
+            // as `question_1_2`.
             let before = questions.iter().filter(|other| other.key == question.key).count();
             let key = if before > 0
                 && let Ok(numbered) = format!("{}_{}", question.key, before + 1).parse()
@@ -121,7 +123,8 @@ impl Asking {
         Ok(answers)
     }
 
-    /// Refuses a move without answers to a desk that has a required one among the [`new_questions`].
+    /// Refuses a move without answers to a desk that has a required one among the
+    /// [`new_questions`].
     pub(crate) fn check_move(
         self,
         view: &ReadView<'_>,

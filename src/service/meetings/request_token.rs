@@ -1,7 +1,7 @@
 //! The token in the link that confirms a request from the public.
 //!
-//! It holds the whole request, encrypted, so nothing is stored before the confirmation. Being encrypted, it also cannot spell out a text
-//! of the sender's choosing in the email.
+//! It holds the whole request, encrypted, so nothing is stored before the confirmation. Being
+//! encrypted, it also cannot spell out a text of the sender's choosing in the email.
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
@@ -24,7 +24,8 @@ pub(super) struct SealedRequest {
     pub(super) desk: DeskId,
     pub(super) interval: Interval,
     pub(super) guest: Guest,
-    /// A JSON object. It is checked again at the confirmation, since the questions may have changed.
+    /// A JSON object. It is checked again at the confirmation, since the questions may have
+    /// changed.
     pub(super) answers: String,
     pub(super) expires_at: Instant,
     pub(super) language: mesto_booking::format::Added<9, mesto_booking::settings::Language>,

@@ -64,7 +64,8 @@ impl Service {
         self.show_visitor(proposed).await
     }
 
-    /// The visitors of a space on a date, or from today on, in order of time. Staff get all of them, and a member their own.
+    /// The visitors of a space on a date, or from today on, in order of time. Staff get all of
+    /// them, and a member their own.
     #[crate::boxed]
     pub async fn visitors(
         &self,
@@ -137,8 +138,9 @@ impl Service {
     }
 }
 
-/// The account that a request names as a host. Ids can be guessed, and the list of visitors shows the host's name. So a caller
-/// who may not search the members names by id only themselves, or somebody whose booking they can see.
+/// The account that a request names as a host. Ids can be guessed, and the list of visitors shows
+/// the host's name. So a caller who may not search the members names by id only themselves, or
+/// somebody whose booking they can see.
 fn known_host(view: &ReadView<'_>, space: SpaceId, name: &str) -> Option<UserId> {
     let user = user_named(view, name)?.id;
     let has_booked = || {

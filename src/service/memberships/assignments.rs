@@ -49,7 +49,8 @@ pub struct AssignedDesk {
 }
 
 impl Service {
-    /// Assigns a desk to the user with this id or email address, or to nobody. Can switch the desk on or off in the same step.
+    /// Assigns a desk to the user with this id or email address, or to nobody. Can switch the desk
+    /// on or off in the same step.
     ///
     /// # Errors
     /// Fails if the desk or the user is unknown, or the user has too many desks.
@@ -119,8 +120,8 @@ impl Service {
     /// Releases an assigned desk, or takes it back.
     ///
     /// # Errors
-    /// Fails if the caller is neither its owner nor staff, the time has passed, or another user has booked the time to take
-    /// back.
+    /// Fails if the caller is neither its owner nor staff, the time has passed, or another user has
+    /// booked the time to take back.
     #[crate::boxed]
     pub async fn change_release(
         &self,

@@ -1,4 +1,5 @@
-//! A member's plan and allowances in a month, and the time zone that says which month it is for them.
+//! A member's plan and allowances in a month, and the time zone that says which month it is for
+//! them.
 
 use mesto_booking::{
     ids::{SpaceId, UserId},
@@ -114,7 +115,8 @@ pub(crate) fn today_for(view: &ReadView<'_>, user: UserId) -> LocalDate {
     LocalTime::of(view.now, &time_zone_for(view, user)).date
 }
 
-/// The space where a member books: that of their latest booking, of their own desk, or the first of their plan.
+/// The space where a member books: that of their latest booking, of their own desk, or the first of
+/// their plan.
 fn home_space(view: &ReadView<'_>, user: UserId, plan: Option<&MembershipPlan>) -> Option<Space> {
     let in_use = |id: SpaceId| {
         let is_in_plan =

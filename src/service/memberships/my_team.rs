@@ -151,7 +151,8 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<Vec<(TeamInvitation, Name)>>, Failure> {
         self.read_own(caller, consistency, |view| {
-            // Invitations are for the owner of the address, and a stranger has not proven to be that.
+            // Invitations are for the owner of the address, and a stranger has not proven to be
+            // that.
             if view.caller.is_some_and(|reader| reader.is_stranger) {
                 return Vec::new();
             }

@@ -1,4 +1,5 @@
-//! When a change of plan or team begins, and what it would do to the days of this month that are over.
+//! When a change of plan or team begins, and what it would do to the days of this month that are
+//! over.
 
 use std::collections::BTreeMap;
 
@@ -34,10 +35,12 @@ const MAX_LOOKED_AT: usize = 3_000;
 pub enum TermsStart {
     #[default]
     ThisMonth,
-    /// This month, unless that changes days that are over. Then the write fails with [`Failure::NewTerms`].
+    /// This month, unless that changes days that are over. Then the write fails with
+    /// [`Failure::NewTerms`].
     AskFirst,
     NextMonth,
-    /// The Undo of a change that was made in this month. It begins there, even if the month has ended in the last hours.
+    /// The Undo of a change that was made in this month. It begins there, even if the month has
+    /// ended in the last hours.
     Undo(Month),
 }
 
@@ -154,7 +157,8 @@ impl Service {
         read?.value
     }
 
-    /// Fails with [`Failure::NewTerms`] if giving these users a plan this month would change days that are over.
+    /// Fails with [`Failure::NewTerms`] if giving these users a plan this month would change days
+    /// that are over.
     #[crate::boxed]
     pub async fn check_new_plan(
         &self,
@@ -218,7 +222,8 @@ fn check_effects(
     timing: ProposerCalendar,
     commands: Vec<Command>,
 ) -> Result<(), Failure> {
-    // `None` unless every command is about one member. A change of a plan or a team may affect anybody.
+    // `None` unless every command is about one member. A change of a plan or a team may affect
+    // anybody.
     let named: Option<Vec<_>> = commands.iter().map(|command| member_of(actor, command)).collect();
     let before = view.judged();
     let today = timing.today;
@@ -247,8 +252,8 @@ fn check_effects(
     Err(Failure::NewTerms(Box::new(effects)))
 }
 
-/// How a member's month so far differs between two states; `None` if it does not. A change of plan is looked for only if the
-/// member `is_named` by a command.
+/// How a member's month so far differs between two states; `None` if it does not. A change of plan
+/// is looked for only if the member `is_named` by a command.
 fn effect_on(
     user: User,
     before: View<'_>,

@@ -70,7 +70,8 @@ impl Service {
     /// Creates a plan, or changes the one with this id or name.
     ///
     /// # Errors
-    /// Fails if the plan, a space or a zone is unknown, the name is taken, or the plan has another version.
+    /// Fails if the plan, a space or a zone is unknown, the name is taken, or the plan has another
+    /// version.
     #[crate::boxed]
     pub async fn save_plan(
         &self,
@@ -148,7 +149,8 @@ pub(super) fn places(view: &ReadView<'_>) -> Vec<SpaceWithHalls> {
     spaces.filter(|space| !space.is_archived()).map(with_halls).collect()
 }
 
-/// Turns names into ids. An id that the plan already lists is kept, even if its space or zone has been removed.
+/// Turns names into ids. An id that the plan already lists is kept, even if its space or zone has
+/// been removed.
 fn resolve(
     view: &ReadView<'_>,
     request: &PlanRequest,

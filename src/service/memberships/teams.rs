@@ -35,7 +35,8 @@ pub struct TeamRequest {
     pub zones: Option<Vec<String>>,
 }
 
-/// A change of a user's team and next plan, which are named by id or name. A `None` leaves its field unchanged.
+/// A change of a user's team and next plan, which are named by id or name. A `None` leaves its
+/// field unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MembershipRequest {
     pub team: Option<Option<String>>,
@@ -201,7 +202,8 @@ impl MembershipRequest {
     }
 }
 
-/// Resolves the value of a field that may also be left unchanged (`None`) or cleared (`Some(None)`).
+/// Resolves the value of a field that may also be left unchanged (`None`) or cleared
+/// (`Some(None)`).
 fn resolve_field<T, U>(
     field: &Option<Option<T>>,
     resolve: impl FnOnce(&T) -> Result<U, Failure>,
@@ -219,7 +221,8 @@ pub(super) fn first_moment(
     user: UserId,
     month: Month,
 ) -> Option<mesto_booking::Instant> {
-    // Take the month's first midnight from UTC as a date and a time, and place that in the user's time zone.
+    // Take the month's first midnight from UTC as a date and a time, and place that in the user's
+    // time zone.
     let utc_start_ms = in_utc(month)?.starts().as_ms().try_into().ok()?;
     let utc_start = jiff::Timestamp::from_millisecond(utc_start_ms).ok()?;
     let midnight = jiff::tz::TimeZone::UTC.to_datetime(utc_start);

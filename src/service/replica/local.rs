@@ -1,7 +1,9 @@
-//! A single replica in memory, which applies at once: for tests of the layers above, never for service.
+//! A single replica in memory, which applies at once: for tests of the layers above, never for
+//! service.
 //!
-//! It keeps its state in an ordered map, orders commands by a lock, and stamps them with the given clock as a leader would. A
-//! [`Fault`] makes it behave like a failing node. It is deliberately not durable.
+//! It keeps its state in an ordered map, orders commands by a lock, and stamps them with the given
+//! clock as a leader would. A [`Fault`] makes it behave like a failing node. It is deliberately not
+//! durable.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -20,7 +22,8 @@ use crate::clock::Clock;
 /// How a [`LocalReplica`] fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
-    /// There is no leader: writes and linearizable reads fail, local reads work, and nothing is applied.
+    /// There is no leader: writes and linearizable reads fail, local reads work, and nothing is
+    /// applied.
     NoLeader,
     /// Too much is in flight: writes are refused.
     Overloaded,

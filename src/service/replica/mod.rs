@@ -1,12 +1,13 @@
 //! The interface between the service layer and a node: proposing, reading and cluster control.
 //!
-//! A [`Replica`] takes a command as bytes, replicates it and returns the reply. It also gives access to the local state, and
-//! reports that state's position and freshness. The node implements it over consensus, and [`LocalReplica`] is a single
-//! in-memory replica for tests of the layers above.
+//! A [`Replica`] takes a command as bytes, replicates it and returns the reply. It also gives
+//! access to the local state, and reports that state's position and freshness. The node implements
+//! it over consensus, and [`LocalReplica`] is a single in-memory replica for tests of the layers
+//! above.
 //!
-//! The errors are chosen by what the caller may conclude. A refusal by the domain is not an error: it travels in the
-//! reply. [`ProposeError::Unknown`] is the one case in which nobody can say whether the command took effect; every other
-//! variant promises that it did not.
+//! The errors are chosen by what the caller may conclude. A refusal by the domain is not an error:
+//! it travels in the reply. [`ProposeError::Unknown`] is the one case in which nobody can say
+//! whether the command took effect; every other variant promises that it did not.
 
 mod local;
 
@@ -35,8 +36,9 @@ pub const FORMATS: [u32; 2] = [format::OLDEST, format::NEWEST];
 pub trait Replica: Send + Sync + 'static {
     /// Replicates and applies `command`, wherever the leader is, and returns the decision.
     ///
-    /// Retries inside are safe, because every envelope carries its dedup key. `request_id` follows the command to the
-    /// leader and into its log lines. The future ends within `deadline`, give or take a scheduling delay.
+    /// Retries inside are safe, because every envelope carries its dedup key. `request_id` follows
+    /// the command to the leader and into its log lines. The future ends within `deadline`, give or
+    /// take a scheduling delay.
     fn propose<'a>(
         &'a self,
         command: Bytes,
@@ -44,15 +46,15 @@ pub trait Replica: Send + Sync + 'static {
         request_id: &'a str,
     ) -> BoxFuture<'a, Result<Decided, ProposeError>>;
 
-    /// A linearizable read barrier: when it returns, this node has applied at least everything that was acknowledged anywhere
-    /// before the call. Returns the index that was reached.
+    /// A linearizable read barrier: when it returns, this node has applied at least everything that
+    /// was acknowledged anywhere before the call. Returns the index that was reached.
     fn read_barrier(&self, deadline: Duration) -> BoxFuture<'_, Result<u64, ReadError>>;
 
     /// Waits until this node has applied `index`.
     fn wait_applied(&self, index: u64, deadline: Duration) -> BoxFuture<'_, Result<(), ReadError>>;
 
-    /// Runs `f` once on one consistent view of the local state, under the state's read lock: `f` must be quick, and
-    /// must not wait for anything.
+    /// Runs `f` once on one consistent view of the local state, under the state's read lock: `f`
+    /// must be quick, and must not wait for anything.
     fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError>;
 
     /// The applied index, and a wake-up for every change of it.
@@ -61,7 +63,8 @@ pub trait Replica: Send + Sync + 'static {
     /// How old this node's state may be at most; `None` where the node cannot vouch for any bound.
     fn staleness(&self) -> Option<Duration>;
 
-    /// Returns `clock_ms`, a reading of this node's clock, or the other nodes' time if they show that clock to be wrong.
+    /// Returns `clock_ms`, a reading of this node's clock, or the other nodes' time if they show
+    /// that clock to be wrong.
     fn corrected_ms(&self, clock_ms: u64) -> u64 {
         clock_ms
     }
@@ -84,12 +87,14 @@ pub trait Replica: Send + Sync + 'static {
         self.cluster().format
     }
 
-    /// Whether this node has lost its data directory. It then refuses writes, and nothing may be written at that path.
+    /// Whether this node has lost its data directory. It then refuses writes, and nothing may be
+    /// written at that path.
     fn has_lost_directory(&self) -> bool {
         false
     }
 
-    /// The kind of problem for which this node must refuse clients, if it has one. Asked for every request.
+    /// The kind of problem for which this node must refuse clients, if it has one. Asked for every
+    /// request.
     fn refuses_clients(&self) -> Option<&'static str> {
         None
     }
@@ -97,8 +102,8 @@ pub trait Replica: Send + Sync + 'static {
 
 /// The operator's actions on a cluster. Implemented by the node beside [`Replica`].
 pub trait Control: Send + Sync + 'static {
-    /// Bootstraps a new cluster, once and explicitly, with this node as its first voter or with all configured nodes. Returns
-    /// the cluster id.
+    /// Bootstraps a new cluster, once and explicitly, with this node as its first voter or with all
+    /// configured nodes. Returns the cluster id.
     fn initialize(&self) -> BoxFuture<'_, Result<String, ControlError>>;
 
     /// Hands leadership to node `to`, or to the most advanced other voter.
@@ -107,8 +112,9 @@ pub trait Control: Send + Sync + 'static {
     /// Takes a snapshot on this node. Returns the last log index that it covers.
     fn snapshot(&self) -> BoxFuture<'_, Result<u64, ControlError>>;
 
-    /// A backup of everything that this node has applied by the time of the call, piece by piece. It waits until a
-    /// snapshot is built; a failure after that is an item of the stream, which ends with it.
+    /// A backup of everything that this node has applied by the time of the call, piece by piece.
+    /// It waits until a snapshot is built; a failure after that is an item of the stream, which
+    /// ends with it.
     fn backup(&self) -> BoxFuture<'_, Result<BackupStream, ControlError>>;
 
     /// Adds a node, first as a learner, then, unless it is read-only, as a voter.
@@ -139,7 +145,8 @@ pub trait Control: Send + Sync + 'static {
         accepts_double_bookings: bool,
     ) -> BoxFuture<'_, Result<(), ControlError>>;
 
-    /// Makes a data key, and has every member store it durably. Refused, naming the member, if one does not.
+    /// Makes a data key, and has every member store it durably. Refused, naming the member, if one
+    /// does not.
     fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>>;
 
     /// Raises the format to the highest that every member can run.
@@ -244,7 +251,8 @@ pub enum ControlError {
     /// No leader was found in time. Nothing was changed.
     #[error("no leader was found in time")]
     NoLeader,
-    /// The request cannot be carried out as asked; the text is for the operator and names no secret.
+    /// The request cannot be carried out as asked; the text is for the operator and names no
+    /// secret.
     #[error("{0}")]
     Refused(String),
     /// It may or may not have been carried out.
@@ -279,7 +287,8 @@ pub struct ClusterView {
     pub purged: Option<u64>,
     /// The digest of this node's state at `applied`, in hexadecimal.
     pub digest: String,
-    /// How old this node's state may be, in milliseconds; absent where it cannot vouch for any bound.
+    /// How old this node's state may be, in milliseconds; absent where it cannot vouch for any
+    /// bound.
     pub staleness_ms: Option<u64>,
     /// The active format.
     pub format: u32,
@@ -315,8 +324,8 @@ pub enum Upgrade {
 }
 
 impl Upgrade {
-    /// Derives the stage from the active format and each node's highest, where that is known. Returns `None` if no node can run
-    /// a higher format.
+    /// Derives the stage from the active format and each node's highest, where that is known.
+    /// Returns `None` if no node can run a higher format.
     pub fn of(format: u32, highest: impl IntoIterator<Item = Option<u32>>) -> Option<Self> {
         let (new, others): (Vec<_>, Vec<_>) =
             highest.into_iter().partition(|highest| *highest > Some(format));
@@ -336,7 +345,8 @@ pub struct NodeView {
     pub http: String,
     /// `host:port` where it serves its peers.
     pub peer: String,
-    /// `leader`, `follower`, `candidate`, `learner`, `stopped`, or `unknown` if the node did not respond.
+    /// `leader`, `follower`, `candidate`, `learner`, `stopped`, or `unknown` if the node did not
+    /// respond.
     pub state: String,
     pub voter: bool,
     /// Whether it serves clients without ever voting. Its `state` is `learner`.

@@ -1,8 +1,10 @@
-//! Usage statistics of a space by month: occupancy by desk, zone, hour and weekday, lead times, no-shows, cancellations.
+//! Usage statistics of a space by month: occupancy by desk, zone, hour and weekday, lead times,
+//! no-shows, cancellations.
 //!
-//! The state machine keeps all counts by desk and local month. This module sums the records of the requested months and
-//! compares them with the minutes for which the desks were bookable, from the space's first day on. Each day has the opening hours
-//! and the desks that it had at its end, so later edits leave it as it is. Blocks are ignored.
+//! The state machine keeps all counts by desk and local month. This module sums the records of the
+//! requested months and compares them with the minutes for which the desks were bookable, from the
+//! space's first day on. Each day has the opening hours and the desks that it had at its end, so
+//! later edits leave it as it is. Blocks are ignored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -107,7 +109,8 @@ impl Analytics {
 struct Inputs {
     space: Space,
     layout: Layout,
-    /// When the space was created, or when its first booking starts if that is earlier: history may have been imported.
+    /// When the space was created, or when its first booking starts if that is earlier: history may
+    /// have been imported.
     since: Instant,
     months: Vec<(Month, BTreeMap<DeskId, Counts>)>,
 }
@@ -141,8 +144,9 @@ impl Service {
         let mut inputs = value.ok_or(Failure::NotFound("space"))?;
 
         let schedule = Schedule::of(&inputs.space)?;
-        // An open view holds up commits, so each month is read in a view of its own, never an older one than the last. A
-        // booking that is moved from one month to another in between may be counted in both, or in neither.
+        // An open view holds up commits, so each month is read in a view of its own, never an older
+        // one than the last. A booking that is moved from one month to another in between may be
+        // counted in both, or in neither.
         for month in wanted.months() {
             let reader = |view: &ReadView<'_>| {
                 minutes::of_month(view.store, inputs.space.id, &schedule, month)
@@ -280,7 +284,8 @@ impl Utilisation {
         self.open.add(&more.open);
     }
 
-    /// Returns the booked share of the bookable time in thousandths, or `None` if no time was bookable.
+    /// Returns the booked share of the bookable time in thousandths, or `None` if no time was
+    /// bookable.
     #[must_use]
     pub fn occupancy_permille(&self) -> Option<u64> {
         permille(self.counts.minutes, self.open.all)

@@ -101,10 +101,12 @@ impl Service {
             .transpose()
     }
 
-    /// Recomputes the chain from the position that an earlier walk has reached, over a bounded number of records.
+    /// Recomputes the chain from the position that an earlier walk has reached, over a bounded
+    /// number of records.
     ///
     /// # Errors
-    /// Fails if the state is not available at that consistency. A broken chain is a result, not an error.
+    /// Fails if the state is not available at that consistency. A broken chain is a result, not an
+    /// error.
     #[crate::boxed]
     pub async fn verify_ledger(
         &self,

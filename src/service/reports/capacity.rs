@@ -1,6 +1,7 @@
 //! The time for which each desk was bookable, by the layout that each day had.
 //!
-//! A report goes through its months backwards, and takes back the [edits](mesto_booking::spaces::former) that came after each day.
+//! A report goes through its months backwards, and takes back the
+//! [edits](mesto_booking::spaces::former) that came after each day.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,7 +81,8 @@ impl Layout {
         halls
     }
 
-    /// The usage of each desk in each month, the last month first. A desk is as it was at the month's end.
+    /// The usage of each desk in each month, the last month first. A desk is as it was at the
+    /// month's end.
     pub(super) fn usage(
         mut self,
         schedule: &Schedule<'_>,
@@ -100,8 +102,9 @@ impl Layout {
         usage
     }
 
-    /// Rewinds the layout through one month, and returns the usage of each desk in it. Days before `first_day` have no bookable time.
-    /// `old_desks` is the result of [`Self::counted_without_edits`].
+    /// Rewinds the layout through one month, and returns the usage of each desk in it. Days before
+    /// `first_day` have no bookable time. `old_desks` is the result of
+    /// [`Self::counted_without_edits`].
     fn usage_in_month(
         &mut self,
         schedule: &Schedule<'_>,
@@ -166,8 +169,8 @@ impl Layout {
         self.first_edits.get(&desk).is_none_or(|first| *first >= at)
     }
 
-    /// Formats before 9 did not store when a desk went out of service. Such a desk counts in all months of a report if it was booked
-    /// in one of them, or archived after the first began.
+    /// Formats before 9 did not store when a desk went out of service. Such a desk counts in all
+    /// months of a report if it was booked in one of them, or archived after the first began.
     fn counted_without_edits(
         &self,
         schedule: &Schedule<'_>,
@@ -228,7 +231,8 @@ fn month_end(schedule: &Schedule<'_>, month: Month) -> Instant {
     month.dates().last().map_or(Instant::MAX, |date| day_end(schedule, date))
 }
 
-/// The hours of a space, and of the zones that have some of their own: each variant of the hours is worked out once.
+/// The hours of a space, and of the zones that have some of their own: each variant of the hours is
+/// worked out once.
 struct Hours {
     /// Maps each zone to the zone whose hours it uses. Zones with equal hours share one.
     variant_of_zone: BTreeMap<ZoneId, ZoneId>,

@@ -1,8 +1,9 @@
 //! Splits time into local months, weekdays and hours, for the statistics.
 //!
-//! The state machine has no time-zone data, so it counts a booking whole in the month of its start, and sees no clock change.
-//! That is wrong only for the bookings that are running when a month begins or the clocks change. A desk has at most one at each
-//! of these moments, so they are found on the timetables and counted again as a month is read. Nothing that is stored changes.
+//! The state machine has no time-zone data, so it counts a booking whole in the month of its start,
+//! and sees no clock change. That is wrong only for the bookings that are running when a month
+//! begins or the clocks change. A desk has at most one at each of these moments, so they are found
+//! on the timetables and counted again as a month is read. Nothing that is stored changes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -82,7 +83,8 @@ impl Minutes {
     }
 }
 
-/// The counts of each desk in a month: of the bookings that start in it, and of the minutes that lie in it.
+/// The counts of each desk in a month: of the bookings that start in it, and of the minutes that
+/// lie in it.
 pub(super) fn of_month(
     store: &dyn Store,
     space: SpaceId,
@@ -101,14 +103,16 @@ pub(super) fn of_month(
     let bookings = running.iter().filter_map(|id| query::booking(store, *id));
 
     for booking in bookings.filter(|booking| booking.space == space) {
-        // The minutes that the state machine counted are taken out, and those that lie in this month are put in.
+        // The minutes that the state machine counted are taken out, and those that lie in this
+        // month are put in.
         if Month::of(booking.local.date) == month {
             let Some(counts) = desks.get_mut(&booking.desk) else {
                 continue;
             };
             counts.take(&Counts { bookings: 0, leads: Default::default(), ..Counts::of(&booking) });
         } else if whole.covers(booking.interval) {
-            // It was counted under an earlier time zone, in a month that does not find it here and so keeps it.
+            // It was counted under an earlier time zone, in a month that does not find it here and
+            // so keeps it.
             continue;
         }
 

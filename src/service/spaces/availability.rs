@@ -1,8 +1,9 @@
 //! Availability: the free desks and slots of a space on one local day, with a cache of responses.
 //!
-//! A slot that has started is not offered, nor one that is within the minimum notice or beyond the booking window. A desk without a
-//! free slot is left out. The result does not depend on the caller, so it knows no quota, and a slot in the buffer around a
-//! booking is not offered, although that booking's user may book it.
+//! A slot that has started is not offered, nor one that is within the minimum notice or beyond the
+//! booking window. A desk without a free slot is left out. The result does not depend on the
+//! caller, so it knows no quota, and a slot in the buffer around a booking is not offered, although
+//! that booking's user may book it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -58,8 +59,8 @@ pub struct AvailabilityQuery {
 pub struct Availability {
     /// The space.
     pub whole: Arc<WholeSpace>,
-    /// The slots that can still be booked, in order of start: the space's, and those of zones that open at times of their own.
-    /// These may overlap the others.
+    /// The slots that can still be booked, in order of start: the space's, and those of zones that
+    /// open at times of their own. These may overlap the others.
     pub slots: Vec<Slot>,
     free: Vec<FreeDesk>,
 }
@@ -101,7 +102,8 @@ impl AvailabilityQuery {
         }
     }
 
-    /// Keeps the slots within the wanted times. If slots are so long that none fits, keeps those that overlap the times.
+    /// Keeps the slots within the wanted times. If slots are so long that none fits, keeps those
+    /// that overlap the times.
     fn retain_slots(&self, schedule: &Schedule<'_>, slots: &mut BTreeSet<Slot>) {
         // By the slot's last minute, since the clocks may change within it or at its end.
         let end_minute = |slot: &Slot| {
@@ -121,7 +123,8 @@ impl AvailabilityQuery {
         }
     }
 
-    /// Rejects a hall or zone that is not among these halls, because a response without desks would suggest that all are taken.
+    /// Rejects a hall or zone that is not among these halls, because a response without desks would
+    /// suggest that all are taken.
     fn check(&self, halls: &[&Hall]) -> Result<(), Failure> {
         if self.halls(halls).is_some_and(|named| named.is_empty()) {
             return Err(Failure::NotFound("hall"));
@@ -163,8 +166,8 @@ impl AvailabilityQuery {
 }
 
 impl Service {
-    /// The availability of a space, by id or slug, as `show` serializes it. The bytes are cached, so every caller must pass the
-    /// same `show`.
+    /// The availability of a space, by id or slug, as `show` serializes it. The bytes are cached,
+    /// so every caller must pass the same `show`.
     ///
     /// # Errors
     /// Fails if there is no such space, hall or zone.
@@ -193,7 +196,8 @@ impl Service {
 
         let value = match indexed.value.ok_or(Failure::NotFound("space"))?? {
             CacheLookup::Cached(text) => text,
-            // It is cached after the read, because only then is it certain that all of the state could be read.
+            // It is cached after the read, because only then is it certain that all of the state
+            // could be read.
             CacheLookup::New(free, validity) => {
                 let text = CachedBody::from(show(&free));
                 let cached = Cached { text: text.clone(), validity };
@@ -270,13 +274,15 @@ impl ZoneSlots {
         u64::from(self.buffer_minutes) * MINUTE_MS
     }
 
-    /// Keeps the slots that can be booked at `now`, and adds to `changes_at` the moments at which the booking window or the notice changes that.
+    /// Keeps the slots that can be booked at `now`, and adds to `changes_at` the moments at which
+    /// the booking window or the notice changes that.
     fn retain_bookable(&mut self, now: Instant, changes_at: &mut Vec<Instant>) {
         changes_at.extend(self.bookable_from);
         let is_in_window = self.bookable_from.is_none_or(|from| from <= now);
 
         self.slots.retain(|slot| {
-            // With exactly the minimum notice a slot is still bookable, so it changes a millisecond later.
+            // With exactly the minimum notice a slot is still bookable, so it changes a millisecond
+            // later.
             let starts = slot.interval.starts();
             changes_at.push(starts.minus_ms(self.notice_ms).plus_ms(self.notice_ms.min(1)));
 
@@ -421,7 +427,8 @@ fn wanted_desks<'a>(
     Ok(all.filter(|(_, desk)| is_wanted(desk)).collect())
 }
 
-/// Returns the interval from the first slot's start to the latest end. The slots must be in order of start.
+/// Returns the interval from the first slot's start to the latest end. The slots must be in order
+/// of start.
 pub(crate) fn span(slots: &[Slot]) -> Option<Interval> {
     let starts = slots.first()?.interval.starts();
     let ends = slots.iter().map(|slot| slot.interval.ends()).max()?;

@@ -1,4 +1,5 @@
-//! Desk blocks: creating, listing and removing them. For administrators and the front desk of the space.
+//! Desk blocks: creating, listing and removing them. For administrators and the front desk of the
+//! space.
 
 use mesto_booking::{
     Command,
@@ -29,10 +30,12 @@ pub struct ShownBlock {
 }
 
 impl Service {
-    /// Blocks desks of a space, named by id or slug, and returns the number of bookings that were cancelled.
+    /// Blocks desks of a space, named by id or slug, and returns the number of bookings that were
+    /// cancelled.
     ///
     /// # Errors
-    /// Fails if conflicting bookings should not or cannot be cancelled, or if the space or a desk is unknown.
+    /// Fails if conflicting bookings should not or cannot be cancelled, or if the space or a desk
+    /// is unknown.
     #[crate::boxed]
     pub async fn create_block(
         &self,
@@ -87,7 +90,8 @@ impl Service {
         Ok(self.propose_or_replay(staff.actor(), write, command).await?.index)
     }
 
-    /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of the next page.
+    /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of
+    /// the next page.
     #[crate::boxed]
     pub async fn blocks(
         &self,
@@ -105,7 +109,8 @@ impl Service {
         .await
     }
 
-    /// Lists a space's blocks that have not ended, in order of end, with the cursor of the next page.
+    /// Lists a space's blocks that have not ended, in order of end, with the cursor of the next
+    /// page.
     #[crate::boxed]
     pub async fn blocks_to_end(
         &self,

@@ -1,7 +1,9 @@
-//! The calendar of a space: the bookings of some days as labelled blocks, as far as the viewer may know them.
+//! The calendar of a space: the bookings of some days as labelled blocks, as far as the viewer may
+//! know them.
 //!
-//! Staff see names and titles. A member sees the titles of their own meetings and of those they are invited to, and the names of
-//! members who have agreed to be shown. Everybody else sees times only.
+//! Staff see names and titles. A member sees the titles of their own meetings and of those they are
+//! invited to, and the names of members who have agreed to be shown. Everybody else sees times
+//! only.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +50,8 @@ pub enum CalendarPeriod {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CalendarSubject {
     Desks(CalendarFilter),
-    /// The viewer's own in every space, their guests' in this one, and the meetings that they are invited to.
+    /// The viewer's own in every space, their guests' in this one, and the meetings that they are
+    /// invited to.
     Viewer,
 }
 
@@ -117,8 +120,8 @@ pub struct CalendarBooking {
 }
 
 impl Service {
-    /// The calendar of a space, named by id or slug, for the period around a date. The date is by default today, or the next day
-    /// on which anything is open.
+    /// The calendar of a space, named by id or slug, for the period around a date. The date is by
+    /// default today, or the next day on which anything is open.
     #[crate::boxed]
     pub async fn calendar(
         &self,
@@ -427,7 +430,8 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
         .then(|| view.details(booking, caller.actor()));
     let (title, guest) = details.map(|details| (details.title, details.guest)).unwrap_or_default();
 
-    // Staff see every name. Members see it if its user has agreed to that, and the booking is certain.
+    // Staff see every name. Members see it if its user has agreed to that, and the booking is
+    // certain.
     let occupant =
         if is_own || view.is_stranger { None } else { query::user(view.store, booking.occupant()) };
     let name = occupant.and_then(|user| {

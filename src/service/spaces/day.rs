@@ -1,7 +1,8 @@
 //! The day view of a space: the state of every slot of every desk, for one viewer.
 //!
-//! A day judges slots like the availability does, and adds the slots that the availability omits: those that are taken,
-//! blocked, past or the viewer's own. Like the availability, it does not guarantee that a booking will succeed.
+//! A day judges slots like the availability does, and adds the slots that the availability omits:
+//! those that are taken, blocked, past or the viewer's own. Like the availability, it does not
+//! guarantee that a booking will succeed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -86,9 +87,11 @@ pub struct Day {
     pub bookable: Instant,
     /// Whether the viewer can book the running slot somewhere in the space.
     pub books_running: bool,
-    /// The halls with a desk that the viewer's membership plan does not include, or that is kept for other teams.
+    /// The halls with a desk that the viewer's membership plan does not include, or that is kept
+    /// for other teams.
     pub halls_outside_plan: BTreeSet<HallId>,
-    /// The time that is left of the viewing member's allowances on that date, for each kind that has a limit.
+    /// The time that is left of the viewing member's allowances on that date, for each kind that
+    /// has a limit.
     pub allowance_ms: BTreeMap<DeskKind, u64>,
     /// Why the space does not open, if this is a closure.
     pub closure: Option<Option<Reason>>,
@@ -96,15 +99,17 @@ pub struct Day {
     pub opens: Option<Instant>,
     /// The reasons for that day's blocks, for signed-in viewers.
     pub blocks: Vec<(DeskId, Interval, Reason)>,
-    /// The people who have agreed to be shown, ordered by desk. Empty until [`Service::add_people`] fills it.
+    /// The people who have agreed to be shown, ordered by desk. Empty until [`Service::add_people`]
+    /// fills it.
     pub people: Vec<query::Presence>,
-    /// The slots in order of start: the space's, and those of zones with their own hours or slot length. If nights were
-    /// asked for, the slots of the later days follow, as far as a booking can run into them.
+    /// The slots in order of start: the space's, and those of zones with their own hours or slot
+    /// length. If nights were asked for, the slots of the later days follow, as far as a booking
+    /// can run into them.
     pub slots: Vec<Slot>,
     /// How many of the slots lie on the date itself.
     pub slots_of_date: usize,
-    /// The possible ends of bookings that start on the date, in order. Ends on later days are included, whether or not their
-    /// slots were requested.
+    /// The possible ends of bookings that start on the date, in order. Ends on later days are
+    /// included, whether or not their slots were requested.
     pub ends: Vec<SlotEnd>,
     pub grids: Grids,
     /// The present time of the booking that is being moved.
@@ -114,7 +119,8 @@ pub struct Day {
 }
 
 impl Day {
-    /// The slots in which a booking can start: those of plain desks, unless [`Self::offer_times_of`] has named others.
+    /// The slots in which a booking can start: those of plain desks, unless
+    /// [`Self::offer_times_of`] has named others.
     #[must_use]
     pub fn first_slots(&self) -> &[Slot] {
         let offered = self.grids.offered();
@@ -138,7 +144,8 @@ impl Day {
 }
 
 impl Service {
-    /// A local day of a space, named by id or slug. The slots of the booking `moving` count as free.
+    /// A local day of a space, named by id or slug. The slots of the booking `moving` count as
+    /// free.
     #[crate::boxed]
     pub async fn day(
         &self,
@@ -170,7 +177,8 @@ impl Service {
         .transpose()
     }
 
-    /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be archived by now.
+    /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be
+    /// archived by now.
     #[crate::boxed]
     pub async fn days_of_booking(
         &self,
@@ -280,7 +288,8 @@ fn is_bookable(slot: &Slot, bookable: Instant, running: Option<Instant>) -> bool
     slot.interval.starts() >= bookable || running.is_some_and(|now| slot.interval.contains(now))
 }
 
-/// Whether the viewer can have the running slot whatever the rules say: as staff, or for a running booking that changes desks.
+/// Whether the viewer can have the running slot whatever the rules say: as staff, or for a running
+/// booking that changes desks.
 fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<BookingId>) -> bool {
     let moving = moving.and_then(|id| query::booking(view.store, id));
     gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format)
@@ -482,7 +491,8 @@ impl DeskRow<'_> {
     }
 }
 
-/// Returns why desks are blocked within a time. A block may cover many desks, and is read only once.
+/// Returns why desks are blocked within a time. A block may cover many desks, and is read only
+/// once.
 fn block_reasons(
     view: &ReadView<'_>,
     space: SpaceId,

@@ -1,13 +1,15 @@
 //! Event streams: the live changes of a space, without gaps.
 //!
-//! `apply` records its changes in one ledger, with their log index. A stream first reads the stored events after its client's
-//! index, and then follows new events. For the second part, each space has one feeder regardless of the number of subscribers:
-//! it wakes when the applied index advances, reads the new events once and broadcasts them. A reader that falls behind the
-//! feeder's bounded buffer returns to the state and misses nothing.
+//! `apply` records its changes in one ledger, with their log index. A stream first reads the stored
+//! events after its client's index, and then follows new events. For the second part, each space
+//! has one feeder regardless of the number of subscribers: it wakes when the applied index
+//! advances, reads the new events once and broadcasts them. A reader that falls behind the feeder's
+//! bounded buffer returns to the state and misses nothing.
 //!
-//! All events of one index travel as one change, so that a disconnected client resumes after a whole index. The stream begins
-//! with a reset if the requested index is so old that reloading is cheaper than replaying, or newer than anything that this
-//! cluster has decided. A reset tells the client to reload everything and continue from there.
+//! All events of one index travel as one change, so that a disconnected client resumes after a
+//! whole index. The stream begins with a reset if the requested index is so old that reloading is
+//! cheaper than replaying, or newer than anything that this cluster has decided. A reset tells the
+//! client to reload everything and continue from there.
 //!
 //! A stream ends when its viewer may no longer see the space.
 
@@ -133,8 +135,9 @@ impl Events {
 }
 
 impl Service {
-    /// Follows a space, named by id or slug, from `after` on, or from now. Only a linearizable read can distinguish a future
-    /// index from one that this node has not reached yet. A local read assumes the former, and the stream resets.
+    /// Follows a space, named by id or slug, from `after` on, or from now. Only a linearizable read
+    /// can distinguish a future index from one that this node has not reached yet. A local read
+    /// assumes the former, and the stream resets.
     ///
     /// # Errors
     /// Fails if there is no such space or too many streams are open.
@@ -207,7 +210,8 @@ impl Service {
             self.read_local(|view| query::changes_of(view.store, space, index, EVENT_PAGE_ITEMS))?;
         let query::SpaceEvents { events, upto, more } = read.value;
 
-        // The last page covers the whole state, also the entries that changed nothing in this space.
+        // The last page covers the whole state, also the entries that changed nothing in this
+        // space.
         let upto = if more { upto } else { read.index.max(index) };
         Ok(ChangePage { changes: group_by_index(events), upto, more })
     }
@@ -227,7 +231,8 @@ impl Subscription {
     pub async fn next(&mut self) -> Option<StreamItem> {
         let item = self.receive().await?;
 
-        // The change that hides a space comes before all that must stay hidden. In a private space, the session may end at any time.
+        // The change that hides a space comes before all that must stay hidden. In a private space,
+        // the session may end at any time.
         if let StreamItem::Change(change) = &item
             && (self.is_private || change.kinds.contains(&EventKind::SpaceChanged))
         {
@@ -269,7 +274,8 @@ impl Subscription {
                 self.seen = upto;
                 self.backlog.extend(changes);
                 if more {
-                    // Anybody may ask for the past of a space, however little has happened there: others must have their turns.
+                    // Anybody may ask for the past of a space, however little has happened there:
+                    // others must have their turns.
                     tokio::task::yield_now().await;
                 }
                 continue;

@@ -1,7 +1,7 @@
 //! Editing a space in parts: its details, one hall's floor plan, or one desk.
 //!
-//! A floor is put in one step, all of it or nothing, and its version covers its desks: see the state machine's
-//! `PutFloor`.
+//! A floor is put in one step, all of it or nothing, and its version covers its desks: see the
+//! state machine's `PutFloor`.
 
 use std::collections::BTreeMap;
 
@@ -65,8 +65,8 @@ impl Service {
         .await
     }
 
-    /// Changes some attributes of a space and keeps the rest. Without an expected revision, it retries after a concurrent
-    /// change.
+    /// Changes some attributes of a space and keeps the rest. Without an expected revision, it
+    /// retries after a concurrent change.
     ///
     /// # Errors
     /// Fails if there is no such space or the change is invalid.
@@ -103,7 +103,8 @@ impl Service {
                 Ok(command) => {
                     self.propose_as(&write.context, actor, dedup, write.fingerprint, command).await
                 }
-                // The space may have another name because of an earlier try, which need not have been the first.
+                // The space may have another name because of an earlier try, which need not have
+                // been the first.
                 Err(failure) if write.key.is_some() => self
                     .stored_reply_or(dedup, write.fingerprint, failure)
                     .await
@@ -171,7 +172,8 @@ impl Service {
         .transpose()
     }
 
-    /// Creates a hall in a space, or updates the hall with this id or name, with all its desks. Returns the resulting floor.
+    /// Creates a hall in a space, or updates the hall with this id or name, with all its desks.
+    /// Returns the resulting floor.
     ///
     /// # Errors
     /// Fails if the space or the hall is not known or the hall has another version.
@@ -267,8 +269,8 @@ impl Service {
         Ok(switched)
     }
 
-    /// Checks that the details still allow a booking in each zone, whose rules override some of the space's. A concurrent
-    /// change of a zone's rules changes the revision that the proposal names.
+    /// Checks that the details still allow a booking in each zone, whose rules override some of the
+    /// space's. A concurrent change of a zone's rules changes the revision that the proposal names.
     fn check_zones_fit(
         &self,
         space: SpaceId,
@@ -330,7 +332,8 @@ fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
     Floor { desks, zone_rules: query::zone_rules_of_space(view.store, hall.space), hall }
 }
 
-/// Refuses a floor with a zone in which nobody could book, by its own rules together with the space's.
+/// Refuses a floor with a zone in which nobody could book, by its own rules together with the
+/// space's.
 fn check_floor_fits(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
     for (number, zone) in floor.hall.zones.iter().enumerate() {
         if let Err(invalid) = zone.rules.limits(space.rules).validate() {

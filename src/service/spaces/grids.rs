@@ -1,7 +1,8 @@
 //! The slot grids of a day, one for each slot length that the zones of a space use.
 //!
-//! A day lists the slots of all grids, so that every desk has a cell for each. A form offers the times of some desks only: nobody
-//! who looks for a desk by the hour wants to scroll through the quarter hours of the rooms.
+//! A day lists the slots of all grids, so that every desk has a cell for each. A form offers the
+//! times of some desks only: nobody who looks for a desk by the hour wants to scroll through the
+//! quarter hours of the rooms.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,7 +42,8 @@ struct SharedGrid {
 }
 
 impl Grids {
-    /// Groups the slots and ends of the zones in use by their slot length. `all` are the slots of the day.
+    /// Groups the slots and ends of the zones in use by their slot length. `all` are the slots of
+    /// the day.
     pub(super) fn of<'a>(
         whole: &WholeSpace,
         all: &[Slot],
@@ -84,7 +86,8 @@ impl Grids {
         own.copied().unwrap_or(self.space_minutes)
     }
 
-    /// The positions in [`Day::slots`], and in a desk's cells, of the slots that have a zone's length.
+    /// The positions in [`Day::slots`], and in a desk's cells, of the slots that have a zone's
+    /// length.
     #[must_use]
     pub fn columns(&self, zone: Option<ZoneId>) -> &[usize] {
         let grid = self.by_minutes.get(&self.slot_minutes(zone));
@@ -119,7 +122,8 @@ impl Day {
         columns.map(|at| &self.slots[*at])
     }
 
-    /// Narrows [`Self::first_slots`] and [`Self::ends`] to the slot lengths of some desks. If there are none, nothing changes.
+    /// Narrows [`Self::first_slots`] and [`Self::ends`] to the slot lengths of some desks. If there
+    /// are none, nothing changes.
     pub fn offer_times_of(&mut self, is_wanted: impl Fn(&Desk) -> bool) {
         let lengths: BTreeSet<u16> = self
             .desks

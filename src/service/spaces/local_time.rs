@@ -55,7 +55,8 @@ impl LocalTime {
         }
     }
 
-    /// Returns the local time of an end. The end of a day is 24:00, even if the clock skips the next midnight.
+    /// Returns the local time of an end. The end of a day is 24:00, even if the clock skips the
+    /// next midnight.
     #[must_use]
     pub fn of_end(at: Instant, zone: &TimeZoneName) -> Self {
         Self::end_in_zone(at, &look_up(zone))
@@ -74,7 +75,8 @@ fn look_up(zone: &TimeZoneName) -> TimeZone {
 
 /// How a reader writes the parts of an interval.
 pub struct IntervalFormat<'a> {
-    /// The date of the start. `None` where the context gives the day: it is then shown only if the interval ends on another.
+    /// The date of the start. `None` where the context gives the day: it is then shown only if the
+    /// interval ends on another.
     pub first_date: Option<&'a dyn Fn(LocalDate) -> String>,
     /// Any other date.
     pub date: &'a dyn Fn(LocalDate) -> String,
@@ -85,8 +87,8 @@ pub struct IntervalFormat<'a> {
 }
 
 impl IntervalFormat<'_> {
-    /// `3 March, 10:00–12:00`, or `3 March, 22:00 – 4 March, 02:00`. If the clocks change in between, or show one of the times twice,
-    /// each time has its UTC offset.
+    /// `3 March, 10:00–12:00`, or `3 March, 22:00 – 4 March, 02:00`. If the clocks change in
+    /// between, or show one of the times twice, each time has its UTC offset.
     #[must_use]
     pub fn show(&self, interval: Interval, zone: &TimeZoneName) -> String {
         let zone = look_up(zone);

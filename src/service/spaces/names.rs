@@ -1,7 +1,8 @@
 //! Matching the names in requests with the stored halls, zones and desks.
 //!
-//! `apply` compares names byte for byte, so the proposer writes each name as it is stored. From format 7 on, a command that adds a
-//! name carries a digest of the names that the proposer saw, and `apply` refuses it if they have changed since.
+//! `apply` compares names byte for byte, so the proposer writes each name as it is stored. From
+//! format 7 on, a command that adds a name carries a digest of the names that the proposer saw, and
+//! `apply` refuses it if they have changed since.
 
 use mesto_booking::{
     Refusal,
@@ -17,7 +18,8 @@ use crate::{
     text::{self, Names},
 };
 
-/// How often a command is prepared again because the names have changed. Each time, another command succeeded.
+/// How often a command is prepared again because the names have changed. Each time, another command
+/// succeeded.
 pub(super) const NAME_RETRIES: usize = MAX_HALLS_PER_SPACE;
 
 impl Service {
@@ -107,8 +109,9 @@ pub(super) fn resolve_halls(
     Ok(halls)
 }
 
-/// Prepares the names of a floor, in which zones and desks are known by their ids. An unchanged name stays as it is. A new name
-/// that another hall or a left-out desk has gets that spelling, so that `apply` refuses it as taken.
+/// Prepares the names of a floor, in which zones and desks are known by their ids. An unchanged
+/// name stays as it is. A new name that another hall or a left-out desk has gets that spelling, so
+/// that `apply` refuses it as taken.
 pub(super) fn resolve_floor(
     floor: &mut FloorDraft,
     halls: &[Hall],

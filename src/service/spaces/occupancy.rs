@@ -1,6 +1,8 @@
-//! Whether a desk is free, and until when. Floor plans, lists, Home, the front desk, displays and the page for the public all ask here.
+//! Whether a desk is free, and until when. Floor plans, lists, Home, the front desk, displays and
+//! the page for the public all ask here.
 //!
-//! [`Occupancy`] reads the bookings and blocks of many desks at once, and [`DeskOccupancy`] answers for one of them.
+//! [`Occupancy`] reads the bookings and blocks of many desks at once, and [`DeskOccupancy`] answers
+//! for one of them.
 
 use std::collections::BTreeMap;
 
@@ -86,7 +88,8 @@ impl Occupancy {
 
 /// Widens an interval by the longest buffer, so that a read finds every booking whose buffer may
 /// reach into it.
-/// Reads the bookings of some desks within a time, as one range of ids. Other desks in that range may be included.
+/// Reads the bookings of some desks within a time, as one range of ids. Other desks in that range
+/// may be included.
 pub(super) fn taken_at(
     view: &ReadView<'_>,
     space: SpaceId,
@@ -104,7 +107,8 @@ fn with_buffers(within: Interval) -> Interval {
 }
 
 impl DeskOccupancy<'_> {
-    /// The first reason why `user`, or else a person without an account, cannot have the desk at this time.
+    /// The first reason why `user`, or else a person without an account, cannot have the desk at
+    /// this time.
     pub(crate) fn obstacle(
         &self,
         time: Interval,

@@ -33,7 +33,8 @@ pub struct Colleague {
 }
 
 impl Service {
-    /// Lists the people in a space, named by id or slug, on a local date or today. `from` is the cursor of the page.
+    /// Lists the people in a space, named by id or slug, on a local date or today. `from` is the
+    /// cursor of the page.
     ///
     /// # Errors
     /// Fails if there is no such space, or the caller must still verify their address.
@@ -82,7 +83,8 @@ impl Service {
         .transpose()
     }
 
-    /// The name of the person who has a desk within a time, if they have agreed to be shown. From this node's state.
+    /// The name of the person who has a desk within a time, if they have agreed to be shown. From
+    /// this node's state.
     #[crate::boxed]
     pub async fn shown_at(
         &self,
@@ -105,7 +107,8 @@ impl Service {
         Ok(indexed.value)
     }
 
-    /// Adds to a day who is in one of its halls within a time: the first page, from this node's state.
+    /// Adds to a day who is in one of its halls within a time: the first page, from this node's
+    /// state.
     #[crate::boxed]
     pub async fn add_people(
         &self,

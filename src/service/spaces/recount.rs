@@ -1,6 +1,8 @@
-//! Proposing the steps of a [recount](mesto_booking::spaces::recount) after a change of a space's time zone.
+//! Proposing the steps of a [recount](mesto_booking::spaces::recount) after a change of a space's
+//! time zone.
 //!
-//! The request that changes the time zone takes the first steps, which in most clusters are all. The leader takes the rest.
+//! The request that changes the time zone takes the first steps, which in most clusters are all.
+//! The leader takes the rest.
 
 use mesto_booking::{
     Command,

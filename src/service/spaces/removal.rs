@@ -1,6 +1,8 @@
-//! Removing and restoring spaces, halls and desks, and listing the archived ones. For administrators.
+//! Removing and restoring spaces, halls and desks, and listing the archived ones. For
+//! administrators.
 //!
-//! A large removal takes several log entries. With a client's key, each has a key derived from it, so a retry gets the same result.
+//! A large removal takes several log entries. With a client's key, each has a key derived from it,
+//! so a retry gets the same result.
 
 use mesto_booking::{
     Command,
@@ -78,7 +80,8 @@ impl Service {
     /// Deletes a space, hall or desk that never had a booking, and archives any other.
     ///
     /// # Errors
-    /// Fails if it has bookings that have not ended and are not to be cancelled; [`Failure::After`] if it is archived by now.
+    /// Fails if it has bookings that have not ended and are not to be cancelled; [`Failure::After`]
+    /// if it is archived by now.
     #[crate::boxed]
     pub async fn remove(
         &self,

@@ -25,7 +25,8 @@ pub struct ShownRoom {
     pub space: Space,
     /// The rules that it would have without its own.
     pub inherited: Rules,
-    /// Whether the public can ask for it now. A team's room cannot be asked for, whatever its rule says.
+    /// Whether the public can ask for it now. A team's room cannot be asked for, whatever its rule
+    /// says.
     pub is_open_to_requests: bool,
 }
 
@@ -55,7 +56,8 @@ impl Service {
         .found_or(Failure::NotFound("desk"))
     }
 
-    /// A room's photo, for those who can see the room, and for everybody if the public can ask for it.
+    /// A room's photo, for those who can see the room, and for everybody if the public can ask for
+    /// it.
     #[crate::boxed]
     pub async fn room_photo(
         &self,

@@ -97,8 +97,8 @@ impl<'a> Schedule<'a> {
         })
     }
 
-    /// Returns when a booking that starts on `date` can first be made, or `None` if that lies before
-    /// the calendar.
+    /// Returns when a booking that starts on `date` can first be made, or `None` if that lies
+    /// before the calendar.
     #[must_use]
     pub fn bookable_from(&self, date: LocalDate) -> Option<Instant> {
         let days_ahead = i64::from(self.space.details.rules.days_ahead.min(MAX_DAYS_AHEAD));

@@ -19,14 +19,16 @@ use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Write, memberships::local_dates,
 };
 
-/// How many payers are read to learn whether a month has anything to invoice. With more, it is taken to have.
+/// How many payers are read to learn whether a month has anything to invoice. With more, it is
+/// taken to have.
 const PAYERS_LOOKED_AT: usize = 200;
 
 impl Service {
     /// Closes a month and the earlier ones, and returns its statement.
     ///
     /// # Errors
-    /// Fails if the month still runs in some space. If it fails later, the leader goes on, and a repeat waits for that.
+    /// Fails if the month still runs in some space. If it fails later, the leader goes on, and a
+    /// repeat waits for that.
     #[crate::boxed]
     pub async fn close_month(
         &self,

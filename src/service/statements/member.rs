@@ -20,7 +20,8 @@ pub struct MemberBookings {
     pub user: User,
     /// With this member's entry alone, if there is one.
     pub statement: Statement,
-    /// By start, with the no-shows that are charged. These and the charges are the present ones, also in a closed month.
+    /// By start, with the no-shows that are charged. These and the charges are the present ones,
+    /// also in a closed month.
     pub bookings: Vec<ShownBooking>,
     pub days: Vec<DayCharges>,
 }

@@ -1,4 +1,5 @@
-//! Reading the statement of a month. Each view reads a few payers, so that a large month does not hold up writes.
+//! Reading the statement of a month. Each view reads a few payers, so that a large month does not
+//! hold up writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +40,8 @@ pub struct Statement {
     pub closed_at: Option<Instant>,
     /// Whether it has ended in every space, so that it can be closed.
     pub has_ended: bool,
-    /// Teams, every account of that month, and outside customers; each oldest first, so that erasing a name moves no line.
+    /// Teams, every account of that month, and outside customers; each oldest first, so that
+    /// erasing a name moves no line.
     pub entries: Vec<PayerStatement>,
 }
 
@@ -165,7 +167,8 @@ impl Service {
         Ok(Indexed { value: statement, index })
     }
 
-    /// Until the sales from before format 9 are recorded, teams are found through their members, and customers at the desks.
+    /// Until the sales from before format 9 are recorded, teams are found through their members,
+    /// and customers at the desks.
     async fn add_unrecorded(
         &self,
         admin: &Admin,

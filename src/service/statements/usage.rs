@@ -1,6 +1,8 @@
-//! Usage by member and month: the figures of the [statement](super::read), by the people who booked.
+//! Usage by member and month: the figures of the [statement](super::read), by the people who
+//! booked.
 //!
-//! The statement covers all spaces, so the time in one space is read from its desks. Each day is read in a view of its own.
+//! The statement covers all spaces, so the time in one space is read from its desks. Each day is
+//! read in a view of its own.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -38,7 +40,8 @@ pub struct Usage {
     pub statement: Statement,
     /// Everyone who has a booking or a charge in the month, in order of email address.
     pub members: Vec<MemberUsage>,
-    /// The sums of the members by team, in order of name. The members without a team are one of them.
+    /// The sums of the members by team, in order of name. The members without a team are one of
+    /// them.
     pub teams: Vec<TeamUsage>,
 }
 
@@ -67,7 +70,8 @@ pub struct MemberUsage {
 }
 
 impl Service {
-    /// Usage in a month, by default the current one; in all spaces, or in the one with this id or slug.
+    /// Usage in a month, by default the current one; in all spaces, or in the one with this id or
+    /// slug.
     ///
     /// # Errors
     /// Fails if there is no such space.
@@ -99,7 +103,8 @@ impl Service {
             .transpose()?;
         let statement = self.statement(admin, Consistency::LOCAL, Some(month)).await?.value;
 
-        // The time comes from the desks for one space, or while the older sales are not recorded. Otherwise the statement has it.
+        // The time comes from the desks for one space, or while the older sales are not recorded.
+        // Otherwise the statement has it.
         let mut at_desks = None;
         if let Some(spaces) = spaces_to_read {
             let mut used = self.used_at_desks(&spaces, month).await?;

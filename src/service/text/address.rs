@@ -1,4 +1,5 @@
-//! Email addresses, domains and URLs. International domains are stored in their ASCII form (IDNA, UTS 46).
+//! Email addresses, domains and URLs. International domains are stored in their ASCII form (IDNA,
+//! UTS 46).
 
 use mesto_booking::text::Email;
 
@@ -27,7 +28,8 @@ pub(super) fn address(text: &str) -> Option<String> {
     }
 }
 
-/// Strips `mailto:` and a link's query. Refuses a link with `%`, which may be an escape or a part of the address.
+/// Strips `mailto:` and a link's query. Refuses a link with `%`, which may be an escape or a part
+/// of the address.
 fn without_scheme(text: &str) -> Option<&str> {
     match text.split_once(':') {
         Some((scheme, link)) if scheme.eq_ignore_ascii_case("mailto") => {
@@ -37,7 +39,8 @@ fn without_scheme(text: &str) -> Option<&str> {
     }
 }
 
-/// A host name in ASCII. One that is ASCII already stays as it is, so that stored hosts are still found.
+/// A host name in ASCII. One that is ASCII already stays as it is, so that stored hosts are still
+/// found.
 #[must_use]
 pub fn ascii_host(host: &str) -> Option<String> {
     if host.is_ascii() {
@@ -73,7 +76,8 @@ pub fn ascii_url(typed: &str) -> String {
 pub(crate) struct AddressPrefix {
     /// The prefix of the stored address.
     pub(crate) stored: String,
-    /// The beginning of an international domain. Its ASCII form does not begin the ASCII form of the whole domain.
+    /// The beginning of an international domain. Its ASCII form does not begin the ASCII form of
+    /// the whole domain.
     domain: Option<String>,
 }
 

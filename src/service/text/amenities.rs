@@ -1,7 +1,7 @@
 //! Amenities: their stored form, and which spellings mean the same one.
 //!
-//! A name that can be a slug is stored as one (`Standing desk` is `standing-desk`), as in the first release. Any other name keeps
-//! its spelling.
+//! A name that can be a slug is stored as one (`Standing desk` is `standing-desk`), as in the first
+//! release. Any other name keeps its spelling.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,7 +43,8 @@ pub fn stored_amenity<'a>(
     })
 }
 
-/// Gives each amenity one spelling in a hall, because `apply` compares bytes: that of the desks which stay, or else the first.
+/// Gives each amenity one spelling in a hall, because `apply` compares bytes: that of the desks
+/// which stay, or else the first.
 pub(crate) fn unify_amenities<'a>(
     staying: impl IntoIterator<Item = &'a Amenity>,
     changed: impl IntoIterator<Item = &'a mut BTreeSet<Amenity>>,

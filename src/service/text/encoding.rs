@@ -1,7 +1,8 @@
 //! Character encodings of files and request bodies, and positions in them for error messages.
 //!
-//! An encoding that is stated is used. One that would have to be guessed is only named in the error, because a wrong guess would
-//! garble names in silence. Tables are the exception: spreadsheets save them in legacy code pages, and an import has a preview.
+//! An encoding that is stated is used. One that would have to be guessed is only named in the
+//! error, because a wrong guess would garble names in silence. Tables are the exception:
+//! spreadsheets save them in legacy code pages, and an import has a preview.
 
 use std::borrow::Cow;
 
@@ -25,8 +26,8 @@ pub fn decode_file(bytes: &[u8]) -> Result<Cow<'_, str>, EncodingError> {
     decode(bytes, Encoding::for_bom(bytes).map(|(encoding, _)| encoding))
 }
 
-/// The text of a request body: UTF-8, or else the `charset` of its `Content-Type`. Clients state charsets that they do not use,
-/// so valid UTF-8 comes first.
+/// The text of a request body: UTF-8, or else the `charset` of its `Content-Type`. Clients state
+/// charsets that they do not use, so valid UTF-8 comes first.
 pub fn decode_body<'a>(
     bytes: &'a [u8],
     charset: Option<&str>,
@@ -42,7 +43,8 @@ pub(crate) struct MixedEncodings {
     line: usize,
 }
 
-/// The text of a table: UTF-8, UTF-16 with or without a byte-order mark, or the likeliest legacy code page.
+/// The text of a table: UTF-8, UTF-16 with or without a byte-order mark, or the likeliest legacy
+/// code page.
 pub(crate) fn decode_table(bytes: &[u8]) -> Result<Cow<'_, str>, MixedEncodings> {
     // In UTF-16, an ASCII character has a zero as its high byte: at odd offsets in little-endian,
     // and at even ones in big-endian.
@@ -157,7 +159,8 @@ pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     (before.split('\n').count(), line.chars().count() + 1)
 }
 
-/// An addition to a syntax error at a byte offset, if a word processor or a web page is the likely cause. Else it is empty.
+/// An addition to a syntax error at a byte offset, if a word processor or a web page is the likely
+/// cause. Else it is empty.
 #[must_use]
 pub fn syntax_hint(text: &str, offset: usize) -> &'static str {
     let mut near = text.char_indices().filter(|(at, _)| at.abs_diff(offset) <= 3);

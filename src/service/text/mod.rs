@@ -1,7 +1,9 @@
-//! Text from people: the one place that turns typed, pasted and saved text into the domain's values.
+//! Text from people: the one place that turns typed, pasted and saved text into the domain's
+//! values.
 //!
-//! The API, the pages and the configuration call it before a command is proposed. `apply` and the decoders never do: Unicode's
-//! tables change with a library's version, and two builds must decide the same log in the same way.
+//! The API, the pages and the configuration call it before a command is proposed. `apply` and the
+//! decoders never do: Unicode's tables change with a library's version, and two builds must decide
+//! the same log in the same way.
 
 mod address;
 mod amenities;
@@ -160,8 +162,9 @@ pub fn parse<T: Typed>(typed: &str) -> Result<T, FieldError> {
         .map_err(|error| field_error(error, T::EXPECTED))
 }
 
-/// Reads the name of a hall, zone or desk. It keeps its spelling if it can, because a stored name with exactly that spelling is
-/// the one that is meant. The use case cleans a name that turns out to be new.
+/// Reads the name of a hall, zone or desk. It keeps its spelling if it can, because a stored name
+/// with exactly that spelling is the one that is meant. The use case cleans a name that turns out
+/// to be new.
 pub fn parse_name<T: Typed>(typed: &str) -> Result<T, FieldError> {
     typed.parse().or_else(|_| parse(typed))
 }
@@ -174,7 +177,8 @@ pub fn parse_tag(typed: &str) -> Result<Slug, FieldError> {
     tag.map_err(|error| field_error(error, Expected::Tag))
 }
 
-/// Reads a whole number. Spaces may group its digits; `1.000` and `1,000` are refused, since each is 1 in some countries.
+/// Reads a whole number. Spaces may group its digits; `1.000` and `1,000` are refused, since each
+/// is 1 in some countries.
 pub fn parse_number<T>(typed: &str, range: RangeInclusive<T>) -> Result<T, FieldError>
 where
     T: Copy + PartialOrd + FromStr + Into<u64>,
@@ -216,7 +220,8 @@ fn compatible(text: &str) -> String {
     ComposingNormalizer::new_nfkc().normalize(text).into_owned()
 }
 
-/// The soft hyphen, zero-width spaces, the byte-order mark, and the direction marks that programs put around copied text.
+/// The soft hyphen, zero-width spaces, the byte-order mark, and the direction marks that programs
+/// put around copied text.
 fn is_invisible(c: char) -> bool {
     matches!(
         c,

@@ -1,6 +1,7 @@
 //! Equality of names: letter case, Unicode form, and the kind of spaces and dashes do not count.
 //!
-//! The first release compared bytes, so stored names may be equal to each other. An exact match therefore always wins.
+//! The first release compared bytes, so stored names may be equal to each other. An exact match
+//! therefore always wins.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -104,7 +105,8 @@ impl<'a, T: Typed + 'a> Names<T> {
         Ok(())
     }
 
-    /// Gives each name of a document its stored spelling, and cleans the new ones. An error comes with its name's position.
+    /// Gives each name of a document its stored spelling, and cleans the new ones. An error comes
+    /// with its name's position.
     pub(crate) fn resolve(
         mut self,
         names: impl IntoIterator<Item = &'a mut T>,

@@ -2,8 +2,8 @@
 
 use serde_json::Number;
 
-/// Reads a number with a decimal point or comma, and with separators between thousands. The page's `decimal_mark` decides only
-/// where both readings are possible, as in `1.000`.
+/// Reads a number with a decimal point or comma, and with separators between thousands. The page's
+/// `decimal_mark` decides only where both readings are possible, as in `1.000`.
 pub(crate) fn typed_number(typed: &str, decimal_mark: char) -> Option<Number> {
     let typed = typed.replace('−', "-");
     let (sign, digits) = match typed.strip_prefix('-') {

@@ -9,7 +9,8 @@ pub(crate) fn normalized(password: &str) -> String {
     compatible(password)
 }
 
-/// The distinct forms from which a stored hash may have been made. ASCII has one, and no password has more than four.
+/// The distinct forms from which a stored hash may have been made. ASCII has one, and no password
+/// has more than four.
 pub(crate) fn forms(password: &str) -> Vec<String> {
     let mut forms = vec![
         normalized(password),
@@ -28,7 +29,8 @@ pub(crate) fn length(password: &str) -> usize {
     composed.chars().count().min(password.chars().count())
 }
 
-/// Whether it is one of the 100,000 most common passwords, as it is or in lower case, or repeats one character.
+/// Whether it is one of the 100,000 most common passwords, as it is or in lower case, or repeats
+/// one character.
 pub(crate) fn is_common(password: &str) -> bool {
     let password = normalized(password);
     let password = password.trim();

@@ -5,12 +5,14 @@ use super::names::fold_loosely;
 /// The longest slug.
 const CHARS_MAX: usize = 40;
 
-/// Latin spellings of letters that are not a Latin letter with an accent. The script of the pages gets this table too.
+/// Latin spellings of letters that are not a Latin letter with an accent. The script of the pages
+/// gets this table too.
 pub const LATIN_SPELLINGS: &str = "а=a б=b в=v г=g ґ=g д=d е=e є=e ж=zh з=z и=i і=i к=k л=l м=m \
                                    н=n о=o п=p р=r с=s т=t у=u ф=f х=kh ц=ts ч=ch ш=sh щ=shch ъ= \
                                    ы=y ь= э=e ю=yu я=ya ß=ss æ=ae œ=oe ø=o ł=l đ=d ı=i '= ’=";
 
-/// A slug for a name: `Café Süd` gives `cafe-sud`. A slug begins with a letter, so `42` gives `space-42`.
+/// A slug for a name: `Café Süd` gives `cafe-sud`. A slug begins with a letter, so `42` gives
+/// `space-42`.
 #[must_use]
 pub fn suggest_slug(name: &str) -> String {
     let spellings = LATIN_SPELLINGS.split(' ').filter_map(|pair| pair.split_once('='));

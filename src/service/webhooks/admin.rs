@@ -1,4 +1,5 @@
-//! Webhook administration: creating, changing, testing and deleting webhooks, and replaying their messages.
+//! Webhook administration: creating, changing, testing and deleting webhooks, and replaying their
+//! messages.
 
 use mesto_booking::{
     ids::{MessageId, SpaceId, WebhookId},
@@ -38,7 +39,8 @@ impl Service {
     /// Creates a webhook. Its secret is returned again only to a retry with the same key.
     ///
     /// # Errors
-    /// Fails if the space is unknown, there are too many webhooks, or the command could not be decided.
+    /// Fails if the space is unknown, there are too many webhooks, or the command could not be
+    /// decided.
     #[crate::boxed]
     pub async fn create_webhook(
         &self,
@@ -49,7 +51,8 @@ impl Service {
         // Webhook secrets are derived from a key that signs access tokens, so one must exist.
         self.newest_key(&write.context).await?;
 
-        // A failed check does not return here, because a retry with the same key must get its first reply.
+        // A failed check does not return here, because a retry with the same key must get its first
+        // reply.
         let NewWebhook { space, url, kinds } = wanted;
         let space = match self.check_callable(&url) {
             Ok(()) => self.space_of_webhook(admin, space.as_deref()).await,
@@ -79,7 +82,8 @@ impl Service {
         self.with_secret(proposed).await
     }
 
-    /// Returns the webhook with its secret, which is derived from a key that is stored when the first webhook is created.
+    /// Returns the webhook with its secret, which is derived from a key that is stored when the
+    /// first webhook is created.
     async fn with_secret(
         &self,
         proposed: Proposed,
@@ -111,7 +115,8 @@ impl Service {
     /// Changes a webhook.
     ///
     /// # Errors
-    /// Fails if the webhook does not exist or has another version, or the command could not be decided.
+    /// Fails if the webhook does not exist or has another version, or the command could not be
+    /// decided.
     #[crate::boxed]
     pub async fn change_webhook(
         &self,
@@ -153,7 +158,8 @@ impl Service {
     /// Queues a message for redelivery.
     ///
     /// # Errors
-    /// Fails if the webhook or message does not exist, too many redeliveries are pending, or the command could not be decided.
+    /// Fails if the webhook or message does not exist, too many redeliveries are pending, or the
+    /// command could not be decided.
     #[crate::boxed]
     pub async fn replay_message(
         &self,

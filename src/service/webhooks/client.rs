@@ -1,10 +1,13 @@
-//! The HTTP client for webhook deliveries, which connects only to addresses that pass the SSRF check.
+//! The HTTP client for webhook deliveries, which connects only to addresses that pass the SSRF
+//! check.
 //!
-//! A host name is resolved once for each connection, by a resolver that returns only the addresses that may be called, so DNS
-//! rebinding has no effect. An IP literal bypasses resolvers and is checked before the request. Redirects and proxies from the
-//! environment would lead to unchecked addresses, so both are off: a redirect is a failure like any other status but 2xx.
+//! A host name is resolved once for each connection, by a resolver that returns only the addresses
+//! that may be called, so DNS rebinding has no effect. An IP literal bypasses resolvers and is
+//! checked before the request. Redirects and proxies from the environment would lead to unchecked
+//! addresses, so both are off: a redirect is a failure like any other status but 2xx.
 //!
-//! Connecting, an attempt as a whole, and reading the response are bounded. One idle connection to each receiver is kept.
+//! Connecting, an attempt as a whole, and reading the response are bounded. One idle connection to
+//! each receiver is kept.
 
 use std::{
     collections::HashMap,
@@ -52,7 +55,8 @@ impl Resolve for SystemResolver {
     }
 }
 
-/// Drops the addresses that may not be called. reqwest does not tell a resolver the scheme, so each scheme has its own.
+/// Drops the addresses that may not be called. reqwest does not tell a resolver the scheme, so each
+/// scheme has its own.
 #[derive(Clone)]
 struct CheckedResolver {
     inner: Arc<dyn Resolve>,
@@ -94,8 +98,8 @@ pub struct HttpWebhookClient {
 }
 
 impl HttpWebhookClient {
-    /// `allowed` are the networks that may be called beside the public Internet, and by plain `http`. The client trusts the
-    /// system's certificates.
+    /// `allowed` are the networks that may be called beside the public Internet, and by plain
+    /// `http`. The client trusts the system's certificates.
     #[must_use]
     pub fn new(allowed: &[IpNetwork], resolver: Arc<dyn Resolve>) -> Self {
         let tls = http_client::tls();
@@ -137,7 +141,8 @@ impl HttpWebhookClient {
             pooled.remove(&url.origin()).is_some()
         };
         let response = match self.send(&url, post).await {
-            // A receiver may close an idle connection just as it is reused. That is no failure of the receiver.
+            // A receiver may close an idle connection just as it is reused. That is no failure of
+            // the receiver.
             Err(error) if was_pooled && !error.is_connect() => self.send(&url, post).await,
             sent => sent,
         };
@@ -146,7 +151,8 @@ impl HttpWebhookClient {
         let status = response.status();
         let retry_after_ms = retry_after::wait_ms(response.headers(), post.signed.at_s);
 
-        // The status decides, however long the body takes. The body is read only so that the connection can be reused.
+        // The status decides, however long the body takes. The body is read only so that the
+        // connection can be reused.
         let limit = Duration::from_millis(WEBHOOK_REST_MS);
         let connection = response.headers().get(reqwest::header::CONNECTION);
         let closes =
@@ -209,7 +215,8 @@ async fn drain(mut response: Response) -> bool {
 /// Classifies a request that got no response.
 fn failure_of(error: &reqwest::Error) -> DeliveryFailure {
     let causes = || iter::successors(error.source(), |cause| (*cause).source());
-    // The TLS connector wraps whatever fails after the TCP connection is made. Errors of a socket wrap nothing.
+    // The TLS connector wraps whatever fails after the TCP connection is made. Errors of a socket
+    // wrap nothing.
     let is_from_tls = |cause: &(dyn Error + 'static)| {
         let cause = cause.downcast_ref::<io::Error>();
         cause.is_some_and(|cause| cause.get_ref().is_some())

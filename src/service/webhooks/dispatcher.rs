@@ -4,16 +4,19 @@
 //! find the due messages of each webhook ─ deliver them in concurrent rounds ─ propose each new cursor ─ repeat
 //! ```
 //!
-//! Rounds of different webhooks are independent, so a hung receiver delays only its own webhook. A round sends messages one at
-//! a time and ends at the first failure, so a webhook's messages arrive in ledger order. A node runs at most one round for each
-//! webhook, and there are few webhooks, which bounds the total work.
+//! Rounds of different webhooks are independent, so a hung receiver delays only its own webhook. A
+//! round sends messages one at a time and ends at the first failure, so a webhook's messages arrive
+//! in ledger order. A node runs at most one round for each webhook, and there are few webhooks,
+//! which bounds the total work.
 //!
-//! Delivery is at least once: the cursor advances only past accepted messages. If a leader dies after a receiver accepted
-//! messages but before the cursor was committed, at most `ROUND_MESSAGES` for each webhook are delivered twice, with the same
-//! `webhook-id`. Advancing the cursor first would lose them silently.
+//! Delivery is at least once: the cursor advances only past accepted messages. If a leader dies
+//! after a receiver accepted messages but before the cursor was committed, at most `ROUND_MESSAGES`
+//! for each webhook are delivered twice, with the same `webhook-id`. Advancing the cursor first
+//! would lose them silently.
 //!
-//! The number of attempts is in the state, so a new leader does not start over. Only the node itself knows that a round could
-//! not be decided, after which it waits `UNDECIDED` before the next.
+//! The number of attempts is in the state, so a new leader does not start over. Only the node
+//! itself knows that a round could not be decided, after which it waits `UNDECIDED` before the
+//! next.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -40,7 +43,8 @@ const ROUND_MESSAGES: usize = 16;
 const ROUND_RECORDS: usize = 256;
 /// The maximum time that a round spends delivering.
 const ROUND_TIME: Duration = Duration::from_secs(2);
-/// How many log entries without a message are skipped before a webhook's cursor is worth a log entry.
+/// How many log entries without a message are skipped before a webhook's cursor is worth a log
+/// entry.
 const QUIET_ENTRIES: u64 = 4_096;
 /// How long a new leader waits for the old leader's results.
 const TAKEOVER: Duration = Duration::from_secs(1);
@@ -56,8 +60,8 @@ pub struct Dispatcher {
     pub client: Arc<dyn WebhookClient>,
 }
 
-/// The result of a round: its webhook, and the range in which the cursor has nothing to deliver, or `None` if the result could
-/// not be decided.
+/// The result of a round: its webhook, and the range in which the cursor has nothing to deliver, or
+/// `None` if the result could not be decided.
 type Ended = (WebhookId, Option<ScannedRange>);
 
 /// The dispatcher's state while its node leads.
@@ -162,7 +166,8 @@ impl Memory {
     /// Notes how a round ended; `None` if it panicked.
     fn note(&mut self, ended: Option<Ended>) {
         let Some((hook, range)) = ended else {
-            // A round that panicked does not identify its webhook, so restart all rounds after a pause.
+            // A round that panicked does not identify its webhook, so restart all rounds after a
+            // pause.
             let until = Instant::now() + UNDECIDED;
             let broken = std::mem::take(&mut self.under_way);
             self.paused_until.extend(broken.into_iter().map(|hook| (hook, until)));
@@ -192,7 +197,8 @@ async fn round(
     let progress = deliver_due(service, client, &due, stop).await;
     let to = progress.to;
 
-    // A round that only skipped records is remembered on this node, until the cursor has fallen far behind.
+    // A round that only skipped records is remembered on this node, until the cursor has fallen far
+    // behind.
     let passed = index_of(to).saturating_sub(index_of(due.from));
     let is_quiet =
         progress.delivered == 0 && progress.again.is_empty() && progress.failed.is_none();
@@ -209,7 +215,8 @@ async fn round(
     Ok(ScannedRange { version: due.version, cursor: to, end: to })
 }
 
-/// Delivers the redeliveries and then the new messages, until one fails, the round's time is up or the node stops.
+/// Delivers the redeliveries and then the new messages, until one fails, the round's time is up or
+/// the node stops.
 async fn deliver_due(
     service: &Service,
     client: &dyn WebhookClient,

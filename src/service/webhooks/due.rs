@@ -1,4 +1,5 @@
-//! Reads the webhook deliveries that are due, and proposes their progress, for the [`Dispatcher`](super::dispatcher::Dispatcher).
+//! Reads the webhook deliveries that are due, and proposes their progress, for the
+//! [`Dispatcher`](super::dispatcher::Dispatcher).
 
 use std::collections::BTreeMap;
 
@@ -47,7 +48,8 @@ pub(super) struct Message {
 /// A range of the ledger that has nothing for a webhook, so the dispatcher need not scan it again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct ScannedRange {
-    /// The webhook's version at the time of the scan. After a change or a replay, it may want events that it skipped.
+    /// The webhook's version at the time of the scan. After a change or a replay, it may want
+    /// events that it skipped.
     pub(super) version: u32,
     /// The start of the range, which is valid while the cursor is at this position.
     pub(super) cursor: u64,
@@ -65,8 +67,8 @@ pub(super) struct ScanLimits {
 }
 
 impl Service {
-    /// Returns the pending deliveries, one item for each webhook. A scan begins at the webhook's cursor, or at the end of the
-    /// range that was scanned before.
+    /// Returns the pending deliveries, one item for each webhook. A scan begins at the webhook's
+    /// cursor, or at the end of the range that was scanned before.
     pub(super) fn due_webhooks(
         &self,
         scanned: &BTreeMap<WebhookId, ScannedRange>,
@@ -105,7 +107,8 @@ impl Service {
     }
 }
 
-/// The deliveries of one webhook; `None` if the ledger has no new record, and nothing is to be redelivered.
+/// The deliveries of one webhook; `None` if the ledger has no new record, and nothing is to be
+/// redelivered.
 fn pending(
     view: &ReadView<'_>,
     hook: &Webhook,
@@ -177,7 +180,8 @@ fn message(view: &ReadView<'_>, id: MessageId, event: Event) -> Message {
     Message { id, event, user, is_move }
 }
 
-/// After how long to try again: five seconds, then three times as long each time, with up to a quarter more by chance.
+/// After how long to try again: five seconds, then three times as long each time, with up to a
+/// quarter more by chance.
 pub(super) fn retry_in_ms(attempts: u16, chance: u8) -> u64 {
     let wait_ms = 5_000 * 3_u64.pow(u32::from(attempts.min(10)));
     let wait_ms = wait_ms + wait_ms / 4 * u64::from(chance) / 255;

@@ -55,8 +55,8 @@ pub fn write(event: &Event, user: Option<UserId>, is_move: bool) -> String {
     json!({"type": event.kind.name(), "timestamp": show_utc(event.at), "data": data}).to_string()
 }
 
-/// Signs a message with each of these secrets: `v1,` and the Base64 of HMAC-SHA-256 over its id, the time and the body, with
-/// dots between.
+/// Signs a message with each of these secrets: `v1,` and the Base64 of HMAC-SHA-256 over its id,
+/// the time and the body, with dots between.
 #[must_use]
 pub fn sign(secrets: &[SigningSecret], id: MessageId, at_s: u64, body: &str) -> Signed {
     let signatures: Vec<String> = secrets

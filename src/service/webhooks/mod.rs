@@ -1,9 +1,9 @@
 //! Webhooks: administration, signing and delivery.
 //!
 //! A [`Post`] is a complete request, signed by the Standard Webhooks convention
-//! (<https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md>). A [`WebhookClient`] delivers
-//! it. [`HttpWebhookClient`] is the real one, and the only place from which a node calls addresses that its users chose;
-//! [`ssrf`] decides which of them it may call.
+//! (<https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md>).
+//! A [`WebhookClient`] delivers it. [`HttpWebhookClient`] is the real one, and the only place from
+//! which a node calls addresses that its users chose; [`ssrf`] decides which of them it may call.
 //!
 //! No error holds an address, a secret or a receiver's response: errors get into logs.
 

@@ -3,8 +3,8 @@
 use jiff::{civil::DateTime, fmt::rfc2822::DateTimeParser, tz::Offset};
 use reqwest::header::{DATE, HeaderMap, RETRY_AFTER};
 
-/// The wait that the response asks for. A date is measured against the receiver's own clock if it sends a `Date`, or else against
-/// `now_s`.
+/// The wait that the response asks for. A date is measured against the receiver's own clock if it
+/// sends a `Date`, or else against `now_s`.
 pub(super) fn wait_ms(headers: &HeaderMap, now_s: u64) -> Option<u64> {
     let header = |name| Some(headers.get(name)?.to_str().ok()?.trim());
     let value = header(RETRY_AFTER).filter(|value| !value.is_empty())?;

@@ -1,9 +1,10 @@
 //! SSRF protection: which addresses a webhook may call.
 //!
-//! A user who can create a webhook must not be able to use it to reach hosts that only the node can reach: the machine itself,
-//! its local network, or a cloud's metadata service. By default only public Internet addresses are called, and an operator
-//! lists any other allowed networks. Some addresses embed another address (mapped, translated, tunnelled). A mapped address is
-//! judged by the embedded address, and the other forms never count as public.
+//! A user who can create a webhook must not be able to use it to reach hosts that only the node can
+//! reach: the machine itself, its local network, or a cloud's metadata service. By default only
+//! public Internet addresses are called, and an operator lists any other allowed networks. Some
+//! addresses embed another address (mapped, translated, tunnelled). A mapped address is judged by
+//! the embedded address, and the other forms never count as public.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -12,8 +13,8 @@ use url::{Host, Url};
 
 use crate::network::IpNetwork;
 
-/// IPv4 networks that are not the public Internet (the IANA registry of special-purpose addresses, multicast, and reserved
-/// ranges).
+/// IPv4 networks that are not the public Internet (the IANA registry of special-purpose addresses,
+/// multicast, and reserved ranges).
 const SPECIAL_4: [Ipv4Net; 15] = [
     Ipv4Net::new_assert(Ipv4Addr::new(0, 0, 0, 0), 8),
     Ipv4Net::new_assert(Ipv4Addr::new(10, 0, 0, 0), 8),
@@ -34,7 +35,8 @@ const SPECIAL_4: [Ipv4Net; 15] = [
     Ipv4Net::new_assert(Ipv4Addr::new(240, 0, 0, 0), 4),
 ];
 
-/// The parts of `2000::/3` that are not the public Internet: the protocols' own (Teredo among them), documentation, and 6to4.
+/// The parts of `2000::/3` that are not the public Internet: the protocols' own (Teredo among
+/// them), documentation, and 6to4.
 const SPECIAL_6: [Ipv6Net; 4] = [
     Ipv6Net::new_assert(Ipv6Addr::new(0x2001, 0, 0, 0, 0, 0, 0, 0), 23),
     Ipv6Net::new_assert(Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, 0), 32),
@@ -45,15 +47,16 @@ const SPECIAL_6: [Ipv6Net; 4] = [
 /// Global unicast: every public IPv6 address is in here.
 const GLOBAL_6: Ipv6Net = Ipv6Net::new_assert(Ipv6Addr::new(0x2000, 0, 0, 0, 0, 0, 0, 0), 3);
 
-/// Whether a webhook may call an address: any public address over TLS, or any address in a network that the operator allows.
+/// Whether a webhook may call an address: any public address over TLS, or any address in a network
+/// that the operator allows.
 #[must_use]
 pub fn may_call(allowed: &[IpNetwork], scheme: &str, address: IpAddr) -> bool {
     let is_named = allowed.iter().any(|network| network.contains(address));
     is_named || (scheme == "https" && is_public(address))
 }
 
-/// Whether a webhook's URL could ever be called. A host name is resolved at each delivery, so it is accepted if some address
-/// would be.
+/// Whether a webhook's URL could ever be called. A host name is resolved at each delivery, so it is
+/// accepted if some address would be.
 #[must_use]
 pub fn could_ever_call(allowed: &[IpNetwork], url: &Url) -> bool {
     let may = |address: IpAddr| may_call(allowed, url.scheme(), address);

@@ -1,4 +1,5 @@
-//! The write-ahead log (WAL), called the journal: append-only segment files for log records and metadata.
+//! The write-ahead log (WAL), called the journal: append-only segment files for log records and
+//! metadata.
 //!
 //! Every acknowledged write waits for a sync of this file, so nothing stands between the two: a
 //! write is appended to a buffer, a flush is one `pwrite` and one `fdatasync` on the caller's
@@ -26,8 +27,8 @@
 //!   damaged, and the open is refused.
 //! - **Syncing is cheap.** A segment is extended with zeros some way ahead, and a retired one is
 //!   used again as it is, so that a sync rarely has to write the file's length and extents.
-//! - **Space is bounded.** The oldest segment is removed (*trimmed*) as soon as no value of the log in
-//!   it is live. Metadata values that it still holds are written again first.
+//! - **Space is bounded.** The oldest segment is removed (*trimmed*) as soon as no value of the log
+//!   in it is live. Metadata values that it still holds are written again first.
 //!
 //! Not here: what the keys mean; batches across more than one record. Damage to the last group that
 //! was synced before a kill goes unnoticed, because no later record vouches for it; the seals of
@@ -55,12 +56,13 @@ use crate::{KeyValue, Order, StorageError, Tree, Value, sync_repair};
 pub(crate) const SEGMENT_BYTES: u32 = 16 << 20;
 /// How far ahead of its end a segment is filled with zeros, in bytes.
 const ZEROS_AHEAD_BYTES: u32 = 512 << 10;
-/// The most zeros in one write. Linux caches a write in a folio of its size, and every later sync of a few bytes there goes
-/// through the whole folio and counts it as written.
+/// The most zeros in one write. Linux caches a write in a folio of its size, and every later sync
+/// of a few bytes there goes through the whole folio and counts it as written.
 const ZEROS_PIECE_BYTES: u32 = 8 << 10;
 /// Writes are handed to the kernel when this many bytes wait, even without a flush.
 const BUFFER_BYTES: usize = 256 << 10;
-/// How far a segment may outgrow its size in a lost directory, for the writes that are already in flight.
+/// How far a segment may outgrow its size in a lost directory, for the writes that are already in
+/// flight.
 const OVERFLOW_BYTES: u32 = 4 << 20;
 const RETIRED: &str = "retired";
 
@@ -106,8 +108,8 @@ struct Inner {
     dirty: bool,
     /// The file of a trimmed segment, which the next segment uses again.
     retired: Option<PathBuf>,
-    /// The first disk failure, which is permanent. The kernel reports a failed sync only once, so a later caller that
-    /// finds nothing left to sync must not take that for success.
+    /// The first disk failure, which is permanent. The kernel reports a failed sync only once, so a
+    /// later caller that finds nothing left to sync must not take that for success.
     failed: Option<StorageError>,
     lost_file: Arc<OnceLock<PathBuf>>,
 }
@@ -117,13 +119,14 @@ pub(crate) struct Journal {
     inner: Mutex<Inner>,
     /// Held for a whole flush, also while `inner` is released for the sync.
     one_flush: Mutex<()>,
-    /// The first file of the store that was found gone. From then on, nothing is created, renamed or removed by path.
+    /// The first file of the store that was found gone. From then on, nothing is created, renamed
+    /// or removed by path.
     pub(crate) lost_file: Arc<OnceLock<PathBuf>>,
 }
 
 impl Journal {
-    /// Opens or creates the journal in `directory`. New segments get the size `segment_bytes`; existing ones
-    /// may have another.
+    /// Opens or creates the journal in `directory`. New segments get the size `segment_bytes`;
+    /// existing ones may have another.
     ///
     /// # Errors
     /// `Corruption` where something that was synced is missing or damaged; `Io`.
@@ -212,7 +215,8 @@ impl Journal {
         sources.into_iter().map(|(key, source)| Ok((key, source.read()?))).collect()
     }
 
-    /// Sets or, with `None`, removes keys in one record, so that a crash keeps all of these writes or none.
+    /// Sets or, with `None`, removes keys in one record, so that a crash keeps all of these writes
+    /// or none.
     pub(crate) fn write(
         &self,
         tree: Tree,
@@ -252,20 +256,22 @@ impl Journal {
         let end = inner.buffer_at;
         let (file, path) = inner.active_file();
 
-        // Sync without the lock, so that readers, and writers whom a later flush covers, do not wait for the disk.
+        // Sync without the lock, so that readers, and writers whom a later flush covers, do not
+        // wait for the disk.
         drop(inner);
         let synced = sync(&file, &path);
         let mut inner = self.inner.lock();
 
-        // Check before another thread may flush. The kernel reports a failed sync only once, and may have reported it
-        // to a thread that began another segment meanwhile.
+        // Check before another thread may flush. The kernel reports a failed sync only once, and
+        // may have reported it to a thread that began another segment meanwhile.
         inner.healthy()?;
         inner.latched(synced)?;
         if inner.active == sequence {
             inner.synced_to = end;
         }
 
-        // The trim is durable now, so its segments can go. In a lost directory, nothing is removed by path.
+        // The trim is durable now, so its segments can go. In a lost directory, nothing is removed
+        // by path.
         let is_lost = inner.detect_loss(sequence);
         if !is_lost && let Some(oldest) = trim_before {
             inner.remove_segments_before(oldest);
@@ -414,7 +420,8 @@ impl Inner {
         }
     }
 
-    /// Appends a record, in a new segment if the active one is full. Returns its offset in the active segment.
+    /// Appends a record, in a new segment if the active one is full. Returns its offset in the
+    /// active segment.
     fn append(&mut self, builder: RecordBuilder) -> Result<u32, StorageError> {
         let room = self.segment_bytes - HEADER_BYTES;
         let length = u32::try_from(builder.len()).unwrap_or(u32::MAX);
@@ -469,8 +476,8 @@ impl Inner {
         Ok(())
     }
 
-    /// Moves on to a new segment. In a lost directory the active one grows instead, because a failure would end the process that
-    /// may have the last copy of the data.
+    /// Moves on to a new segment. In a lost directory the active one grows instead, because a
+    /// failure would end the process that may have the last copy of the data.
     fn roll_over(&mut self) -> Result<(), StorageError> {
         if self.lost_file.get().is_none() {
             self.finish_segment()?;
@@ -490,7 +497,8 @@ impl Inner {
         Ok(())
     }
 
-    /// Makes the active segment durable to its end. Recovery relies on this for every segment but the last.
+    /// Makes the active segment durable to its end. Recovery relies on this for every segment but
+    /// the last.
     fn finish_segment(&mut self) -> Result<(), StorageError> {
         self.write_out()?;
         let (file, path) = self.active_file();
@@ -506,7 +514,8 @@ impl Inner {
 
         let (temp, reused) = match self.retired.take() {
             Some(retired) => {
-                // The file's rename must be durable before its header identifies it as another segment.
+                // The file's rename must be durable before its header identifies it as another
+                // segment.
                 sync_directory(&self.directory)?;
                 (retired, true)
             }
@@ -540,8 +549,9 @@ impl Inner {
         Ok(())
     }
 
-    /// If the oldest segments hold no live value of the log, appends a record that makes them dispensable. Returns the oldest
-    /// segment that stays: once the record is synced, the older ones may go.
+    /// If the oldest segments hold no live value of the log, appends a record that makes them
+    /// dispensable. Returns the oldest segment that stays: once the record is synced, the older
+    /// ones may go.
     fn prepare_trim(&mut self) -> Result<Option<u64>, StorageError> {
         let oldest_needed = self
             .segments
@@ -577,8 +587,8 @@ impl Inner {
         Ok(Some(oldest))
     }
 
-    /// Removes the segments before `oldest`, and keeps one of their files to be used again. A file that cannot be removed does
-    /// no harm: the next open removes it.
+    /// Removes the segments before `oldest`, and keeps one of their files to be used again. A file
+    /// that cannot be removed does no harm: the next open removes it.
     fn remove_segments_before(&mut self, oldest: u64) {
         let kept = self.segments.split_off(&oldest);
         let trimmed = std::mem::replace(&mut self.segments, kept);

@@ -1,4 +1,5 @@
-//! Crash recovery of the journal: replays valid records in order, and detects missing or damaged ones.
+//! Crash recovery of the journal: replays valid records in order, and detects missing or damaged
+//! ones.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -47,7 +48,8 @@ pub(super) fn list(directory: &Path) -> Result<BTreeMap<u64, PathBuf>, StorageEr
     Ok(segments)
 }
 
-/// Reads the journal in `directory`, and removes trimmed segments and the temporary files that a crash left.
+/// Reads the journal in `directory`, and removes trimmed segments and the temporary files that a
+/// crash left.
 ///
 /// # Errors
 /// `Corruption` where something that was synced is missing or damaged; `Io`.
@@ -68,15 +70,15 @@ pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
     let mut trimmed = Vec::new();
     let (mut found, mut oldest) = replay_all(&headers, 0)?;
     if headers.first().is_some_and(|(header, _)| header.sequence < oldest) {
-        // A trimmed segment that reappeared must be ignored. The segments after it may be gone, so its values could
-        // appear to be live.
+        // A trimmed segment that reappeared must be ignored. The segments after it may be gone, so
+        // its values could appear to be live.
         let needed = headers.partition_point(|(header, _)| header.sequence < oldest);
         trimmed.extend(headers.drain(..needed).map(|(_, segment)| segment.path));
         (found, oldest) = replay_all(&headers, oldest)?;
     }
 
-    // The data just read may be only in the page cache. The next segment will record it as synced, and the segments
-    // that it makes obsolete may be removed only once that is true.
+    // The data just read may be only in the page cache. The next segment will record it as synced,
+    // and the segments that it makes obsolete may be removed only once that is true.
     if let Some((_, last)) = headers.last() {
         sync(&last.file, &last.path)?;
     }
@@ -88,8 +90,8 @@ pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
     Ok(found)
 }
 
-/// Replays the segments. Returns their combined contents and the oldest segment still needed, which is at least
-/// `oldest`.
+/// Replays the segments. Returns their combined contents and the oldest segment still needed, which
+/// is at least `oldest`.
 fn replay_all(
     headers: &[(Header, Segment)],
     mut oldest: u64,
@@ -136,8 +138,8 @@ fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError>
 }
 
 impl Recovered {
-    /// Applies the records of one segment to the index, and returns where they end. `limit` is where they end according to the
-    /// next segment. A trim raises `oldest`.
+    /// Applies the records of one segment to the index, and returns where they end. `limit` is
+    /// where they end according to the next segment. A trim raises `oldest`.
     fn replay(
         &mut self,
         header: Header,
@@ -166,9 +168,11 @@ impl Recovered {
 
         let is_whole = match limit {
             Some(limit) => limit == at,
-            // The segment's successor is missing, which `keep_segments` reports unless this one is trimmed.
+            // The segment's successor is missing, which `keep_segments` reports unless this one is
+            // trimmed.
             None if !is_last => true,
-            // A power cut may tear the last segment. It is damaged only if a later record proves that this offset was synced.
+            // A power cut may tear the last segment. It is damaged only if a later record proves
+            // that this offset was synced.
             None => proof_of_damage(&bytes, sequence, at).is_none(),
         };
         if is_whole { Ok(at) } else { Err(damaged(at)) }
@@ -195,7 +199,8 @@ impl Recovered {
         }
     }
 
-    /// Takes over the segments, which must be consecutive from `oldest` on, and counts the live values in each.
+    /// Takes over the segments, which must be consecutive from `oldest` on, and counts the live
+    /// values in each.
     fn keep_segments(
         &mut self,
         headers: Vec<(Header, Segment)>,

@@ -1,4 +1,5 @@
-//! The file format of a journal segment: a header, then records. Nothing here reads or writes files.
+//! The file format of a journal segment: a header, then records. Nothing here reads or writes
+//! files.
 //!
 //! # Layout (all numbers little-endian)
 //! ```text
@@ -19,8 +20,8 @@
 //!          8..     key, value; of a trim: 8 bytes, the oldest segment that is still needed
 //! ```
 //!
-//! Since the checksum covers sequence number and offset, a record is valid only where it was written: data left from an
-//! earlier use of a file never passes for a record.
+//! Since the checksum covers sequence number and offset, a record is valid only where it was
+//! written: data left from an earlier use of a file never passes for a record.
 
 use crate::Tree;
 use crate::engine::{MAX_KEY_BYTES, MAX_VALUE_BYTES};
@@ -130,7 +131,8 @@ impl RecordBuilder {
         self.bytes.len().next_multiple_of(ALIGNMENT)
     }
 
-    /// Appends the finished record to `out`. It is valid only at the offset `at` of the segment `sequence`.
+    /// Appends the finished record to `out`. It is valid only at the offset `at` of the segment
+    /// `sequence`.
     pub(super) fn finish(mut self, out: &mut Vec<u8>, sequence: u64, at: u32, synced_to: u32) {
         let body_length =
             u32::try_from(self.bytes.len() - RECORD_HEADER_BYTES).expect("a record fits a segment");
@@ -155,7 +157,8 @@ pub(super) struct JournalRecord<'a> {
 }
 
 impl<'a> JournalRecord<'a> {
-    /// Reads the record at the offset `at` of a segment's bytes. Returns `None` if there is no valid one.
+    /// Reads the record at the offset `at` of a segment's bytes. Returns `None` if there is no
+    /// valid one.
     pub(super) fn read(segment: &'a [u8], sequence: u64, at: u32) -> Option<JournalRecord<'a>> {
         let start = usize::try_from(at).ok()?;
         let bytes = segment.get(start..)?;
@@ -176,13 +179,14 @@ impl<'a> JournalRecord<'a> {
             body: &bytes[RECORD_HEADER_BYTES..total],
         };
 
-        // The structure is checked before the checksum. Bytes that are no record may claim any length, but nearly always fail at
-        // their first operation.
+        // The structure is checked before the checksum. Bytes that are no record may claim any
+        // length, but nearly always fail at their first operation.
         let is_valid = record.steps().all(|step| step.is_some());
         (is_valid && checksum(sequence, at, checked) == sum).then_some(record)
     }
 
-    /// Returns the record's operations in order. Yields `None` at the point where the record is malformed.
+    /// Returns the record's operations in order. Yields `None` at the point where the record is
+    /// malformed.
     pub(super) fn steps(&self) -> impl Iterator<Item = Option<RecordOperation<'a>>> + use<'a> {
         let body = self.body;
         let body_at = self.body_at;
@@ -238,11 +242,12 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(RecordOperation<'_>, us
     Some((operation, end))
 }
 
-/// Looks for a valid record after the offset `from` that was written when `from` was already synced. If there is one, an
-/// invalid record at `from` is damage, and not a torn write. Returns that record's offset.
+/// Looks for a valid record after the offset `from` that was written when `from` was already
+/// synced. If there is one, an invalid record at `from` is damage, and not a torn write. Returns
+/// that record's offset.
 ///
-/// A reused file has megabytes of old records after `from`. Each of them is checksummed once at most, because the offsets
-/// inside them are ruled out by what would be their header.
+/// A reused file has megabytes of old records after `from`. Each of them is checksummed once at
+/// most, because the offsets inside them are ruled out by what would be their header.
 pub(super) fn proof_of_damage(segment: &[u8], sequence: u64, from: u32) -> Option<u32> {
     let first = from.checked_add(1)?.next_multiple_of(8);
     let words = segment.as_chunks::<ALIGNMENT>().0.iter();
@@ -277,7 +282,8 @@ mod tests {
         pub(super) static CHECKSUMMED_BYTES: Cell<usize> = const { Cell::new(0) };
     }
 
-    /// A segment of records whose values are full of numbers that could be lengths and offsets. Each was synced by itself.
+    /// A segment of records whose values are full of numbers that could be lengths and offsets.
+    /// Each was synced by itself.
     fn busy_segment(sequence: u64) -> (Vec<u8>, Vec<u32>) {
         let mut bytes = vec![0; HEADER_BYTES as usize];
         let mut places = Vec::new();

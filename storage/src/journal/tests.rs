@@ -223,8 +223,8 @@ fn a_segment_that_is_damaged_cut_off_or_missing_is_noticed() {
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 200);
 }
 
-/// A log that is purged as it grows keeps few segments and loses no metadata value, whichever way it is
-/// closed.
+/// A log that is purged as it grows keeps few segments and loses no metadata value, whichever way
+/// it is closed.
 #[test]
 fn space_is_bounded_and_metadata_outlives_its_segment() {
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -428,8 +428,8 @@ fn writers_readers_and_flushes_go_on_side_by_side() {
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 300);
 }
 
-/// The kernel reports a failed sync only once. A later flush has nothing left to write but must still fail, because its
-/// caller's earlier writes may be lost.
+/// The kernel reports a failed sync only once. A later flush has nothing left to write but must
+/// still fail, because its caller's earlier writes may be lost.
 #[test]
 fn after_a_failed_sync_nothing_counts_as_durable() {
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -449,8 +449,8 @@ fn after_a_failed_sync_nothing_counts_as_durable() {
     assert!(matches!(more, Err(StorageError::Poisoned { .. })));
 }
 
-/// A trimmed segment whose removal never reached the disk reappears after a power cut, and its successor, which holds
-/// the removals of its keys, may be gone.
+/// A trimmed segment whose removal never reached the disk reappears after a power cut, and its
+/// successor, which holds the removals of its keys, may be gone.
 #[test]
 fn a_trimmed_segment_brings_nothing_back_without_its_successor() {
     let root = tempfile::tempdir().expect("a temporary directory");

@@ -73,7 +73,8 @@ pub(super) fn pack(records: &[Record]) -> Result<Vec<(Vec<u8>, Value)>, StorageE
             });
         }
 
-        // The record fits no chunk. The open chunk goes before its fragments, to keep the key order.
+        // The record fits no chunk. The open chunk goes before its fragments, to keep the key
+        // order.
         if LENGTH_BYTES + length > BODY_BYTES {
             close_chunk(&mut open, &mut chunks)?;
             push_fragments(record, &mut chunks)?;

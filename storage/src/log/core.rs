@@ -1,7 +1,7 @@
 //! The in-memory part of the log: the cached tail and the queue of unwritten changes.
 //!
-//! Every change gets a sequence number when it is queued. Write progress is measured in sequence numbers, not in
-//! indexes: after a truncation the same index may be written a second time.
+//! Every change gets a sequence number when it is queued. Write progress is measured in sequence
+//! numbers, not in indexes: after a truncation the same index may be written a second time.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -60,8 +60,8 @@ struct PendingAppend {
 
 /// The log as its callers see it, which is ahead of the engine by the queued changes.
 ///
-/// It is behind one mutex. A [`Done`] may call the log, so no method here calls one: they return it, for the caller to
-/// call once the mutex is released.
+/// It is behind one mutex. A [`Done`] may call the log, so no method here calls one: they return
+/// it, for the caller to call once the mutex is released.
 pub(super) struct Core {
     /// The index of the first record, or `None` if the log is empty.
     pub(super) first: Option<u64>,
@@ -117,8 +117,8 @@ impl Core {
             closed: false,
             written_groups: 0,
             written_records: 0,
-            // Records that survived a crash may not be flushed yet, but the next group flushes them before anything is
-            // acknowledged.
+            // Records that survived a crash may not be flushed yet, but the next group flushes them
+            // before anything is acknowledged.
             durable: last_index.or(recovered.purged_index),
         }
     }
@@ -172,8 +172,8 @@ impl Core {
         self.cache_bytes += bytes + records.len() * RECORD_OVERHEAD_BYTES;
         self.cache.extend(records.iter().cloned());
 
-        // The append gets this sequence number when it is queued. It must be pending before the eviction, which spares only
-        // pending records.
+        // The append gets this sequence number when it is queued. It must be pending before the
+        // eviction, which spares only pending records.
         self.pending.push_back(PendingAppend {
             sequence: self.next_sequence,
             first: front.index,
@@ -213,7 +213,8 @@ impl Core {
             self.forget_last();
         }
 
-        // A queued append is still written before the truncation, but its removed records must not count as durable then.
+        // A queued append is still written before the truncation, but its removed records must not
+        // count as durable then.
         while self.pending.back().is_some_and(|pending| pending.first >= from) {
             self.pending.pop_back();
         }
@@ -275,7 +276,8 @@ impl Core {
         self.queue.push_back(Queued { sequence, change, bytes, done });
     }
 
-    /// Takes changes from the front of the queue until they reach `max_bytes`. Takes at least one, if there is any.
+    /// Takes changes from the front of the queue until they reach `max_bytes`. Takes at least one,
+    /// if there is any.
     pub(super) fn take_group(&mut self, max_bytes: usize) -> Vec<Queued> {
         let mut bytes = 0;
         let mut count = 0;
@@ -296,8 +298,8 @@ impl Core {
         self.queue.is_empty()
     }
 
-    /// Notes that all changes up to `sequence` are in the engine, and their records durable. Returns the callers of
-    /// [`Core::when_durable`] that waited for this.
+    /// Notes that all changes up to `sequence` are in the engine, and their records durable.
+    /// Returns the callers of [`Core::when_durable`] that waited for this.
     pub(super) fn mark_durable(&mut self, sequence: u64) -> Vec<Done> {
         while let Some(pending) = self.pending.front()
             && pending.sequence <= sequence
@@ -325,7 +327,8 @@ impl Core {
         self.evict(options.cache_bytes);
     }
 
-    /// Keeps `done` until the records up to `index` are durable. If there is nothing to wait for, returns it with its result.
+    /// Keeps `done` until the records up to `index` are durable. If there is nothing to wait for,
+    /// returns it with its result.
     pub(super) fn when_durable(
         &mut self,
         index: u64,
@@ -335,7 +338,8 @@ impl Core {
             return Some((done, Err(failed.clone())));
         }
 
-        // Appends become durable in order, so it is enough to wait for the newest one that has such a record.
+        // Appends become durable in order, so it is enough to wait for the newest one that has such
+        // a record.
         match self.pending.iter().rev().find(|pending| pending.first <= index) {
             None => Some((done, Ok(()))),
             Some(pending) => {
@@ -345,8 +349,8 @@ impl Core {
         }
     }
 
-    /// Stops the log, and keeps its first failure. Returns the callers to notify: those of the queued changes in order, and
-    /// then those of [`Core::when_durable`].
+    /// Stops the log, and keeps its first failure. Returns the callers to notify: those of the
+    /// queued changes in order, and then those of [`Core::when_durable`].
     pub(super) fn fail(&mut self, error: &StorageError) -> Vec<Done> {
         if self.failed.is_none() {
             self.failed = Some(error.poison());
@@ -380,7 +384,8 @@ impl Core {
         }
     }
 
-    /// Drops the oldest records until the cache is within `limit_bytes`, but none that is not written yet.
+    /// Drops the oldest records until the cache is within `limit_bytes`, but none that is not
+    /// written yet.
     fn evict(&mut self, limit_bytes: usize) {
         let first_unwritten = self.pending.front().map_or(u64::MAX, |pending| pending.first);
         while self.cache_bytes > limit_bytes

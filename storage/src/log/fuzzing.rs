@@ -16,7 +16,8 @@ pub(crate) fn chunk(bytes: &[u8]) -> Result<(), String> {
         };
         let _last = decoded.last_index();
         if let Chunk::Packed { first, records } = &decoded {
-            // In this order the index is not raised beyond the last record, which may be the last that there is.
+            // In this order the index is not raised beyond the last record, which may be the last
+            // that there is.
             let records: Vec<Record> = records
                 .iter()
                 .zip(*first..)

@@ -7,12 +7,14 @@
 //!   read ◄┘ at once                                        when_durable ◄─┘
 //! ```
 //!
-//! A change takes effect in memory before its call returns, so it can be read at once, and is queued
-//! for the writer. The writer takes all queued changes, writes them in order and flushes once. This
-//! is a *group commit*, and it needs no timer: the next group gathers while the disk syncs the
-//! last. A [`Done`] is called after the flush that made its change durable, in the order of the calls.
+//! A change takes effect in memory before its call returns, so it can be read at once, and is
+//! queued for the writer. The writer takes all queued changes, writes them in order and flushes
+//! once. This is a *group commit*, and it needs no timer: the next group gathers while the disk
+//! syncs the last. A [`Done`] is called after the flush that made its change durable, in the order
+//! of the calls.
 //!
-//! A *purge* removes a prefix of the log. It is the storage half of log compaction, under openraft's name.
+//! A *purge* removes a prefix of the log. It is the storage half of log compaction, under
+//! openraft's name.
 //!
 //! # Where to read on
 //! An append goes from [`Log::append`] to the cache and the queue (`core.rs`), from there to the
@@ -146,7 +148,8 @@ struct Shared {
     work: Condvar,
     /// The callback of [`LogWriter::on_work`].
     wake: Mutex<Option<Arc<dyn Fn() + Send + Sync>>>,
-    /// The writer, during [`LogWriter::run`]. The thread that writes holds this lock, and takes `core` inside it.
+    /// The writer, during [`LogWriter::run`]. The thread that writes holds this lock, and takes
+    /// `core` inside it.
     writer: Mutex<Option<LogWriter>>,
     sync_timer: SyncTimer,
 }
@@ -161,7 +164,8 @@ enum QueueOutcome {
     Answered,
 }
 
-/// Closes the log when the last handle is dropped. `Shared` cannot do that, because the writer holds it too.
+/// Closes the log when the last handle is dropped. `Shared` cannot do that, because the writer
+/// holds it too.
 struct Alive(Arc<Shared>);
 
 impl Drop for Alive {
@@ -193,8 +197,9 @@ impl Shared {
 }
 
 impl Log {
-    /// Reads the log in `engine`, checks every record's checksum and continuity, and returns a handle and the writer. A
-    /// record that a crash cut off at the very end is removed: it was never acknowledged.
+    /// Reads the log in `engine`, checks every record's checksum and continuity, and returns a
+    /// handle and the writer. A record that a crash cut off at the very end is removed: it was
+    /// never acknowledged.
     ///
     /// # Errors
     /// `Corruption` that names the damaged or missing record; `Io` or `Poisoned` of the engine.
@@ -236,8 +241,8 @@ impl Log {
 
     /// Like [`Log::append`], but may write and sync the records on the caller's thread.
     ///
-    /// It does so if no other change is queued and the last flushes were quick. The caller then blocks for one sync, but no
-    /// thread has to be woken for the write, and none for the answer.
+    /// It does so if no other change is queued and the last flushes were quick. The caller then
+    /// blocks for one sync, but no thread has to be woken for the write, and none for the answer.
     pub fn append_here(&self, records: Vec<Record>, done: Done) {
         let bytes = records.iter().map(|record| record.bytes.len()).sum();
         let outcome = self.queue(done, |core| {
@@ -248,7 +253,8 @@ impl Log {
             return;
         }
 
-        // If another thread is writing, the caller does not wait for it: the writer's thread takes the append.
+        // If another thread is writing, the caller does not wait for it: the writer's thread takes
+        // the append.
         if outcome == QueueOutcome::Alone
             && self.shared.sync_timer.is_quick()
             && let Some(mut writer) = self.shared.writer.try_lock()
@@ -290,8 +296,9 @@ impl Log {
         });
     }
 
-    /// Stores a metadata value under `key`. If `durable` is set, `done` is called once the value is flushed. Otherwise it is
-    /// called once the value is written, and the next flush makes it durable.
+    /// Stores a metadata value under `key`. If `durable` is set, `done` is called once the value is
+    /// flushed. Otherwise it is called once the value is written, and the next flush makes it
+    /// durable.
     ///
     /// `done` gets `TooLarge` for a value above some 7 KiB, or the failure that stopped the log.
     pub fn put_meta(&self, key: &'static str, value: Vec<u8>, durable: bool, done: Done) {
@@ -314,8 +321,8 @@ impl Log {
         metadata::read_meta(self.shared.engine.as_ref(), key)
     }
 
-    /// Returns the existing records with `from <= index < to`, in order, as many as fit into `max_bytes`. The first one is
-    /// returned whatever its size.
+    /// Returns the existing records with `from <= index < to`, in order, as many as fit into
+    /// `max_bytes`. The first one is returned whatever its size.
     ///
     /// # Errors
     /// `Corruption` that names the record; `Io` or `Poisoned` of the engine.
@@ -354,8 +361,8 @@ impl Log {
         self.shared.core.lock().purge_mark.clone()
     }
 
-    /// Calls `done` once every record up to `index` that was appended by now is durable. The state's writer waits for
-    /// this, so that on disk the state never outruns the log.
+    /// Calls `done` once every record up to `index` that was appended by now is durable. The
+    /// state's writer waits for this, so that on disk the state never outruns the log.
     ///
     /// `done` gets the failure that stopped the log.
     pub fn when_durable(&self, index: u64, done: Done) {
@@ -397,16 +404,18 @@ impl Log {
         }
     }
 
-    /// Makes a change in memory and queues it, without waking the writer. If the change is refused or has no effect, calls
-    /// `done` at once.
+    /// Makes a change in memory and queues it, without waking the writer. If the change is refused
+    /// or has no effect, calls `done` at once.
     ///
-    /// `apply` makes the change in memory, and returns what the writer must do and its size in bytes.
+    /// `apply` makes the change in memory, and returns what the writer must do and its size in
+    /// bytes.
     fn queue(
         &self,
         done: Done,
         apply: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
     ) -> QueueOutcome {
-        // One lock covers both steps, so the writer gets the changes in the order in which they took effect.
+        // One lock covers both steps, so the writer gets the changes in the order in which they
+        // took effect.
         let mut core = self.shared.core.lock();
         let applied = match &core.failed {
             Some(failed) => Err(QueueError::Rejected(failed.clone())),

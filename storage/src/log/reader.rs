@@ -22,8 +22,8 @@ pub(super) fn read(
     }
 }
 
-/// Reads the older records from the engine, and the rest from the cache. Returns `None` if records were removed or replaced
-/// meanwhile.
+/// Reads the older records from the engine, and the rest from the cache. Returns `None` if records
+/// were removed or replaced meanwhile.
 fn try_read(
     shared: &Shared,
     from: u64,
@@ -56,8 +56,8 @@ fn try_read(
             to.min(cached_from)
         };
 
-        // The engine is read without the lock. A truncation or a purge meanwhile can look like damage, so the revision is
-        // checked before the result.
+        // The engine is read without the lock. A truncation or a purge meanwhile can look like
+        // damage, so the revision is checked before the result.
         let room = max_bytes.saturating_sub(bytes_of(&records));
         let outcome = read_engine(shared.engine.as_ref(), next, engine_end, room);
         if shared.core.lock().revision != revision {
@@ -68,7 +68,8 @@ fn try_read(
             return Err(StorageError::corruption(format!("log record {next} is missing")));
         };
 
-        // `read_engine` returns one record even without room. Only the very first record may exceed the limit.
+        // `read_engine` returns one record even without room. Only the very first record may exceed
+        // the limit.
         if !records.is_empty() && front.bytes.len() > room {
             break;
         }
@@ -104,8 +105,8 @@ fn extend_from_cache(core: &Core, from: u64, to: u64, max_bytes: usize, records:
     }
 }
 
-/// Reads the records in `[from, to)` from the engine, as many as fit into `max_bytes`. The first one is returned whatever its
-/// size. Returns none if the record `from` is not stored.
+/// Reads the records in `[from, to)` from the engine, as many as fit into `max_bytes`. The first
+/// one is returned whatever its size. Returns none if the record `from` is not stored.
 pub(super) fn read_engine(
     engine: &dyn Engine,
     from: u64,
@@ -147,8 +148,8 @@ pub(super) fn read_engine(
     }
 }
 
-/// Returns the key of the last chunk that begins at or before the record `index`. If the record is stored, it begins in
-/// that chunk.
+/// Returns the key of the last chunk that begins at or before the record `index`. If the record is
+/// stored, it begins in that chunk.
 pub(super) fn chunk_with(engine: &dyn Engine, index: u64) -> Result<Option<Vec<u8>>, StorageError> {
     // The end is exclusive: the scan includes the record's first fragment, and not its others.
     let end = key(index, 1);

@@ -78,8 +78,8 @@ fn survey(engine: &dyn Engine) -> Result<(Recovered, Option<u64>), StorageError>
     Ok((recovered, assembler.torn_index()))
 }
 
-/// Passes every chunk from the key `cursor` on through `assembler`, a page at a time. Returns the index of the first
-/// record, and the last record.
+/// Passes every chunk from the key `cursor` on through `assembler`, a page at a time. Returns the
+/// index of the first record, and the last record.
 fn read_chunks(
     engine: &dyn Engine,
     mut cursor: Vec<u8>,
@@ -110,8 +110,8 @@ fn read_chunks(
     }
 }
 
-/// Returns the key at which the log begins if it is purged up to `purged`. That is the key of the chunk with the next record,
-/// which may hold purged records too.
+/// Returns the key at which the log begins if it is purged up to `purged`. That is the key of the
+/// chunk with the next record, which may hold purged records too.
 fn start_after(engine: &dyn Engine, purged: u64) -> Result<Vec<u8>, StorageError> {
     let after = key(purged + 1, 0).to_vec();
     let Some(candidate) = chunk_with(engine, purged + 1)? else {
@@ -129,8 +129,8 @@ fn start_after(engine: &dyn Engine, purged: u64) -> Result<Vec<u8>, StorageError
     Ok(if chunk.last_index() > purged { candidate } else { after })
 }
 
-/// Checks that no record is missing before `first`, the first one stored. A log must reach back to its purge point, or begin
-/// at its base if it was never purged.
+/// Checks that no record is missing before `first`, the first one stored. A log must reach back to
+/// its purge point, or begin at its base if it was never purged.
 fn check_beginning(
     first: Option<u64>,
     purged_index: Option<u64>,
@@ -153,7 +153,8 @@ fn check_beginning(
     }
 }
 
-/// Removes the fragments of the torn record `index`. It goes backwards, so that a crash meanwhile leaves a torn record again.
+/// Removes the fragments of the torn record `index`. It goes backwards, so that a crash meanwhile
+/// leaves a torn record again.
 fn remove_fragments(engine: &dyn Engine, index: u64) -> Result<(), StorageError> {
     let from = key(index, 0);
     let entries = engine.scan(Tree::Log, &from, &[], Order::Descending, usize::from(u16::MAX))?;

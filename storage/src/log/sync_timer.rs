@@ -8,8 +8,8 @@ const QUICK_FLUSH: Duration = Duration::from_millis(1);
 /// The number of consecutive fast flushes after which the next one is expected to be fast.
 const QUICK_FLUSHES: u32 = 32;
 
-/// The upper bounds of the buckets of [`SyncTimes`], in microseconds. They are dense in the range of flash disks, and
-/// reach the latency of a disk that is about to fail.
+/// The upper bounds of the buckets of [`SyncTimes`], in microseconds. They are dense in the range
+/// of flash disks, and reach the latency of a disk that is about to fail.
 pub const SYNC_BOUNDS_US: [u64; 20] = [
     60, 80, 100, 125, 150, 200, 250, 300, 400, 500, 750, 1_000, 2_000, 5_000, 10_000, 25_000,
     50_000, 100_000, 250_000, 1_000_000,
@@ -18,7 +18,8 @@ pub const SYNC_BOUNDS_US: [u64; 20] = [
 /// A histogram of the durations of the group commits' syncs, since the log was opened.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct SyncTimes {
-    /// The number of syncs in each bucket of [`SYNC_BOUNDS_US`]. The last bucket counts those above all bounds.
+    /// The number of syncs in each bucket of [`SYNC_BOUNDS_US`]. The last bucket counts those above
+    /// all bounds.
     pub counts: [u64; SYNC_BOUNDS_US.len() + 1],
     /// The sum of all durations, in microseconds.
     pub total_us: u64,
@@ -65,7 +66,8 @@ impl SyncTimer {
         self.total_us.fetch_add(took_us, Ordering::Relaxed);
     }
 
-    /// Returns whether the recent flushes were so quick that a thread with other work can afford to wait for one.
+    /// Returns whether the recent flushes were so quick that a thread with other work can afford to
+    /// wait for one.
     pub(super) fn is_quick(&self) -> bool {
         self.quick.load(Ordering::Relaxed) == QUICK_FLUSHES
     }

@@ -1,4 +1,5 @@
-//! The log writer: group commit. It writes all queued changes in order, syncs once, and notifies every caller.
+//! The log writer: group commit. It writes all queued changes in order, syncs once, and notifies
+//! every caller.
 
 use std::sync::Arc;
 
@@ -8,7 +9,8 @@ use super::reader::chunk_with;
 use super::{Done, Record, Shared, metadata};
 use crate::{Engine, KeyValue, Order, StorageError, Tree, Value};
 
-/// The number of chunks that are removed at a time, so that a purge never holds up a group for long.
+/// The number of chunks that are removed at a time, so that a purge never holds up a group for
+/// long.
 const REMOVE_CHUNKS: usize = 128;
 
 /// Writes and flushes what [`super::Log`] queues. There is exactly one, and dropping it stops
@@ -42,7 +44,8 @@ struct WriterGuard<'a>(&'a Shared);
 
 impl Drop for WriterGuard<'_> {
     fn drop(&mut self) {
-        // Dropping the writer calls the waiting callers back, so it happens after the lock is released.
+        // Dropping the writer calls the waiting callers back, so it happens after the lock is
+        // released.
         let writer = self.0.writer.lock().take();
         drop(writer);
     }
@@ -71,12 +74,14 @@ impl LogWriter {
         }
     }
 
-    /// Writes groups until the log fails, or until every handle is gone and the queue is written and flushed.
+    /// Writes groups until the log fails, or until every handle is gone and the queue is written
+    /// and flushed.
     ///
-    /// It blocks, so give it a thread of its own. Meanwhile [`super::Log::append_here`] may do some of its work.
+    /// It blocks, so give it a thread of its own. Meanwhile [`super::Log::append_here`] may do some
+    /// of its work.
     pub fn run(self) {
-        // The writer moves to where `append_here` can borrow it. The guard drops it however this function ends, even by a
-        // panic, so that no caller waits for ever.
+        // The writer moves to where `append_here` can borrow it. The guard drops it however this
+        // function ends, even by a panic, so that no caller waits for ever.
         let shared = Arc::clone(&self.shared);
         *shared.writer.lock() = Some(self);
         let _guard = WriterGuard(&shared);
@@ -87,7 +92,8 @@ impl LogWriter {
                 continue;
             }
 
-            // The queue is checked again under the lock that the wait releases, so no wake-up is lost.
+            // The queue is checked again under the lock that the wait releases, so no wake-up is
+            // lost.
             let mut core = shared.core.lock();
             if core.failed.is_some() {
                 return;
@@ -118,16 +124,16 @@ impl LogWriter {
         }
     }
 
-    /// Makes one group commit, and removes some purged chunks. Returns `false` if there was nothing to do, or the log has
-    /// failed.
+    /// Makes one group commit, and removes some purged chunks. Returns `false` if there was nothing
+    /// to do, or the log has failed.
     pub fn step(&mut self) -> bool {
         let worked = self.write();
         self.flush();
         worked
     }
 
-    /// The first half of a [`LogWriter::step`]: writes one group, whose callers are answered in [`LogWriter::flush`]. Returns
-    /// `false` if there was nothing to do, or the log has failed.
+    /// The first half of a [`LogWriter::step`]: writes one group, whose callers are answered in
+    /// [`LogWriter::flush`]. Returns `false` if there was nothing to do, or the log has failed.
     ///
     /// The halves are public for simulations, in which time passes between them.
     pub fn write(&mut self) -> bool {
@@ -153,8 +159,8 @@ impl LogWriter {
         true
     }
 
-    /// The second half of a step: makes the written group durable, notifies its callers, and removes some purged
-    /// records.
+    /// The second half of a step: makes the written group durable, notifies its callers, and
+    /// removes some purged records.
     pub fn flush(&mut self) {
         self.finish_group();
 
@@ -167,7 +173,8 @@ impl LogWriter {
         }
     }
 
-    /// Sets a callback for when there is work for [`LogWriter::step`]. It runs on the thread that caused the work.
+    /// Sets a callback for when there is work for [`LogWriter::step`]. It runs on the thread that
+    /// caused the work.
     pub fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>) {
         *self.shared.wake.lock() = Some(Arc::from(wake));
     }
@@ -184,7 +191,8 @@ impl LogWriter {
             changes.push(queued.change);
         }
 
-        // Even writing can wait for the disk: a purge flushes the engine first, and the journal syncs when it begins a segment.
+        // Even writing can wait for the disk: a purge flushes the engine first, and the journal
+        // syncs when it begins a segment.
         let shared = Arc::clone(&self.shared);
         match shared.sync_timer.busy(|| self.write_changes(changes)) {
             Ok((records, needs_flush)) => {
@@ -215,7 +223,8 @@ impl LogWriter {
         self.acknowledge(group);
     }
 
-    /// Reports success to the callers of [`super::Log::when_durable`] that waited for `group`, and then to its own callers.
+    /// Reports success to the callers of [`super::Log::when_durable`] that waited for `group`, and
+    /// then to its own callers.
     fn acknowledge(&self, group: WrittenGroup) {
         // Each lock ends with its statement, because a `Done` may call the log.
         let waiters = self.shared.core.lock().mark_durable(group.last_sequence);
@@ -240,21 +249,24 @@ impl LogWriter {
         }
     }
 
-    /// Stops the log for good. `dones` belong to the current group, which is older than the queue, so they are answered first.
+    /// Stops the log for good. `dones` belong to the current group, which is older than the queue,
+    /// so they are answered first.
     fn fail(&self, mut dones: Vec<Done>, error: &StorageError) {
         let later = self.shared.core.lock().fail(error);
         dones.extend(later);
         answer(dones, &Err(error.clone()));
     }
 
-    /// Writes the changes in order. Returns the number of appended records, and whether a flush is needed.
+    /// Writes the changes in order. Returns the number of appended records, and whether a flush is
+    /// needed.
     fn write_changes(&mut self, changes: Vec<LogChange>) -> Result<(usize, bool), StorageError> {
         let mut run: Vec<Record> = Vec::new();
         let mut appended = 0;
         let mut needs_flush = false;
 
         for change in changes {
-            // Consecutive appends are gathered into a run, so that they share chunks. Any other change ends the run.
+            // Consecutive appends are gathered into a run, so that they share chunks. Any other
+            // change ends the run.
             if !matches!(change, LogChange::Append(_)) {
                 self.write_run(&mut run)?;
             }
@@ -292,7 +304,8 @@ impl LogWriter {
         };
         let engine = self.shared.engine.as_ref();
 
-        // A log that was never purged stores where it begins, so that recovery notices lost first chunks.
+        // A log that was never purged stores where it begins, so that recovery notices lost first
+        // chunks.
         let begins_log = self.maybe_empty
             && self.purged_index.is_none()
             && engine.scan(Tree::Log, &[], &[], Order::Ascending, 1)?.is_empty();
@@ -310,7 +323,8 @@ impl LogWriter {
 
     /// Stores the purge point. [`LogWriter::remove_purged`] removes the chunks later.
     fn write_purge(&mut self, index: u64, meta_value: Value) -> Result<(), StorageError> {
-        // After the purge the log cannot rebuild the state up to `index`, so the state must be durable first.
+        // After the purge the log cannot rebuild the state up to `index`, so the state must be
+        // durable first.
         let engine = self.shared.engine.as_ref();
         engine.flush()?;
 
@@ -353,14 +367,16 @@ fn answer(dones: Vec<Done>, result: &Result<(), StorageError>) {
     }
 }
 
-/// Returns whether the chunk `entry` holds no record after `purged`. `next` is the chunk that follows it.
+/// Returns whether the chunk `entry` holds no record after `purged`. `next` is the chunk that
+/// follows it.
 fn is_purged(entry: &KeyValue, next: Option<&KeyValue>, purged: u64) -> Result<bool, StorageError> {
     let first = index_of(&entry.0)?;
     if first > purged {
         return Ok(false);
     }
 
-    // The next key usually tells where this chunk ends, which saves decoding it. Fragments of one record have the same index.
+    // The next key usually tells where this chunk ends, which saves decoding it. Fragments of one
+    // record have the same index.
     if let Some((next_key, _)) = next {
         let next_first = index_of(next_key)?;
         if next_first == first || next_first <= purged + 1 {
@@ -371,8 +387,8 @@ fn is_purged(entry: &KeyValue, next: Option<&KeyValue>, purged: u64) -> Result<b
     Ok(decode(entry.clone())?.last_index() <= purged)
 }
 
-/// Removes the record `from` and all after it from the engine. It goes from the end backwards, so that a crash in between
-/// leaves a longer log but never a gap.
+/// Removes the record `from` and all after it from the engine. It goes from the end backwards, so
+/// that a crash in between leaves a longer log but never a gap.
 fn truncate(engine: &dyn Engine, from: u64) -> Result<(), StorageError> {
     let start = key(from, 0);
     loop {
@@ -388,7 +404,8 @@ fn truncate(engine: &dyn Engine, from: u64) -> Result<(), StorageError> {
     truncate_last_chunk(engine, from)
 }
 
-/// Rewrites the last chunk that begins before `from`, if it holds records from `from` on, without those.
+/// Rewrites the last chunk that begins before `from`, if it holds records from `from` on, without
+/// those.
 fn truncate_last_chunk(engine: &dyn Engine, from: u64) -> Result<(), StorageError> {
     let Some(last_kept) = from.checked_sub(1) else {
         return Ok(());

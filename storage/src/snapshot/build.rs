@@ -53,8 +53,8 @@ impl SnapshotBuild {
     /// Writes one page. Returns `true` once the file is complete, durable and visible.
     ///
     /// # Errors
-    /// `Corruption` when the entries do not have the state's digest; `Io`. After an error there is either no file, or a complete
-    /// one that a power cut may still remove.
+    /// `Corruption` when the entries do not have the state's digest; `Io`. After an error there is
+    /// either no file, or a complete one that a power cut may still remove.
     pub fn step(&mut self) -> Result<bool, StorageError> {
         if self.writer.is_none() {
             return Ok(true);

@@ -14,9 +14,9 @@
 //! page     for each entry: length of the key (u16), length of the value (u16), key, value
 //! footer   number of pages (u64), number of entries (u64)
 //! ```
-//! All numbers are little-endian. The header comes first, the footer last, and nothing after it. The block's number in
-//! the checksum makes a lost, doubled or moved block noticeable; the digest in the header is recomputed by every
-//! reader.
+//! All numbers are little-endian. The header comes first, the footer last, and nothing after it.
+//! The block's number in the checksum makes a lost, doubled or moved block noticeable; the digest
+//! in the header is recomputed by every reader.
 //!
 //! # Not here
 //! Which snapshot is the current one, and what the caller's bytes in the header mean. A file is

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use super::format::{BlockKind, BlockReader, Footer, SnapshotHeader, decode_page};
 use crate::{Digest, Import, KeyValue, SnapshotReader, State, StorageError};
 
-/// A snapshot that is being read into a state, one page a step. The live state changes only in the last step, so dropping this
-/// earlier leaves it untouched.
+/// A snapshot that is being read into a state, one page a step. The live state changes only in the
+/// last step, so dropping this earlier leaves it untouched.
 pub struct SnapshotRestore {
     reader: Arc<dyn SnapshotReader>,
     pages: PageReader,
@@ -29,8 +29,8 @@ impl SnapshotRestore {
         Ok(SnapshotRestore { reader, pages, header, import })
     }
 
-    /// Imports one page beside the live state. Returns `true` once all pages are read and match the header. They take
-    /// effect only in [`Self::step`], which then has little left to do.
+    /// Imports one page beside the live state. Returns `true` once all pages are read and match the
+    /// header. They take effect only in [`Self::step`], which then has little left to do.
     ///
     /// # Errors
     /// `Corruption` that names the block; `Io` or `Poisoned`.
@@ -47,7 +47,8 @@ impl SnapshotRestore {
         Ok(true)
     }
 
-    /// Imports one page. Returns `true` once the file's content has replaced the live state, atomically and durably.
+    /// Imports one page. Returns `true` once the file's content has replaced the live state,
+    /// atomically and durably.
     ///
     /// # Errors
     /// `Corruption` that names the block; `Io` or `Poisoned`. The live state is unchanged then.

@@ -4,7 +4,8 @@ use super::format::{BLOCK_HEADER_BYTES, MAGIC, MAX_BLOCK_BYTES};
 use super::restore::{Check, SnapshotSummary};
 use crate::{SnapshotReader, StorageError};
 
-/// With more than this many bytes ahead, the next block is complete, and it is known whether anything follows it.
+/// With more than this many bytes ahead, the next block is complete, and it is known whether
+/// anything follows it.
 const LOOKAHEAD_BYTES: usize = MAGIC.len() + BLOCK_HEADER_BYTES + MAX_BLOCK_BYTES;
 
 /// Makes the checks of [`check`](super::check) on bytes that pass only once.
@@ -50,7 +51,8 @@ impl StreamCheck {
         self.resume()?.finish(&self.window)
     }
 
-    /// The stream up to the end of its header, for [`read_header`](super::read_header). Complete after [`Self::finish`].
+    /// The stream up to the end of its header, for [`read_header`](super::read_header). Complete
+    /// after [`Self::finish`].
     #[must_use]
     pub fn head(&self) -> &dyn SnapshotReader {
         &self.head
@@ -75,7 +77,8 @@ struct Window {
 }
 
 impl Window {
-    /// Returns the position of the stream's `offset` in `bytes`, or one beyond their end if the window has passed it.
+    /// Returns the position of the stream's `offset` in `bytes`, or one beyond their end if the
+    /// window has passed it.
     fn position(&self, offset: u64) -> usize {
         let position = offset.checked_sub(self.start);
         position.and_then(|position| usize::try_from(position).ok()).unwrap_or(usize::MAX)

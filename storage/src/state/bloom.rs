@@ -1,9 +1,10 @@
 //! The Bloom filter of a table.
 //!
-//! All bits of a key lie in one word, so a lookup costs one memory access (Putze, Sanders and Singler, "Cache-, hash- and
-//! space-efficient Bloom filters", 2007).
+//! All bits of a key lie in one word, so a lookup costs one memory access (Putze, Sanders and
+//! Singler, "Cache-, hash- and space-efficient Bloom filters", 2007).
 //!
-//! It is stored as its words, little-endian. That format must stay readable, which is why no library is used.
+//! It is stored as its words, little-endian. That format must stay readable, which is why no
+//! library is used.
 
 /// This gives 16 bits for each key, and fewer than one false positive in a hundred.
 const KEYS_PER_WORD: usize = 4;

@@ -8,10 +8,11 @@ use rustc_hash::FxBuildHasher;
 
 use crate::StorageError;
 
-/// The overhead of an entry in addition to its weight: its allocation, and its slots in the map and in the eviction
-/// order.
+/// The overhead of an entry in addition to its weight: its allocation, and its slots in the map and
+/// in the eviction order.
 const ENTRY_OVERHEAD_BYTES: usize = 96;
-/// The number of parts with a lock each. There are few, because an entry larger than one part is not cached.
+/// The number of parts with a lock each. There are few, because an entry larger than one part is
+/// not cached.
 const SHARDS: usize = 4;
 
 /// A value that can be cached under keys of type `K`.
@@ -70,7 +71,8 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
         self.0.insert(key, value);
     }
 
-    /// If `key` is cached, replaces its value with the result of `value`, or removes it if that is `None`.
+    /// If `key` is cached, replaces its value with the result of `value`, or removes it if that is
+    /// `None`.
     pub(super) fn refresh(
         &self,
         key: &(impl Hash + Equivalent<K>),

@@ -1,8 +1,10 @@
-//! Tracks when groups of keys last changed, so that a cache can tell whether a response is still valid.
+//! Tracks when groups of keys last changed, so that a cache can tell whether a response is still
+//! valid.
 //!
-//! The caller says which keys belong together: [`StateOptions::mark`](super::StateOptions::mark). The tracker is in
-//! memory only. After a start or an import, and when there are too many groups to remember, all of them count as having
-//! changed just then, so cached results are recomputed and a stale one never passes for current.
+//! The caller says which keys belong together: [`StateOptions::mark`](super::StateOptions::mark).
+//! The tracker is in memory only. After a start or an import, and when there are too many groups to
+//! remember, all of them count as having changed just then, so cached results are recomputed and a
+//! stale one never passes for current.
 
 use std::collections::BTreeMap;
 
@@ -49,7 +51,8 @@ impl ChangeTracker {
         self.changed.insert(Box::from(group), index);
     }
 
-    /// Returns the index of the group's last change, or a later one. Returns `None` if changes are not tracked.
+    /// Returns the index of the group's last change, or a later one. Returns `None` if changes are
+    /// not tracked.
     pub(super) fn changed_at(&self, group: &[u8]) -> Option<u64> {
         if self.group_of.is_some() {
             Some(self.changed.get(group).copied().unwrap_or(self.others))

@@ -1,15 +1,17 @@
 //! The state's digest: a checksum of all entries, updated with each change.
 //!
-//! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every entry (XXH3 of the value, seeded
-//! with the hash of the key). A sum does not depend on the order, so a put adds and a delete subtracts, and recomputing
-//! it from all entries gives the same number. This is the additive multiset hash of Clarke et al. (Asiacrypt 2003); it
-//! finds accidents and divergence, not forgers, who could craft colliding sums.
+//! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every entry (XXH3 of
+//! the value, seeded with the hash of the key). A sum does not depend on the order, so a put adds
+//! and a delete subtracts, and recomputing it from all entries gives the same number. This is the
+//! additive multiset hash of Clarke et al. (Asiacrypt 2003); it finds accidents and divergence, not
+//! forgers, who could craft colliding sums.
 
 use std::fmt;
 
 use super::key::hash;
 
-/// A digest of a set of entries. Two replicas that have applied the same index have the same digest.
+/// A digest of a set of entries. Two replicas that have applied the same index have the same
+/// digest.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Hash)]
 pub struct Digest([u8; 16]);
 
@@ -37,7 +39,8 @@ impl Digest {
         self.combine(hash(key), value, u64::wrapping_sub);
     }
 
-    /// Changes the value of the key with this hash from `before` to `after`. `None` means that the key has no value.
+    /// Changes the value of the key with this hash from `before` to `after`. `None` means that the
+    /// key has no value.
     pub(super) fn replace(&mut self, key_hash: u64, before: Option<&[u8]>, after: Option<&[u8]>) {
         if let Some(before) = before {
             self.combine(key_hash, before, u64::wrapping_sub);

@@ -1,5 +1,5 @@
-//! The head of the stored state: one record that says which tables it consists of, how far it was applied, and what its digest
-//! is. One write replaces it, so the stored state changes in one step.
+//! The head of the stored state: one record that says which tables it consists of, how far it was
+//! applied, and what its digest is. One write replaces it, so the stored state changes in one step.
 //!
 //! ```text
 //! key    0        the only key of one byte, smaller than all others
@@ -11,7 +11,8 @@
 //!        33..41   replicated time in milliseconds
 //!        41..     the caller's record
 //! ```
-//! A blank head is written before the first table, so that tables without any head can only be damage.
+//! A blank head is written before the first table, so that tables without any head can only be
+//! damage.
 
 use super::{Applied, Digest, MAX_APPLIED_RECORD_BYTES};
 use crate::frame::{frame, unframe};

@@ -1,7 +1,8 @@
-//! Imports a whole state: new tables are written beside the live ones, and then replace them in one atomic step.
+//! Imports a whole state: new tables are written beside the live ones, and then replace them in one
+//! atomic step.
 //!
-//! Until then the new tables are invisible, and commits go on. After a crash half-way, or when the import is dropped,
-//! the written data is garbage and is removed gradually.
+//! Until then the new tables are invisible, and commits go on. After a crash half-way, or when the
+//! import is dropped, the written data is garbage and is removed gradually.
 
 use std::sync::Arc;
 
@@ -12,7 +13,8 @@ use super::tables::{PartitionWriter, Tables};
 use super::{Applied, Digest, check_change};
 use crate::{KeyValue, StorageError};
 
-/// A state that is being imported. There is at most one at a time. It is discarded if it is dropped before [`Import::finish`].
+/// A state that is being imported. There is at most one at a time. It is discarded if it is dropped
+/// before [`Import::finish`].
 pub struct Import {
     output: PartitionWriter,
     digest: Digest,
@@ -86,8 +88,8 @@ impl Import {
         )))
     }
 
-    /// Makes the imported entries the live state, atomically and durably; unflushed changes to the old state are
-    /// discarded. A transaction begun before cannot be committed any more.
+    /// Makes the imported entries the live state, atomically and durably; unflushed changes to the
+    /// old state are discarded. A transaction begun before cannot be committed any more.
     ///
     /// # Errors
     /// `Corruption` when the entries do not have `digest` (nothing changes then); `TooLarge` for
@@ -106,8 +108,8 @@ impl Import {
         let imported = Live::new(Some(head.clone()), tables, &shared.options);
         engine.flush()?;
 
-        // Switch the stored state, and then the live one. The lock keeps the writer from storing a head of the old state after
-        // this one.
+        // Switch the stored state, and then the live one. The lock keeps the writer from storing a
+        // head of the old state after this one.
         let head_guard = shared.head_lock.lock();
         StoredHead::Of { head, manifest }.write(engine)?;
         let old = shared.live.write().replace(imported);

@@ -1,4 +1,5 @@
-//! The in-memory key type. Short keys are stored inline, so that a search follows no pointer and compares numbers.
+//! The in-memory key type. Short keys are stored inline, so that a search follows no pointer and
+//! compares numbers.
 
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
@@ -12,8 +13,8 @@ const SHORT_BYTES: usize = 30;
 /// A key. Keys are ordered as their bytes are.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) enum Key {
-    /// The bytes, padded with zeros, and then their length. The length orders keys that differ only in trailing zeros: the
-    /// shorter comes first.
+    /// The bytes, padded with zeros, and then their length. The length orders keys that differ only
+    /// in trailing zeros: the shorter comes first.
     Short([u8; SHORT_BYTES + 1]),
     Long(Box<[u8]>),
 }
@@ -90,15 +91,16 @@ impl Equivalent<Key> for Hashed<'_> {
     }
 }
 
-/// Reads a short key as two big-endian numbers, which compare as its bytes do. They overlap in one byte, which does not
-/// affect the order.
+/// Reads a short key as two big-endian numbers, which compare as its bytes do. They overlap in one
+/// byte, which does not affect the order.
 #[inline]
 fn halves(short: &[u8; SHORT_BYTES + 1]) -> (u128, u128) {
     let number = |half: Option<&[u8; 16]>| u128::from_be_bytes(*half.expect("16 of 31 bytes"));
     (number(short.first_chunk()), number(short.last_chunk()))
 }
 
-/// Hashes a key for the Bloom filters, with XXH3. The filters are stored, so this hash is part of the format.
+/// Hashes a key for the Bloom filters, with XXH3. The filters are stored, so this hash is part of
+/// the format.
 pub(super) fn hash(key: &[u8]) -> u64 {
     xxhash_rust::xxh3::xxh3_64(key)
 }

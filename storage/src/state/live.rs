@@ -1,22 +1,26 @@
-//! The live state: the memtables, the entry cache and the tables, and the order in which a read asks them.
+//! The live state: the memtables, the entry cache and the tables, and the order in which a read
+//! asks them.
 //!
 //! ```text
 //!   commit ──► active ──(full, or asked for)──► frozen, frozen ──► tables
 //!   get:       active, then frozen from the newest to the oldest, then the entry cache and the tables
 //! ```
 //!
-//! Only the active memtable changes. A frozen one never does, so that a writer and a read snapshot share it.
+//! Only the active memtable changes. A frozen one never does, so that a writer and a read snapshot
+//! share it.
 //!
 //! # The entry cache
-//! A decision reads about twenty keys, mostly the same as the previous one, so entries that were found in the tables are cached.
-//! For every key that no memtable holds, the cache agrees with the tables:
+//! A decision reads about twenty keys, mostly the same as the previous one, so entries that were
+//! found in the tables are cached. For every key that no memtable holds, the cache agrees with the
+//! tables:
 //!
-//! - A reader holds the read lock from its look into the tables until it has cached the value, so the tables cannot change
-//!   in between.
-//! - A key changes in the tables only while a memtable holds it, and the writer refreshes the cache before it drops the memtable.
+//! - A reader holds the read lock from its look into the tables until it has cached the value, so
+//!   the tables cannot change in between.
+//! - A key changes in the tables only while a memtable holds it, and the writer refreshes the cache
+//!   before it drops the memtable.
 //!
-//! A missing key is not cached. Bloom filters rule it out quickly, and every write looks up an idempotency key that is rarely
-//! looked up again.
+//! A missing key is not cached. Bloom filters rule it out quickly, and every write looks up an
+//! idempotency key that is rarely looked up again.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -115,7 +119,8 @@ impl Live {
         Ok(read(value.as_deref()))
     }
 
-    /// Returns the first `limit` entries in `range`. A transaction's `uncommitted` changes override all others.
+    /// Returns the first `limit` entries in `range`. A transaction's `uncommitted` changes override
+    /// all others.
     pub(super) fn scan<'a>(
         &'a self,
         blobs: &BlobStore,
@@ -136,7 +141,8 @@ impl Live {
 
     /// Freezes the active memtable, if anything was committed since the last one was frozen.
     pub(super) fn freeze(&mut self) {
-        // The indexes decide, because an empty memtable must be flushed too if the applied index has advanced.
+        // The indexes decide, because an empty memtable must be flushed too if the applied index
+        // has advanced.
         let newest_frozen = self.frozen.back().map(|frozen| frozen.head.applied.index);
         let frozen_to = newest_frozen.or(self.persisted);
         if !self.has_applied || frozen_to == Some(self.head.applied.index) {
@@ -149,7 +155,8 @@ impl Live {
         }));
     }
 
-    /// Freezes the active memtable if it is full and no other one waits for the writer. Returns whether that is so.
+    /// Freezes the active memtable if it is full and no other one waits for the writer. Returns
+    /// whether that is so.
     pub(super) fn freeze_if_full(&mut self) -> bool {
         let full = self.active.bytes() >= self.max_memtable_bytes && self.frozen.is_empty();
         if full {
@@ -168,7 +175,8 @@ impl Live {
         self.memtables().map(Memtable::bytes).sum()
     }
 
-    /// Replaces this state with the imported one. Returns the old state, because dropping it takes a while.
+    /// Replaces this state with the imported one. Returns the old state, because dropping it takes
+    /// a while.
     pub(super) fn replace(&mut self, mut imported: Live) -> Live {
         // The higher count invalidates every transaction on the old state.
         imported.commits = self.commits + 1;

@@ -1,8 +1,9 @@
 //! The memtable: sorted changes in memory that are not flushed to tables yet.
 //!
-//! Most entries are small and written once. They lie in one arena and are freed together, which spares the allocator. A value that is
-//! large or has changed its length has an allocation of its own, so that rewriting it leaves no garbage: a memtable full of garbage
-//! would be flushed early. A hash table finds one key; only a scan or a new key needs the B-tree.
+//! Most entries are small and written once. They lie in one arena and are freed together, which
+//! spares the allocator. A value that is large or has changed its length has an allocation of its
+//! own, so that rewriting it leaves no garbage: a memtable full of garbage would be flushed early.
+//! A hash table finds one key; only a scan or a new key needs the B-tree.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,8 @@ use hashbrown::HashTable;
 use super::key::{Hashed, Key};
 use super::merge::{Changes, Range};
 
-/// The overhead of an entry in addition to its bytes: its slot, and its space in the hash table and in a B-tree node.
+/// The overhead of an entry in addition to its bytes: its slot, and its space in the hash table and
+/// in a B-tree node.
 const ENTRY_OVERHEAD_BYTES: usize = 120;
 /// The longest value in the arena.
 const MAX_ARENA_VALUE_BYTES: usize = 256;
@@ -77,7 +79,8 @@ impl Memtable {
         };
     }
 
-    /// Looks up a key. Returns `Some(None)` for a tombstone, and `None` if the memtable has no entry for it.
+    /// Looks up a key. Returns `Some(None)` for a tombstone, and `None` if the memtable has no
+    /// entry for it.
     pub(super) fn get(&self, key: Hashed<'_>) -> Option<Option<&[u8]>> {
         let position = self.find(key)?;
         Some(self.value(&self.slots[position as usize]))

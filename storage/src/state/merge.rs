@@ -41,7 +41,8 @@ impl Range<'_> {
         }
     }
 
-    /// Returns the entries of `map` that lie in this range, in its order. `value` gets the value out of an entry.
+    /// Returns the entries of `map` that lie in this range, in its order. `value` gets the value
+    /// out of an entry.
     pub(super) fn changes_in<'a, V>(
         self,
         map: &'a BTreeMap<Key, V>,
@@ -74,11 +75,11 @@ impl Range<'_> {
     }
 }
 
-/// Passes the newest change of each key in `range` to `visit`, until that returns `false`. Returns the key at which it did,
-/// or `None` if the range was exhausted.
+/// Passes the newest change of each key in `range` to `visit`, until that returns `false`. Returns
+/// the key at which it did, or `None` if the range was exhausted.
 ///
-/// `in_memory` is newer than all tables, and has the newest source first. `partitions` yields the tables of one partition
-/// after the other, in the order of the range.
+/// `in_memory` is newer than all tables, and has the newest source first. `partitions` yields the
+/// tables of one partition after the other, in the order of the range.
 pub(super) fn walk<'a>(
     blobs: &'a BlobStore,
     in_memory: Vec<Changes<'_>>,
@@ -100,7 +101,8 @@ pub(super) fn walk<'a>(
             }
         }
 
-        // Find the next key. The sources go from the newest to the oldest, so its newest change wins.
+        // Find the next key. The sources go from the newest to the oldest, so its newest change
+        // wins.
         let candidates = in_memory
             .iter_mut()
             .filter_map(|changes| changes.peek().copied())
@@ -115,7 +117,8 @@ pub(super) fn walk<'a>(
             return Ok(Some(key));
         }
 
-        // Move every source past the key, which skips its older changes. Exhausted cursors are dropped.
+        // Move every source past the key, which skips its older changes. Exhausted cursors are
+        // dropped.
         for changes in &mut in_memory {
             changes.next_if(|(other, _)| *other == key);
         }

@@ -10,9 +10,10 @@
 //!   import()        ─► page by page into new tables, then one atomic flip
 //! ```
 //!
-//! The log makes everything durable that is applied, so the state is *written behind*: a commit is memory only, and a
-//! key that changes often is flushed into the engine once for many commits. After a crash the state is the earlier
-//! commit that the engine holds, and the caller resumes applying the log from [`State::applied`].
+//! The log makes everything durable that is applied, so the state is *written behind*: a commit is
+//! memory only, and a key that changes often is flushed into the engine once for many commits.
+//! After a crash the state is the earlier commit that the engine holds, and the caller resumes
+//! applying the log from [`State::applied`].
 //!
 //! To *flush a memtable* is to write it into the engine as tables. They are durable only after
 //! [`Engine::flush`], which syncs the disk.
@@ -32,9 +33,10 @@
 //! - A table is written once, and removed only when neither the head nor a read snapshot needs it.
 //!
 //! # Bounds
-//! The memtables hold about twice [`StateOptions::max_memtable_bytes`], because a caller waits for [`State::when_room`]
-//! before it commits. That also bounds the replay after a crash, and the memtables that a read snapshot keeps. Only the
-//! list of tables grows with the data, by a few hundred bytes for each megabyte.
+//! The memtables hold about twice [`StateOptions::max_memtable_bytes`], because a caller waits for
+//! [`State::when_room`] before it commits. That also bounds the replay after a crash, and the
+//! memtables that a read snapshot keeps. Only the list of tables grows with the data, by a few
+//! hundred bytes for each megabyte.
 //!
 //! # Locks
 //! The order is `head_lock`, then `live`, then `waiting`. Readers hold the read lock of `live`, so
@@ -90,7 +92,8 @@ pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
 /// How far the log has been applied to the state.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Applied {
-    /// The index of the last log entry that the state contains. It is 0, with an empty `record`, if nothing was applied yet.
+    /// The index of the last log entry that the state contains. It is 0, with an empty `record`, if
+    /// nothing was applied yet.
     pub index: u64,
     /// The replicated clock at that log entry, in milliseconds.
     pub now_ms: u64,
@@ -113,19 +116,22 @@ impl std::fmt::Debug for Applied {
 #[derive(Debug, Clone)]
 pub struct StateOptions {
     /// Bytes of changes after which they are flushed into the engine. Twice as much may be in
-    /// memory, and is to be applied again from the log after a crash. Every flush writes the keys that change all the time
-    /// again, so this should be a few times their size: a day's timetables of 1,000 desks and users take up to 6 MiB.
+    /// memory, and is to be applied again from the log after a crash. Every flush writes the keys
+    /// that change all the time again, so this should be a few times their size: a day's timetables
+    /// of 1,000 desks and users take up to 6 MiB.
     pub max_memtable_bytes: usize,
-    /// Bytes that are kept in memory after they were read: a third each of entries, blocks and filters.
+    /// Bytes that are kept in memory after they were read: a third each of entries, blocks and
+    /// filters.
     pub cache_bytes: usize,
     /// Entries that the writer handles in one step.
     pub step_entries: usize,
-    /// How long [`StateWriter::run`] waits after it has read all tables for damage, until it does so again.
+    /// How long [`StateWriter::run`] waits after it has read all tables for damage, until it does
+    /// so again.
     pub scrub_interval: Duration,
     /// Assigns keys to groups, for [`StateView::changed_at`]. Without it, no changes are tracked.
     pub mark: Option<Mark>,
-    /// Read snapshots leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
-    /// production never sets it.
+    /// Read snapshots leave out the keys that begin with this byte. It exists so that a simulation
+    /// can show that it would notice; production never sets it.
     pub planted_bug_snapshot_without: Option<u8>,
 }
 
@@ -179,7 +185,8 @@ pub struct State {
     _alive: Arc<Alive>,
 }
 
-/// Stops the writer when the last handle is dropped. `Shared` cannot do that, because the writer holds it too.
+/// Stops the writer when the last handle is dropped. `Shared` cannot do that, because the writer
+/// holds it too.
 struct Alive(Arc<Shared>);
 
 impl Drop for Alive {
@@ -189,12 +196,12 @@ impl Drop for Alive {
 }
 
 impl State {
-    /// Opens the state in `engine`, and returns a handle and the writer. `log` is the one that the state is applied
-    /// from, in the same engine.
+    /// Opens the state in `engine`, and returns a handle and the writer. `log` is the one that the
+    /// state is applied from, in the same engine.
     ///
     /// # Errors
-    /// `Corruption` when the head, the manifest or a table is damaged or missing, or the log has purged records that the
-    /// state lacks; `Io` or `Poisoned` of the engine.
+    /// `Corruption` when the head, the manifest or a table is damaged or missing, or the log has
+    /// purged records that the state lacks; `Io` or `Poisoned` of the engine.
     pub fn open(
         engine: Arc<dyn Engine>,
         log: &Log,
@@ -229,11 +236,11 @@ impl State {
         Ok((State { shared, _alive: alive }, writer))
     }
 
-    /// Runs `f` on a view that no commit changes meanwhile. Keep `f` short, because commits wait for it, and never begin
-    /// another read inside it.
+    /// Runs `f` on a view that no commit changes meanwhile. Keep `f` short, because commits wait
+    /// for it, and never begin another read inside it.
     ///
-    /// A read that fails stops the state, as a failed write does: a replica that cannot read all of its data would sooner or
-    /// later decide differently from the others.
+    /// A read that fails stops the state, as a failed write does: a replica that cannot read all of
+    /// its data would sooner or later decide differently from the others.
     pub fn read<T>(&self, f: impl FnOnce(&StateView<'_>) -> T) -> T {
         let live = self.shared.live.read();
         let view = StateView { blobs: &self.shared.blobs, live: &live, failed: OnceCell::new() };
@@ -248,7 +255,8 @@ impl State {
         outcome
     }
 
-    /// Compresses the tables that are written from now on, until the state is closed. Version 0.1.0 cannot read them.
+    /// Compresses the tables that are written from now on, until the state is closed. Version 0.1.0
+    /// cannot read them.
     pub fn enable_compression(&self) {
         self.shared.blobs.compresses.store(true, Ordering::Relaxed);
     }
@@ -281,14 +289,16 @@ impl State {
         (live.head.applied.clone(), live.head.digest)
     }
 
-    /// Begins a group of changes on top of the last commit. Use one at a time: a commit invalidates all others.
+    /// Begins a group of changes on top of the last commit. Use one at a time: a commit invalidates
+    /// all others.
     #[must_use]
     pub fn transaction(&self) -> Transaction {
         let live = self.shared.live.read();
         Transaction::new(Arc::clone(&self.shared), live.head.digest, live.commits)
     }
 
-    /// Makes the changes of `transaction` take effect, together with `applied`, in one step and in memory.
+    /// Makes the changes of `transaction` take effect, together with `applied`, in one step and in
+    /// memory.
     ///
     /// It reads the old values and writes no file. Wait for [`State::when_room`] before calling it.
     ///
@@ -358,8 +368,8 @@ impl State {
 
     /// Calls `done` once the engine has everything up to `index` that is committed by now.
     ///
-    /// It is written then, but not necessarily synced. That is enough to purge the log up to there, because a purge flushes the
-    /// engine before it removes anything.
+    /// It is written then, but not necessarily synced. That is enough to purge the log up to there,
+    /// because a purge flushes the engine before it removes anything.
     ///
     /// `done` gets the failure that ended the writer.
     pub fn persist_to(&self, index: u64, done: Done) {
@@ -405,7 +415,8 @@ impl State {
         self.shared.engine.flush()
     }
 
-    /// Returns a read snapshot of the state as it is now, to be read page by page while commits go on.
+    /// Returns a read snapshot of the state as it is now, to be read page by page while commits go
+    /// on.
     #[must_use]
     pub fn read_snapshot(&self) -> ReadSnapshot {
         ReadSnapshot::begin(&self.shared)
@@ -444,7 +455,8 @@ impl StateView<'_> {
         self.note_failure(found)
     }
 
-    /// Returns at most `limit` entries with keys in `[from, to)`, in `order`. An empty `to` means no upper bound.
+    /// Returns at most `limit` entries with keys in `[from, to)`, in `order`. An empty `to` means
+    /// no upper bound.
     pub fn scan(
         &self,
         from: &[u8],
@@ -464,8 +476,8 @@ impl StateView<'_> {
         result
     }
 
-    /// Returns the log index at which a key of the group `mark` last changed, or a later one. A result that was computed
-    /// from the group's keys at that index or after it still holds.
+    /// Returns the log index at which a key of the group `mark` last changed, or a later one. A
+    /// result that was computed from the group's keys at that index or after it still holds.
     ///
     /// Returns `None` if [`StateOptions::mark`] is not set.
     #[must_use]

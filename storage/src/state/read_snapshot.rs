@@ -1,8 +1,8 @@
 //! Read snapshots: a consistent view of the whole state, read while commits go on.
 //!
-//! A read snapshot freezes the active memtable, and holds on to the frozen memtables and to the tables below them. None of
-//! these ever changes, so nobody waits for a read snapshot and nothing is copied for it. Tables that are replaced meanwhile
-//! stay on the disk until it ends.
+//! A read snapshot freezes the active memtable, and holds on to the frozen memtables and to the
+//! tables below them. None of these ever changes, so nobody waits for a read snapshot and nothing
+//! is copied for it. Tables that are replaced meanwhile stay on the disk until it ends.
 
 use std::sync::Arc;
 
@@ -54,7 +54,8 @@ impl ReadSnapshot {
         self.head.digest
     }
 
-    /// Returns the next entries, until their keys and values reach `bytes`. Returns `None` after the last entry.
+    /// Returns the next entries, until their keys and values reach `bytes`. Returns `None` after
+    /// the last entry.
     pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<KeyValue>>, StorageError> {
         let Shared { blobs, options, .. } = &*self.state.0;
         let range = Range::upwards(&self.cursor);

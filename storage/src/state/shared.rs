@@ -11,12 +11,14 @@ use super::tables::BlobStore;
 use super::{StateOptions, StateStats};
 use crate::{Done, Engine, StorageError};
 
-/// The state behind every handle. Its locks are taken in this order: `head_lock`, `live`, `waiting`.
+/// The state behind every handle. Its locks are taken in this order: `head_lock`, `live`,
+/// `waiting`.
 pub(super) struct Shared {
     pub(super) engine: Arc<dyn Engine>,
     pub(super) options: StateOptions,
     pub(super) blobs: BlobStore,
-    /// Held from before the engine's head is written until `live` agrees with it. The writer and an import both write the head.
+    /// Held from before the engine's head is written until `live` agrees with it. The writer and an
+    /// import both write the head.
     pub(super) head_lock: Mutex<()>,
     pub(super) live: RwLock<Live>,
     pub(super) waiting: Mutex<Waiting>,
@@ -51,14 +53,15 @@ impl Shared {
 
     /// Stops the state permanently, and passes the error to all waiting callers.
     pub(super) fn fail(&self, error: &StorageError) {
-        // The failure is set first, so that no caller begins to wait after the others were answered.
+        // The failure is set first, so that no caller begins to wait after the others were
+        // answered.
         self.live.write().failed.get_or_insert_with(|| error.poison());
         let waiting = self.waiting.lock().take_all();
         answer(waiting, &Err(error.clone()));
     }
 
-    /// Writes a blank head if no state was stored yet. Call it before tables are written: tables without a head count as
-    /// damage.
+    /// Writes a blank head if no state was stored yet. Call it before tables are written: tables
+    /// without a head count as damage.
     pub(super) fn ensure_head(&self) -> Result<(), StorageError> {
         let _head_guard = self.head_lock.lock();
         if self.live.read().persisted.is_some() {
@@ -130,7 +133,8 @@ impl Waiting {
     }
 }
 
-/// Passes `result` to each waiting caller. No lock may be held, because a [`Done`] may call the state.
+/// Passes `result` to each waiting caller. No lock may be held, because a [`Done`] may call the
+/// state.
 pub(super) fn answer(waiting: Vec<Done>, result: &Result<(), StorageError>) {
     for done in waiting {
         done(result.clone());

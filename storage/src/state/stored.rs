@@ -33,8 +33,8 @@ pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Store
     Ok(Stored { blobs, head, tables })
 }
 
-/// Describes the gap if the log has purged records that the state lacks. The log is purged only behind a durable state,
-/// so a gap means that a damaged disk has reverted to an earlier state.
+/// Describes the gap if the log has purged records that the state lacks. The log is purged only
+/// behind a durable state, so a gap means that a damaged disk has reverted to an earlier state.
 pub(crate) fn gap(applied: u64, purged: Option<u64>) -> Option<String> {
     let purged = purged.filter(|purged| applied < *purged)?;
     Some(format!(
@@ -50,7 +50,8 @@ pub(crate) struct Recomputed {
     pub(crate) entries: u64,
 }
 
-/// Reads all live entries, passes each to `visit` in key order, and recomputes their digest for a checker to compare.
+/// Reads all live entries, passes each to `visit` in key order, and recomputes their digest for a
+/// checker to compare.
 pub(crate) fn recompute(
     engine: &Arc<dyn Engine>,
     visit: &mut dyn FnMut(&[u8], &[u8]),
@@ -58,7 +59,8 @@ pub(crate) fn recompute(
     let Stored { blobs, head, tables } = open(engine, 0)?;
     let head = head.unwrap_or_default();
 
-    // The visit below reads no Bloom filter. The scrub also checks that a lookup would find each key.
+    // The visit below reads no Bloom filter. The scrub also checks that a lookup would find each
+    // key.
     let mut scrub = Scrub::of(&tables);
     while scrub.step(&blobs)? {}
 

@@ -1,7 +1,8 @@
 //! Transactions: changes on top of the last commit, kept in memory until they are committed.
 //!
-//! The interface is infallible on purpose: the domain's decision cannot handle a failed disk. The first storage error
-//! is kept, every later read of the committed state finds nothing, and the commit is refused.
+//! The interface is infallible on purpose: the domain's decision cannot handle a failed disk. The
+//! first storage error is kept, every later read of the committed state finds nothing, and the
+//! commit is refused.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -34,7 +35,8 @@ pub(super) struct Prepared {
     pub(super) commits: u64,
 }
 
-/// A group of changes, which sees its own writes. If it is dropped without a commit, it leaves no trace.
+/// A group of changes, which sees its own writes. If it is dropped without a commit, it leaves no
+/// trace.
 pub struct Transaction {
     shared: Arc<Shared>,
     /// The state's digest when the transaction began.
@@ -52,7 +54,8 @@ impl Transaction {
         Transaction { shared, digest, commits, overlay: BTreeMap::new(), error: OnceCell::new() }
     }
 
-    /// Compares each write with the committed value, to compute the new digest and to drop the writes that change nothing.
+    /// Compares each write with the committed value, to compute the new digest and to drop the
+    /// writes that change nothing.
     pub(super) fn prepare(mut self) -> Result<Prepared, StorageError> {
         let mut digest = self.digest;
         let mut writes = Vec::with_capacity(self.overlay.len());
@@ -88,14 +91,15 @@ impl Transaction {
         }
     }
 
-    /// Returns the value of `key`, if it has one. After a storage error, only the transaction's own writes are found.
+    /// Returns the value of `key`, if it has one. After a storage error, only the transaction's own
+    /// writes are found.
     #[must_use]
     pub fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         self.get_with(key, <[u8]>::to_vec)
     }
 
-    /// Like [`Transaction::get`], but passes the value to `read` instead of copying it. `read` runs under a lock, so it must not
-    /// use the state.
+    /// Like [`Transaction::get`], but passes the value to `read` instead of copying it. `read` runs
+    /// under a lock, so it must not use the state.
     pub fn get_with<T>(&self, key: &[u8], read: impl FnOnce(&[u8]) -> T) -> Option<T> {
         if let Some(write) = self.overlay.get(&Key::from(key)) {
             return write.value.as_deref().map(read);
@@ -105,8 +109,8 @@ impl Transaction {
         self.read_committed(|live| live.get(&self.shared.blobs, key, |value| value.map(read)))?
     }
 
-    /// Returns at most `limit` entries with keys in `[from, to)`, in `order`. An empty `to` means no upper bound. Returns nothing
-    /// after a storage error.
+    /// Returns at most `limit` entries with keys in `[from, to)`, in `order`. An empty `to` means
+    /// no upper bound. Returns nothing after a storage error.
     #[must_use]
     pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<KeyValue> {
         let range = Range { from, to, order };
@@ -122,9 +126,11 @@ impl Transaction {
         self.change(key, Some(value), false);
     }
 
-    /// Like [`Transaction::put`], for a key that is known to have no value, which saves the commit a read.
+    /// Like [`Transaction::put`], for a key that is known to have no value, which saves the commit
+    /// a read.
     ///
-    /// If the key had a value, the digest would count both, and the next check of the stored state would report damage.
+    /// If the key had a value, the digest would count both, and the next check of the stored state
+    /// would report damage.
     pub fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
         self.change(key, Some(value), true);
     }
@@ -151,7 +157,8 @@ impl Transaction {
         self.overlay.entry(Key::from(key)).or_insert_with(first_write).value = value;
     }
 
-    /// Runs `read` on the commit that the transaction began on. Returns `None` if this or an earlier operation has failed.
+    /// Runs `read` on the commit that the transaction began on. Returns `None` if this or an
+    /// earlier operation has failed.
     fn read_committed<T>(&self, read: impl FnOnce(&Live) -> Result<T, StorageError>) -> Option<T> {
         if self.error.get().is_some() {
             return None;

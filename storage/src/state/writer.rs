@@ -55,8 +55,9 @@ impl StateWriter {
         StateWriter { shared, log, task: Task::Idle }
     }
 
-    /// Flushes memtables until every handle of the state is gone, or the state fails. Changes that are not flushed by then
-    /// are recovered from the log. While it is idle it scrubs the tables, and damage stops the state.
+    /// Flushes memtables until every handle of the state is gone, or the state fails. Changes that
+    /// are not flushed by then are recovered from the log. While it is idle it scrubs the tables,
+    /// and damage stops the state.
     ///
     /// It blocks, so give it a thread of its own.
     pub fn run(mut self) {
@@ -98,8 +99,8 @@ impl StateWriter {
         }
     }
 
-    /// Does one step of work. Returns `false` if there was nothing to do, the log has not synced the next memtable's records
-    /// yet, or the state has failed before.
+    /// Does one step of work. Returns `false` if there was nothing to do, the log has not synced
+    /// the next memtable's records yet, or the state has failed before.
     ///
     /// It is public for simulations, which have no threads.
     pub fn step(&mut self) -> bool {
@@ -122,12 +123,14 @@ impl StateWriter {
         }
     }
 
-    /// Sets a callback for when there is work for [`StateWriter::step`]. It runs on the thread that caused the work.
+    /// Sets a callback for when there is work for [`StateWriter::step`]. It runs on the thread that
+    /// caused the work.
     pub fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>) {
         *self.shared.wake.lock() = Some(Arc::from(wake));
     }
 
-    /// Sleeps for as long as the last step has `worked`, unless commits are about to wait for this writer.
+    /// Sleeps for as long as the last step has `worked`, unless commits are about to wait for this
+    /// writer.
     fn pause(&self, worked: Duration) {
         // Commits wait at twice the size of a memtable, so the pauses end at one and a half.
         let is_urgent = {
@@ -139,7 +142,8 @@ impl StateWriter {
         }
     }
 
-    /// Removes some of the replaced tables, and advances the flush. Returns whether either had work.
+    /// Removes some of the replaced tables, and advances the flush. Returns whether either had
+    /// work.
     fn advance(&mut self) -> Result<bool, StorageError> {
         // This is part of every step, or leftovers would pile up while memtables keep coming.
         let had_leftovers = self.shared.blobs.has_leftovers();
@@ -182,8 +186,8 @@ impl StateWriter {
             return false;
         };
 
-        // An entry can be applied before this node's own log has synced it, but the state on disk must never be ahead of the
-        // log on disk.
+        // An entry can be applied before this node's own log has synced it, but the state on disk
+        // must never be ahead of the log on disk.
         let receiver = SyncReceiver::default();
         let sender = Arc::clone(&receiver);
         let shared = Arc::downgrade(&self.shared);
@@ -209,7 +213,8 @@ impl StateWriter {
         Ok(())
     }
 
-    /// Makes `partitions`, which contain the memtable `frozen`, the stored state, and drops the memtable from the live one.
+    /// Makes `partitions`, which contain the memtable `frozen`, the stored state, and drops the
+    /// memtable from the live one.
     fn finish_flush(
         &self,
         frozen: &Arc<FrozenMemtable>,
@@ -218,22 +223,26 @@ impl StateWriter {
         let shared = &self.shared;
         let head_guard = shared.head_lock.lock();
         if !self.is_oldest(frozen) {
-            // An import has replaced the state meanwhile. No head names the new tables, so they become leftovers.
+            // An import has replaced the state meanwhile. No head names the new tables, so they
+            // become leftovers.
             return Ok(());
         }
 
-        // The engine keeps the order of writes, so the head comes last. That one write switches the stored state.
+        // The engine keeps the order of writes, so the head comes last. That one write switches the
+        // stored state.
         let (tables, manifest) = Tables::write(&shared.blobs, partitions)?;
         let head = frozen.head.clone();
         StoredHead::Of { head, manifest }.write(shared.engine.as_ref())?;
 
-        // Update the cache while the memtable still hides these keys from readers, so that none sees an old value.
+        // Update the cache while the memtable still hides these keys from readers, so that none
+        // sees an old value.
         let entry_cache = Arc::clone(&shared.live.read().entry_cache);
         for (key, value) in frozen.memtable.entries() {
             entry_cache.refresh(&key, || value.map(Arc::from));
         }
 
-        // Exchange the memtable for the new tables, in one step for readers. The active memtable may have filled up meanwhile.
+        // Exchange the memtable for the new tables, in one step for readers. The active memtable
+        // may have filled up meanwhile.
         let index = frozen.head.applied.index;
         let mut live = shared.live.write();
         let old_tables = std::mem::replace(&mut live.tables, Arc::new(tables));

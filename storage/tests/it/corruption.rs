@@ -196,7 +196,8 @@ fn a_damaged_or_lost_head_of_the_state_is_noticed() {
     assert!(matches!(open_state(&disk), Err(StorageError::Corruption { .. })));
 }
 
-/// A truncated file may well hold a valid earlier state. The entries that the log has purged since exist nowhere else.
+/// A truncated file may well hold a valid earlier state. The entries that the log has purged since
+/// exist nowhere else.
 #[test]
 fn state_behind_the_purged_log_is_refused() {
     let disk = filled();
@@ -276,8 +277,8 @@ fn rubbish_key() -> impl Strategy<Value = Vec<u8>> {
     ]
 }
 
-/// A failed memtable write stops the state: waiting callers get the error, and nothing more is committed. The earlier
-/// data is intact after the next open.
+/// A failed memtable write stops the state: waiting callers get the error, and nothing more is
+/// committed. The earlier data is intact after the next open.
 #[test]
 fn a_memtable_that_cannot_be_written_ends_the_state() {
     // Two tables of three pieces, the manifest, the head; then the old manifest is removed.
@@ -314,7 +315,8 @@ fn a_memtable_that_cannot_be_written_ends_the_state() {
     }
 }
 
-/// A node that cannot read all of its state must not make decisions from it, even if the failed read was only a query.
+/// A node that cannot read all of its state must not make decisions from it, even if the failed
+/// read was only a query.
 #[test]
 fn an_entry_that_cannot_be_read_ends_the_state() {
     let disk = filled();

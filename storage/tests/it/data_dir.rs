@@ -289,8 +289,8 @@ fn a_scribbled_database_is_whole_or_reported() {
     assert!(report(root.path()).is_sound());
 }
 
-/// Both parts of the store treat unreadable data as the end of their writes, unless a later write proves otherwise. The
-/// seal provides that proof.
+/// Both parts of the store treat unreadable data as the end of their writes, unless a later write
+/// proves otherwise. The seal provides that proof.
 #[test]
 fn a_database_that_lost_its_end_is_refused() {
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -353,8 +353,8 @@ fn directory_is_unusable_until_it_is_filled() {
     }
 }
 
-/// Between the installation of a snapshot and the purge of the log, the state is ahead of the log. Without the snapshot it
-/// would mean that the log has lost its end.
+/// Between the installation of a snapshot and the purge of the log, the state is ahead of the log.
+/// Without the snapshot it would mean that the log has lost its end.
 #[test]
 fn a_state_may_be_ahead_of_the_log_where_it_was_installed() {
     let root = tempfile::tempdir().expect("a temporary directory");

@@ -74,7 +74,8 @@ fn a_gap_is_refused() {
     let (done, result) = answer();
     log.append(vec![record(4, vec![])], done);
     assert!(matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. }))));
-    // A caller that appends after a gap has a different view of the log, so the pending appends fail too.
+    // A caller that appends after a gap has a different view of the log, so the pending appends
+    // fail too.
     assert!(matches!(before.try_recv(), Ok(Err(_))));
     assert!(log.stats().failed);
 }
@@ -286,7 +287,8 @@ fn records_truncated_before_their_write_are_not_durable() {
     assert!(matches!(second.try_recv(), Ok(Ok(()))));
 }
 
-/// A metadata value that nobody needs at once does not keep the records beside it from being flushed.
+/// A metadata value that nobody needs at once does not keep the records beside it from being
+/// flushed.
 #[test]
 fn records_are_flushed_whatever_is_written_with_them() {
     let disk = MemoryDisk::new();
@@ -435,7 +437,8 @@ impl EngineLayer for SlowEngine {
     }
 }
 
-/// Appends one record after the other, each when the last is durable, and counts those that this thread made durable.
+/// Appends one record after the other, each when the last is durable, and counts those that this
+/// thread made durable.
 fn written_here(log: &Log, records: RangeInclusive<u64>) -> u64 {
     let own = std::thread::current().id();
     let written = records.filter(|index| {
@@ -452,8 +455,8 @@ fn written_here(log: &Log, records: RangeInclusive<u64>) -> u64 {
     u64::try_from(written).expect("a count fits 64 bits")
 }
 
-/// Appends until this thread has made something durable, and returns how many records that took. A busy machine makes
-/// any disk look slow for a while.
+/// Appends until this thread has made something durable, and returns how many records that took. A
+/// busy machine makes any disk look slow for a while.
 fn append_until_written_here(log: &Log) -> u64 {
     let deadline = Instant::now() + Duration::from_secs(60);
     let mut records = 0;

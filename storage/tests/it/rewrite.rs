@@ -17,7 +17,8 @@ fn open(path: &Path) -> DataDir {
     DataDir::open(path, &DataDirOptions::default()).expect("it opens")
 }
 
-/// Five records, of which the first `applied` are in the state. The first stores a name, and the second overwrites it.
+/// Five records, of which the first `applied` are in the state. The first stores a name, and the
+/// second overwrites it.
 fn fill(path: &Path, applied: u64) {
     let data = open(path);
     let (log, mut log_writer) = Log::open(data.engine(), LogOptions::default()).expect("a log");
@@ -47,7 +48,8 @@ fn compact(path: &Path) -> Result<VerifyReport, StorageError> {
     })
 }
 
-/// Unlike `folders::copy` it starts no process, which would hold the locks of other tests for a moment.
+/// Unlike `folders::copy` it starts no process, which would hold the locks of other tests for a
+/// moment.
 fn copy(from: &Path, to: &Path) {
     for file in folders::files(from) {
         let target = to.join(file.strip_prefix(from).expect("it is inside"));

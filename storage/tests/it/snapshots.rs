@@ -106,7 +106,8 @@ fn every_damage_is_noticed() {
     assert!(check(files.open("snap").expect("the file is there").as_ref()).is_ok());
 }
 
-/// A restore leaves the live state unchanged until its last step, by which time all other work is done.
+/// A restore leaves the live state unchanged until its last step, by which time all other work is
+/// done.
 #[test]
 fn a_restore_fills_while_the_state_goes_on() {
     let disk = MemoryDisk::new();
@@ -129,7 +130,8 @@ fn a_restore_fills_while_the_state_goes_on() {
     state_model::check(&target, &model, 40);
 }
 
-/// The log and the state must have room to grow while a large snapshot is written; a small one frees more than it takes.
+/// The log and the state must have room to grow while a large snapshot is written; a small one
+/// frees more than it takes.
 #[test]
 fn a_large_snapshot_leaves_room_on_the_disk() {
     let directory = tempfile::tempdir().expect("a temporary directory");

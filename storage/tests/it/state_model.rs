@@ -23,8 +23,8 @@ pub(crate) fn applied(index: u64) -> Applied {
     Applied { index, now_ms: index * 10, record: format!("log id {index}").into_bytes() }
 }
 
-/// Returns a key of one of several kinds: the smallest and largest possible keys, short keys, long keys, and prefixes
-/// of other keys.
+/// Returns a key of one of several kinds: the smallest and largest possible keys, short keys, long
+/// keys, and prefixes of other keys.
 fn random_key(rng: &mut Rng) -> Vec<u8> {
     match rng.below(10) {
         0 => vec![0; rng.index(4)],
@@ -240,8 +240,8 @@ fn memory_is_bounded_by_waiting_for_the_writer() {
     check(&state, &model, 400);
 }
 
-/// A caller that waits for an index is notified when the engine has it, and no earlier. It does not wait for more than
-/// was applied.
+/// A caller that waits for an index is notified when the engine has it, and no earlier. It does not
+/// wait for more than was applied.
 #[test]
 fn persisting_waits_for_the_engine() {
     let opened = Disk::memory().open();
@@ -271,7 +271,8 @@ fn persisting_waits_for_the_engine() {
     check(&state, &model, 2);
 }
 
-/// The same entries give the same digest regardless of their history, and other entries give another.
+/// The same entries give the same digest regardless of their history, and other entries give
+/// another.
 #[test]
 fn the_digest_depends_on_the_entries_only() {
     let mut one = Digest::EMPTY;

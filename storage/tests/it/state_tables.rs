@@ -1,4 +1,5 @@
-//! Read and write amplification of the tables under several key patterns, counted in calls to the engine.
+//! Read and write amplification of the tables under several key patterns, counted in calls to the
+//! engine.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -186,7 +187,8 @@ fn partitions_that_are_all_due_for_a_merge_take_turns() {
         counted.flush_memtables(keys, Some(&[memtable; 100]));
         tables.push(counted.state.stats().tables);
     }
-    // Of 18 partitions of each kind, 7 make one table of four: their 19 KiB each use up twice a partition's size.
+    // Of 18 partitions of each kind, 7 make one table of four: their 19 KiB each use up twice a
+    // partition's size.
     assert_eq!(tables, [36, 72, 108, 144, 180 - 2 * 7 * 3]);
 }
 

@@ -28,7 +28,8 @@ impl Chaos<'_> {
     pub(super) async fn sync_error(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
         self.cluster.trace(id, "error=EIO").await?;
-        // A write that is not durable must not be acknowledged, and a disk that failed once cannot be trusted again.
+        // A write that is not durable must not be acknowledged, and a disk that failed once cannot
+        // be trusted again.
         let status = self.cluster.ended(id, STOP_LIMIT)?;
         anyhow::ensure!(
             status.code() == Some(FAILED),
@@ -47,7 +48,8 @@ impl Chaos<'_> {
         while file.write_all(&piece).is_ok() {}
         while file.write_all(&piece[..512]).is_ok() {}
         drop(file);
-        // A node may live on while what it has reserved lasts; then it must stop rather than pretend.
+        // A node may live on while what it has reserved lasts; then it must stop rather than
+        // pretend.
         let ended = self.cluster.ended(id, Duration::from_secs(8));
         fs::remove_file(&ballast)?;
         let ended = match ended {

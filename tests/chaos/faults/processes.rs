@@ -69,8 +69,8 @@ impl Chaos<'_> {
         Ok(self.held(vec![id], format!("{seconds:+} s")))
     }
 
-    /// Waits until a node reports that its clock is wrong by `seconds` seconds, and is ready only if it is right. It
-    /// looks at its clock's file about once a second.
+    /// Waits until a node reports that its clock is wrong by `seconds` seconds, and is ready only
+    /// if it is right. It looks at its clock's file about once a second.
     async fn await_clock(&self, id: u64, seconds: i64) -> anyhow::Result<()> {
         let mut patience = Deadline::of(Duration::from_secs(15));
         loop {

@@ -1,4 +1,5 @@
-//! Tests of the administrators' endpoints: the user list, the booking list, bulk cancel, halls and export.
+//! Tests of the administrators' endpoints: the user list, the booking list, bulk cancel, halls and
+//! export.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -284,7 +285,8 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     let by_name = app.send(get(&format!("{HALLS}/Loft")).token(&root)).await;
     assert_eq!(by_name.body, made.body);
 
-    // The response can be put back once its versions are removed; here two labels are swapped and one desk is added.
+    // The response can be put back once its versions are removed; here two labels are swapped and
+    // one desk is added.
     let mut next = as_drawing(shown.body.clone());
     next["desks"][0]["label"] = "L-2".into();
     next["desks"][1]["label"] = "L-1".into();
@@ -511,7 +513,8 @@ async fn an_exported_space_is_imported_as_a_copy() {
     app.send(export("arbat", "json")).await.is_problem(404, "not_found");
 }
 
-/// Every call below `/admin` that there is, row by row: nobody gets in without a token, nor with a member's.
+/// Every call below `/admin` that there is, row by row: nobody gets in without a token, nor with a
+/// member's.
 #[tokio::test]
 async fn only_administrators_and_operators_get_in() {
     let app = Fixture::with_space().await;
@@ -553,7 +556,8 @@ async fn only_administrators_and_operators_get_in() {
 #[tokio::test]
 async fn bulk_cancel_resumes_from_resume_at() {
     let app = Fixture::with_space().await;
-    // Where more bookings are left than one entry cancels, `resume_at` is the present moment, which has a fraction.
+    // Where more bookings are left than one entry cancels, `resume_at` is the present moment, which
+    // has a fraction.
     let all = json!({"space": "nevsky", "starts_at": format!("{TOMORROW}T08:00:00.123+03:00"), "ends_at": at("22:00")});
     let cancel = post("/api/v1/admin/bookings/cancel").token(OPERATOR);
     let cancelled = app.send(cancel.json(&all)).await;

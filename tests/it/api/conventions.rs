@@ -1,4 +1,5 @@
-//! Tests of what all calls share: consistency, event streams, headers, load shedding and the OpenAPI document.
+//! Tests of what all calls share: consistency, event streams, headers, load shedding and the
+//! OpenAPI document.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -205,7 +206,8 @@ async fn the_stream_over_http_has_ids_and_types() {
     let before = app.send(get("/api/v1/spaces")).await.index();
     let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
     app.service.events().stop();
-    // The stream has ended before it began; what is stored is not read, but the first event is there.
+    // The stream has ended before it began; what is stored is not read, but the first event is
+    // there.
     let uri = "/api/v1/spaces/nevsky/events";
     let response = app.send(get(uri).header("last-event-id", &before.to_string())).await;
     assert_eq!(

@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 
 use super::fixture::{Fixture, OPERATOR, get, nevsky, patch, post, put};
 
-/// A second space with awkward names, and three bookings there; one begins in the hour that repeats.
+/// A second space with awkward names, and three bookings there; one begins in the hour that
+/// repeats.
 async fn with_berlin() -> Fixture {
     let app = Fixture::with_space().await;
     let mut space = nevsky();

@@ -223,8 +223,8 @@ impl Fixture {
         self.send(post("/api/v1/bookings").token(token).json(&booking(desk, from, to))).await
     }
 
-    /// Returns the state that clients can see, as one string. A refusal that is remembered under its idempotency key
-    /// changes the store, but not this string.
+    /// Returns the state that clients can see, as one string. A refusal that is remembered under
+    /// its idempotency key changes the store, but not this string.
     pub(crate) fn state(&self) -> String {
         let mut state = String::new();
         let read = self.replica.view(&mut |store, _| {

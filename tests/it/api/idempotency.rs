@@ -149,8 +149,8 @@ async fn a_retry_gets_the_first_response_though_rights_or_people_are_gone() {
     assert_eq!((again.status, &again.body), (StatusCode::OK, &imported.body));
 }
 
-/// A request that ends a session also ends the right to repeat it. A client that lost the response still gets it on
-/// retry.
+/// A request that ends a session also ends the right to repeat it. A client that lost the response
+/// still gets it on retry.
 #[tokio::test]
 async fn a_retry_is_told_that_its_session_or_account_is_gone() {
     let app = Fixture::with_space().await;

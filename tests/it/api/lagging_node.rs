@@ -1,5 +1,6 @@
-//! A node that is behind: it proposes through a leader, and applies only when something makes it catch up. It can stall,
-//! so that it never gets as far as it waits for, and lose its leader after some writes.
+//! A node that is behind: it proposes through a leader, and applies only when something makes it
+//! catch up. It can stall, so that it never gets as far as it waits for, and lose its leader after
+//! some writes.
 
 use std::{
     sync::{
@@ -42,7 +43,8 @@ struct Behind {
     leader: Arc<LocalReplica>,
     own: LocalReplica,
     waiting: Mutex<Vec<Bytes>>,
-    /// Whether the node fails to reach an index that it waits for. A barrier still brings it up to date.
+    /// Whether the node fails to reach an index that it waits for. A barrier still brings it up to
+    /// date.
     stalled: AtomicBool,
     /// How many more proposals find a leader.
     proposals_left: AtomicUsize,
@@ -407,7 +409,8 @@ async fn a_role_that_was_taken_away_reads_nothing_and_one_that_was_given_counts_
     behind.unseen(role(Role::Admin)).await;
     let mut body = booking(&desks[1], "10:00", "11:00");
     body["user"] = json!(behind.user("anna@example.com").id.to_string());
-    // Nothing has told this node of the role; the state machine knows it, and gets as far as a later rule.
+    // Nothing has told this node of the role; the state machine knows it, and gets as far as a
+    // later rule.
     let refused = app.send(post("/api/v1/bookings").token(&boss).json(&body)).await;
     refused.is_problem(409, "user_already_booked");
     behind.unseen(role(Role::Member)).await;
@@ -544,8 +547,8 @@ async fn a_space_that_someone_makes_in_between_is_changed_by_a_put_and_refuses_a
     }
 }
 
-/// The first attempt loses a race with another change. The idempotency key finds the result of the second, although the
-/// space has been renamed since.
+/// The first attempt loses a race with another change. The idempotency key finds the result of the
+/// second, although the space has been renamed since.
 #[tokio::test]
 async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
     let (app, behind) = app();

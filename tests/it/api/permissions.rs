@@ -1,8 +1,9 @@
 //! Tests of authorization: every route of the OpenAPI document, called as every kind of user.
 //!
-//! A call that gets past its gate may fail for any other reason; one that does not answers 401 or 403, and nothing else. So the
-//! table says, for each method and path, who gets past. A route that is not in it fails the test, as does a row of a route that
-//! is not there any more. `strangers.rs` sends every route of the table, and every page, against a private space.
+//! A call that gets past its gate may fail for any other reason; one that does not answers 401 or
+//! 403, and nothing else. So the table says, for each method and path, who gets past. A route that
+//! is not in it fails the test, as does a row of a route that is not there any more. `strangers.rs`
+//! sends every route of the table, and every page, against a private space.
 
 mod strangers;
 
@@ -30,9 +31,10 @@ const EVERYONE: [&str; 12] = [
     "door",
 ];
 
-/// The callers that each route admits: one character per caller, in the order of [`EVERYONE`], with `-` for a refused
-/// caller. The tokens belong to an administrator, so only their scopes restrict them. The last three have the token of a request's
-/// link or of a device; a row that leaves them out treats them as anonymous. `meetings/attendees.rs` has the rights of attendees.
+/// The callers that each route admits: one character per caller, in the order of [`EVERYONE`], with
+/// `-` for a refused caller. The tokens belong to an administrator, so only their scopes restrict
+/// them. The last three have the token of a request's link or of a device; a row that leaves them
+/// out treats them as anonymous. `meetings/attendees.rs` has the rights of attendees.
 const TABLE: &[(&str, &str, &str)] = &[
     // Registering, signing in and out.
     ("POST", "/api/v1/users", "xxxxxxxxx"),
@@ -278,7 +280,8 @@ fn every_route_has_its_row() {
     assert_eq!(rows.len(), TABLE.len(), "a route has two rows");
 }
 
-/// Generators of clients name their functions by these, and let one take the place of another where two are the same.
+/// Generators of clients name their functions by these, and let one take the place of another where
+/// two are the same.
 #[test]
 fn every_operation_has_a_name_of_its_own() {
     let document: Value = serde_json::from_str(openapi_document()).expect("JSON");
@@ -305,7 +308,8 @@ async fn every_route_admits_exactly_the_roles_and_scopes_of_its_row() {
         let row = (*row).to_owned() + &row[..1].repeat(3);
         // Some calls end the session that they are made with, or shut the caller out.
         let users = Users::new().await;
-        // The last three go first, because an administrator's call may remove the space of their devices.
+        // The last three go first, because an administrator's call may remove the space of their
+        // devices.
         let mut callers = Vec::from_iter(EVERYONE.iter().zip(row.chars()));
         callers.rotate_right(3);
         for (who, expected) in callers {
@@ -439,7 +443,8 @@ impl Users {
     }
 }
 
-/// A body that gets as far as the question of who asks, where that is asked after the body was read.
+/// A body that gets as far as the question of who asks, where that is asked after the body was
+/// read.
 fn body(path: &str) -> Option<Value> {
     let desks = json!(["dsk_0000000000000"]);
     let from = "2026-03-03T12:00:00+03:00";

@@ -1,4 +1,5 @@
-//! `mesto admin`: creating, inviting and rescuing accounts in a cluster whose registration is closed.
+//! `mesto admin`: creating, inviting and rescuing accounts in a cluster whose registration is
+//! closed.
 
 use std::io::Write as _;
 use std::process::{Output, Stdio};

@@ -113,7 +113,8 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
     // The same key of another person is another key.
     let theirs = cluster.book(3, &boris, &cells[1], Some("key-1")).await.expect("a response");
     assert_eq!(theirs.status, 201, "{theirs:?}");
-    // A refusal is remembered as well: after the cell is free again, the old key still gets the old answer.
+    // A refusal is remembered as well: after the cell is free again, the old key still gets the old
+    // answer.
     let refused = cluster.book(2, &boris, &cells[0], Some("key-2")).await.expect("a response");
     assert_eq!(refused.status, 409, "{refused:?}");
     let id = first.body["id"].as_str().expect("an id");
@@ -232,7 +233,8 @@ async fn a_request_can_be_followed_through_the_forward() {
     }
 }
 
-/// The metrics that `docs/operating/monitoring.md` tells operators to watch are served by a leader and by a follower.
+/// The metrics that `docs/operating/monitoring.md` tells operators to watch are served by a leader
+/// and by a follower.
 #[tokio::test(flavor = "multi_thread")]
 async fn each_metric_of_the_operators_guide_is_served() {
     let cluster = Cluster::start("").await;

@@ -1,4 +1,5 @@
-//! Copies of a single node's machine that ship to its archive, and the operator's other slips with one node.
+//! Copies of a single node's machine that ship to its archive, and the operator's other slips with
+//! one node.
 
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, chown};
@@ -155,7 +156,8 @@ fn a_directory_that_was_put_back_ships_on_and_leaves_the_later_history_whole() {
     assert_eq!(original.restored(&second, ""), ["copy", "first"]);
 }
 
-/// Each writes to a copy of the archive, and the files are then put together, as if both had written before either looked.
+/// Each writes to a copy of the archive, and the files are then put together, as if both had
+/// written before either looked.
 #[test]
 fn two_writers_in_one_folder_are_told_apart_by_a_restore_and_by_the_writers() {
     let (mut original, archive) = shipping();

@@ -1,4 +1,5 @@
-//! Client commands against real nodes: streamed backups, the guard of `demo`, and the causes that failures name.
+//! Client commands against real nodes: streamed backups, the guard of `demo`, and the causes that
+//! failures name.
 
 use std::fs;
 use std::process::{Command, Output};

@@ -1,4 +1,5 @@
-//! The configuration through the commands: `~` in paths, `mail.public_url`, `check-config`, and a broken file beside `--server`.
+//! The configuration through the commands: `~` in paths, `mail.public_url`, `check-config`, and a
+//! broken file beside `--server`.
 
 use std::io::ErrorKind;
 use std::net::TcpListener;
@@ -12,7 +13,8 @@ use super::processes::OPERATOR;
 
 const NODE: &str = "[[nodes]]\nid = 1\nhttp = \"127.0.0.1:1\"\npeer = \"127.0.0.1:2\"\n";
 
-/// Runs a command on a configuration in `folder`, with `folder/home` as the home. Returns its success and all its output.
+/// Runs a command on a configuration in `folder`, with `folder/home` as the home. Returns its
+/// success and all its output.
 fn run(folder: &Path, config: &str, words: &[&str]) -> (bool, String) {
     fs::write(folder.join("cluster.toml"), config).expect("it is written");
     let mut command = Command::new(env!("CARGO_BIN_EXE_mesto"));

@@ -9,7 +9,8 @@ use serde_json::json;
 
 use super::processes::{Cluster, OPERATOR};
 
-/// As an empty volume that is mounted over the folder, or the mount point that an unmounted one leaves.
+/// As an empty volume that is mounted over the folder, or the mount point that an unmounted one
+/// leaves.
 fn cover(folder: &Path) -> io::Result<()> {
     fs::rename(folder, folder.with_extension("hidden"))?;
     fs::create_dir(folder)
@@ -54,7 +55,8 @@ async fn assert_rescued(part: &str, lose: fn(&Path) -> io::Result<()>) {
     let anna = cluster.person("anna").await;
     let cells = cluster.cells("house", 1, &anna.token).await;
 
-    // The first booking is in the tables and in a snapshot file, and the second only in the log and in memory.
+    // The first booking is in the tables and in a snapshot file, and the second only in the log and
+    // in memory.
     cluster.book_surely(&anna, &cells[0], "first", 1).await;
     cluster.done(&["cluster", "snapshot", "--node", "1"]);
     cluster.book_surely(&anna, &cells[1], "second", 1).await;

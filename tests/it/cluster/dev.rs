@@ -16,7 +16,8 @@ fn is_free(port: u16) -> bool {
     TcpListener::bind(("127.0.0.1", port)).is_ok()
 }
 
-/// The first of three free ports in a row. They and the peers' ports lie below those of all other tests and scripts.
+/// The first of three free ports in a row. They and the peers' ports lie below those of all other
+/// tests and scripts.
 fn free_ports(test: u16) -> u16 {
     let run = u16::try_from(std::process::id() % 20).expect("it is small");
     let mut candidates = (3_000 + run * 200 + test * 30..8_000).step_by(3);

@@ -8,12 +8,13 @@ use std::time::{Duration, Instant};
 use super::api::{Cell, Person};
 use super::processes::Cluster;
 
-/// Between an answer and the next booking of a stream. With it four rounds of three seconds take 4,000 slots at the most, however
-/// quick bookings are, and `DAYS` have more.
+/// Between an answer and the next booking of a stream. With it four rounds of three seconds take
+/// 4,000 slots at the most, however quick bookings are, and `DAYS` have more.
 const PAUSE: Duration = Duration::from_millis(2);
 const DAYS: i64 = 170;
 
-/// A steady stream of bookings, one after another, until told to stop: the acknowledged bookings, and the longest gap.
+/// A steady stream of bookings, one after another, until told to stop: the acknowledged bookings,
+/// and the longest gap.
 struct Steady {
     acknowledged: Vec<(String, String)>,
     longest_gap: Duration,
@@ -230,7 +231,8 @@ async fn a_leader_that_slept_wakes_up_as_a_follower_and_answers_nothing_stale() 
                 .is_ok_and(|it| it.status == 201)
         })
         .await;
-    // A read that reached the sleeper before it slept is answered after it woke: it must see the booking.
+    // A read that reached the sleeper before it slept is answered after it woke: it must see the
+    // booking.
     let asked = cluster.get(leader, "/bookings?status=active", &anna.token);
     let wake = async {
         tokio::time::sleep(Duration::from_millis(200)).await;

@@ -12,7 +12,8 @@ async fn text_of(cluster: &Cluster, id: u64, path: &str) -> Option<(u16, String)
     Some((response.status().as_u16(), response.text().await.ok()?))
 }
 
-/// Waits until a node is not ready for this kind of problem, checks its log and metrics, and returns the cause.
+/// Waits until a node is not ready for this kind of problem, checks its log and metrics, and
+/// returns the cause.
 async fn cause_of(cluster: &Cluster, id: u64, kind: &str) -> String {
     let cause = async || {
         let (status, body) = text_of(cluster, id, "/readyz").await?;

@@ -1,4 +1,5 @@
-//! HTTPS from files: what clients and commands see, bad files, and reloading. `scripts/acme` tests ACME.
+//! HTTPS from files: what clients and commands see, bad files, and reloading. `scripts/acme` tests
+//! ACME.
 
 use std::fs;
 use std::path::Path;
@@ -195,7 +196,8 @@ async fn commands_verify_nodes_that_they_know_by_ip_address() {
         site.fails(&["restore", &backup, "--config", &config], wanted);
     }
 
-    // The file is renewed, and the nodes still have the old certificate: only its authority can vouch for it.
+    // The file is renewed, and the nodes still have the old certificate: only its authority can
+    // vouch for it.
     site.issue(year_after(3));
     site.fails(&["cluster", "status", "--check"], "--ca-file");
     cluster.done(&["cluster", "status", "--check", "--ca-file", &ca]);

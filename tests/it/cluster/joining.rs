@@ -1,4 +1,5 @@
-//! `mesto init`, `mesto cluster token` and `mesto join` with real processes, each machine in a directory of its own.
+//! `mesto init`, `mesto cluster token` and `mesto join` with real processes, each machine in a
+//! directory of its own.
 
 mod auto_join;
 mod one_cluster;
@@ -32,7 +33,8 @@ fn machines_join_with_tokens_and_a_dead_one_is_replaced() {
         assert_eq!(mode & 0o777, 0o600);
     }
 
-    // The token outlives the leader that made it, and commands on the dead machine reach the others.
+    // The token outlives the leader that made it, and commands on the dead machine reach the
+    // others.
     first.run("cluster transfer-leader --to 1", 0);
     let token = first.token("");
     let read_only = first.token("--read-only");

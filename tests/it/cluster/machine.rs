@@ -176,7 +176,8 @@ impl Machine {
         }
     }
 
-    /// Waits until `cluster status` here shows a healthy cluster of these voters and read-only members.
+    /// Waits until `cluster status` here shows a healthy cluster of these voters and read-only
+    /// members.
     #[track_caller]
     pub(super) fn await_members(&self, voters: &[u64], read_only: &[u64]) {
         let deadline = Instant::now() + Duration::from_secs(40);

@@ -1,6 +1,7 @@
 //! Clusters of real processes: real sockets, a real store, signals that really kill.
 //!
-//! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
+//! Each test has its own folder, its own free ports and its own nodes, which end with the test,
+//! whatever its outcome.
 
 mod admin;
 mod archive;

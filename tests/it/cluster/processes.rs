@@ -1,4 +1,5 @@
-//! Wraps the support package's cluster in a type of this crate, so that test modules can add methods to it.
+//! Wraps the support package's cluster in a type of this crate, so that test modules can add
+//! methods to it.
 
 use std::ops::{Deref, DerefMut};
 

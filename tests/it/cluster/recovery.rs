@@ -60,8 +60,8 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     cluster.ready().await;
     cluster.converge().await;
 
-    // Book enough that the entries which the node needs are purged before it returns, so only a snapshot can bring it
-    // up to date.
+    // Book enough that the entries which the node needs are purged before it returns, so only a
+    // snapshot can bring it up to date.
     let had = cluster.view(down).await.expect("a response")["applied"].as_u64();
     cluster.kill(down);
     for day in 2..4 {
@@ -98,7 +98,8 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     );
 }
 
-/// A crowd uses up the files that may be open, and without one neither a snapshot nor the next piece of the log can be begun.
+/// A crowd uses up the files that may be open, and without one neither a snapshot nor the next
+/// piece of the log can be begun.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn a_crowd_of_connections_leaves_a_node_its_files() {

@@ -157,7 +157,8 @@ async fn a_backup_that_is_damaged_or_cut_off_is_refused() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_again() {
-    // Digests are compared over some seconds, in which nothing may be written; how far the mail has come would be.
+    // Digests are compared over some seconds, in which nothing may be written; how far the mail has
+    // come would be.
     let mut cluster = Cluster::start("[mail]\ntransport = \"off\"").await;
     cluster.space("house", 30).await;
     let people = cluster.people("crowd", 5).await;
@@ -178,7 +179,8 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     assert!(told.contains("nothing was done"), "{told}");
     assert!(!survivor.exists());
 
-    // A lone node can back up its own state, but does not claim that it includes every acknowledged write.
+    // A lone node can back up its own state, but does not claim that it includes every acknowledged
+    // write.
     let file = cluster.folder().join("last.backup");
     let fresh = refused(&cluster, &["backup", text(&file), "--timeout-s", "4"]);
     assert!(fresh.contains("no_leader") && !file.exists(), "{fresh}");
@@ -196,7 +198,8 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     cluster.done(&["verify", text(&aside)]);
     cluster.spawn(2);
     cluster.ready().await;
-    // The new cluster now serves at an address of the old one, and its responses say nothing about the old cluster.
+    // The new cluster now serves at an address of the old one, and its responses say nothing about
+    // the old cluster.
     let first = cluster.data(1);
     let away = cluster.folder().join("first");
     fs::rename(&first, &away).expect("its folder");
@@ -212,7 +215,8 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
 
     assert!(cluster.book_day(2, &people, 2).await > 0);
 
-    // The old ones come back, with a majority of their own: they ask first, and give way to the one that serves.
+    // The old ones come back, with a majority of their own: they ask first, and give way to the one
+    // that serves.
     for id in [1, 3] {
         cluster.spawn(id);
         cluster.done(&["cluster", "wait", "--live", "--node", &id.to_string()]);

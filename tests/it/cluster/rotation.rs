@@ -12,7 +12,8 @@ use serde_json::{Value, json};
 use super::api::{PASSWORD, Response};
 use super::processes::{Cluster, OPERATOR};
 
-/// A client that retries as the API's documentation says: under the same key, and with a new token once its own has expired.
+/// A client that retries as the API's documentation says: under the same key, and with a new token
+/// once its own has expired.
 struct Client<'a> {
     cluster: &'a Cluster,
     session: Value,

@@ -1,4 +1,5 @@
-//! A test of waitlist promotion under failover: 200 users wait for a desk that is cancelled 50 times while leaders die.
+//! A test of waitlist promotion under failover: 200 users wait for a desk that is cancelled 50
+//! times while leaders die.
 
 use std::time::Duration;
 
@@ -30,8 +31,8 @@ async fn surely(cluster: &Cluster, person: &Person, path: &str, key: &str, body:
     panic!("nobody answered {path}");
 }
 
-/// Returns the id of the person's only active booking. Returns `None` if there is none, or while the cluster has no
-/// leader.
+/// Returns the id of the person's only active booking. Returns `None` if there is none, or while
+/// the cluster has no leader.
 async fn booking_of(cluster: &Cluster, node: u64, person: &Person) -> Option<String> {
     let path = "/bookings?status=active";
     let token = Some(person.token.as_str());
@@ -126,7 +127,8 @@ async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leader
     }
     cluster.converge().await;
 
-    // Those who came first had it one after the other and once each; the next has it; the others wait on.
+    // Those who came first had it one after the other and once each; the next has it; the others
+    // wait on.
     let shared = &cluster;
     let ends: Vec<(usize, usize, usize)> = iter(people.iter().enumerate())
         .map(|(number, person)| async move {

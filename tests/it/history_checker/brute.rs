@@ -35,7 +35,8 @@ fn goes_on<S: Step>(items: &[Item<S>], taken: &mut [bool], state: S::State) -> b
     false
 }
 
-/// Whether clients name only bookings that they were shown before, as the checker takes for granted.
+/// Whether clients name only bookings that they were shown before, as the checker takes for
+/// granted.
 pub(super) fn is_sensible(history: &History) -> bool {
     let shown = |booking: &Id, by: u64| {
         let mut before = history.records.iter().filter(|record| {
@@ -48,8 +49,9 @@ pub(super) fn is_sensible(history: &History) -> bool {
     records.all(|record| record.action.booking().is_none_or(|booking| shown(booking, record.call)))
 }
 
-/// Whether some order of a whole history is possible on one machine. By index: only orders in which writes
-/// stand by their indexes, and reads between those of the writes that they may and may not have seen.
+/// Whether some order of a whole history is possible on one machine. By index: only orders in which
+/// writes stand by their indexes, and reads between those of the writes that they may and may not
+/// have seen.
 pub(super) fn is_linearizable(history: &History, by_index: bool) -> bool {
     let records: Vec<&Record> = history.records.iter().collect();
     if by_index && records.iter().any(|one| records.iter().any(|other| contradicts(one, other))) {
@@ -88,7 +90,8 @@ impl Brute<'_> {
             if self.taken[number] || musts.iter().any(|other| self.precedes(*other, number)) {
                 continue;
             }
-            // An operation with an unknown outcome has no index to order it by, so it may come at any point.
+            // An operation with an unknown outcome has no index to order it by, so it may come at
+            // any point.
             for after in self.afters(model, number) {
                 self.taken[number] = true;
                 let found = self.goes_on(&after);

@@ -27,8 +27,8 @@ pub(super) struct Shape {
 
 const STEP: u64 = 10;
 
-/// A history that a correct system could have produced: everything is carried out at one moment between its call and
-/// its answer. Clients name only bookings that they were shown.
+/// A history that a correct system could have produced: everything is carried out at one moment
+/// between its call and its answer. Clients name only bookings that they were shown.
 pub(super) fn fine(shape: Shape, seed: u64) -> History {
     let mut rng = Rng::new(seed, "history");
     // The last few states, for local reads, and the index of the last.

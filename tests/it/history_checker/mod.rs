@@ -1,5 +1,5 @@
-//! The checker of linearizability, checked: against brute force, against planted violations, against histories that are
-//! fine by construction.
+//! The checker of linearizability, checked: against brute force, against planted violations,
+//! against histories that are fine by construction.
 
 mod brute;
 mod generate;
@@ -183,8 +183,8 @@ fn indexes_are_tested() {
         "1 10..20 create user=a desk=d slots=5 -> booking index=7 b@d:5/1
          2 10..20 create user=c desk=e slots=5 -> booking index=7 b2@e:5/1",
     );
-    // One client's request of several bookings is one entry. Neither two of its requests are, nor those of two clients; and
-    // each of the bookings is one of its own.
+    // One client's request of several bookings is one entry. Neither two of its requests are, nor
+    // those of two clients; and each of the bookings is one of its own.
     fine(
         "1 10..20 create user=a desk=d slots=5 key=k.0 -> booking index=7 b@d:5/1
          1 10..20 create user=c desk=e slots=5 key=k.1 -> booking index=7 b2@e:5/1
@@ -354,8 +354,8 @@ fn checker_accepts_histories_that_brute_force_explains_and_few_others() {
             caught += 1;
         }
     }
-    // The checker misses only violations in how objects relate, in bookings of several slots without an index. It
-    // misses none when responses have an index; see below.
+    // The checker misses only violations in how objects relate, in bookings of several slots
+    // without an index. It misses none when responses have an index; see below.
     assert!(explained > 500 && caught > 500, "one-sided: {explained} explained, {caught} caught");
     assert!(missed * 5 < caught, "{missed} missed, {caught} caught");
 }

@@ -1,5 +1,5 @@
-//! A sequential model of bookings, from which the checker's histories are generated and against which brute force
-//! compares. It is one map of bookings, independent of the checker's own objects.
+//! A sequential model of bookings, from which the checker's histories are generated and against
+//! which brute force compares. It is one map of bookings, independent of the checker's own objects.
 
 use std::collections::BTreeMap;
 
@@ -45,7 +45,8 @@ impl Model {
         busy.then_some(Refusal::UserBooked)
     }
 
-    /// Executes the action and returns the outcome that a correct system would. `fresh` is the id for a new booking.
+    /// Executes the action and returns the outcome that a correct system would. `fresh` is the id
+    /// for a new booking.
     pub(super) fn carry_out(&mut self, action: &Action, fresh: &Id) -> Outcome {
         let owner = action
             .booking()
@@ -115,8 +116,8 @@ impl Model {
         Outcome::Booking(self.view(booking))
     }
 
-    /// Whether the answer is the one of a correct system, given what the checker takes refusals of several slots to say;
-    /// and the model after it.
+    /// Whether the answer is the one of a correct system, given what the checker takes refusals of
+    /// several slots to say; and the model after it.
     pub(super) fn explains(&self, action: &Action, outcome: &Outcome) -> Option<Self> {
         let mut after = self.clone();
         let fresh = match (action, outcome) {

@@ -84,7 +84,8 @@ async fn put_spaces(world: &World) -> Checked {
     Ok(())
 }
 
-/// Puts a feature into effect that is no part of a space's document. That fails for a member whose account is erased.
+/// Puts a feature into effect that is no part of a space's document. That fails for a member whose
+/// account is erased.
 async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
     let is_on = world.has(feature);
     let (who, request, body) = match feature {
@@ -102,7 +103,8 @@ async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
             json!({"plan": is_on.then_some("Metered")}),
         ),
         Feature::KeptZone => {
-            // Availability does not know who asks, so it is compared for a visitor whose team may book every zone.
+            // Availability does not know who asks, so it is compared for a visitor whose team may
+            // book every zone.
             for team in ["Acme", "Visitors"] {
                 arrange(
                     world,

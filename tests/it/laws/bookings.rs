@@ -1,4 +1,5 @@
-//! Calls that make and use bookings in the other ways: groups, series, check-in, waitlists, assigned desks and imports.
+//! Calls that make and use bookings in the other ways: groups, series, check-in, waitlists,
+//! assigned desks and imports.
 
 use jiff::ToSpan;
 use mesto_booking::instant::{DAY_MS, HOUR_MS, MINUTE_MS};

@@ -1,5 +1,5 @@
-//! Law 1: giving back is never refused, a change is judged on what it adds, and it leaves the rest of the booking as it
-//! is.
+//! Law 1: giving back is never refused, a change is judged on what it adds, and it leaves the rest
+//! of the booking as it is.
 
 use mesto_booking::{
     Interval,

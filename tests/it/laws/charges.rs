@@ -1,4 +1,5 @@
-//! Law 5, for allowances: after every step, the charges equal a recount of the bookings, and the balances a recount of the charges.
+//! Law 5, for allowances: after every step, the charges equal a recount of the bookings, and the
+//! balances a recount of the charges.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -67,7 +68,8 @@ fn sum(taken: &Taken, wanted: impl Fn(UserId, Month, AllowanceKey, Cover) -> boo
     found.map(|(_, quantity)| quantity).sum()
 }
 
-/// The bookings, of which one with a waiting change counts with its longer time, or with both for different allowances.
+/// The bookings, of which one with a waiting change counts with its longer time, or with both for
+/// different allowances.
 pub(super) fn as_charged(world: &World) -> Vec<Booking> {
     world.bookings().into_iter().flat_map(Booking::as_charged).collect()
 }
@@ -88,7 +90,8 @@ pub(super) fn recount(world: &mut World) -> Checked {
     let taken = taken(world);
     let before = std::mem::replace(&mut world.taken, taken.clone());
     for (key @ (user, month, allowance, cover), quantity) in &taken {
-        // A booking's pass may have paid for its date's earlier overage too. That returns when the pass does.
+        // A booking's pass may have paid for its date's earlier overage too. That returns when the
+        // pass does.
         let on_passes = |all: &Taken| {
             sum(all, |who, when, it, _| {
                 (who, when) == (*user, *month) && matches!(it.source, AllowanceSource::Pass(_))
@@ -130,7 +133,8 @@ fn charged_to<'a>(world: &World, all: &'a [Booking], user: UserId) -> Vec<&'a Bo
     own.filter(counts).collect()
 }
 
-/// Once the last booking of a member's month is anonymous, the month must keep the charges that it had.
+/// Once the last booking of a member's month is anonymous, the month must keep the charges that it
+/// had.
 fn note_anonymous_months(world: &mut World, all: &[Booking]) {
     for user in MEMBERS.map(|name| world.user(name).id) {
         let own = charged_to(world, all, user);
@@ -197,7 +201,8 @@ pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
     Interval::new(booking.interval.starts().plus_ms(waived_ms), booking.interval.ends()).ok()
 }
 
-/// A member pays once for the time of a no-show that is booked again, for themselves or for one guest.
+/// A member pays once for the time of a no-show that is booked again, for themselves or for one
+/// guest.
 fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
     let mut own = own.to_vec();
     let mut all = Vec::new();
@@ -238,7 +243,8 @@ fn is_charged(terms: &Terms, kind: DeskKind, is_guest: bool) -> bool {
     all.any(|it| it.kinds.includes(kind)) && (!is_guest || terms.charges_guests)
 }
 
-/// Each minute of a limited kind is charged once, and guests count as many people as are there at one time.
+/// Each minute of a limited kind is charged once, and guests count as many people as are there at
+/// one time.
 fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[DayCharges]) -> Checked {
     let mut charged: BTreeMap<_, (u64, BTreeSet<u16>)> = BTreeMap::new();
     for key in parts.keys().filter(|it| key_month(&it.0) == month) {
@@ -268,7 +274,8 @@ fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[DayCharges]
     Ok(())
 }
 
-/// A charge goes to an allowance that the member has for that kind and date, unless it stays with a former team or a removed pass.
+/// A charge goes to an allowance that the member has for that kind and date, unless it stays with a
+/// former team or a removed pass.
 fn check_sources(
     world: &World,
     (user, month): (UserId, Month),
@@ -317,7 +324,8 @@ fn check_sources(
     Ok(())
 }
 
-/// The balances are those of the month's terms, equal the sums of the charges, and stay within their amounts.
+/// The balances are those of the month's terms, equal the sums of the charges, and stay within
+/// their amounts.
 fn check_balances(
     world: &World,
     (user, month): (UserId, Month),
@@ -353,7 +361,8 @@ fn check_balances(
             format!("the balance of a {name} differs from its charges"),
             detail,
         )?;
-        // The charges of former members stay even if the amount is lowered. Then the others get nothing.
+        // The charges of former members stay even if the amount is lowered. Then the others get
+        // nothing.
         let has_left = |payer| {
             let team = world.history.terms.get(&(payer, month)).and_then(|it| it.team);
             name == "team" && team != terms.team

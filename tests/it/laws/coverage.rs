@@ -1,4 +1,5 @@
-//! The coverage of a run: commands that succeeded, booking rules that refused, and features that were on.
+//! The coverage of a run: commands that succeeded, booking rules that refused, and features that
+//! were on.
 
 #[path = "../../sim/commands.rs"]
 mod commands;
@@ -17,7 +18,8 @@ use serde_json::Value;
 use self::commands::Kind;
 use super::features::{self, Feature};
 
-/// The beginnings of the names of commands that no law is about. The simulator sends them all. Any other command must be reached.
+/// The beginnings of the names of commands that no law is about. The simulator sends them all. Any
+/// other command must be reached.
 const UNRELATED: &[&str] = &[
     // The cluster's keys, settings and upgrades, and deliveries that failed.
     "Rotate",

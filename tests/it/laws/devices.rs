@@ -68,7 +68,8 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
     Law::Rights.require(again.is_err(), "a revoked display acts", button)
 }
 
-/// A door admits the people of certain bookings that run or start soon, and otherwise only the owners of desks.
+/// A door admits the people of certain bookings that run or start soon, and otherwise only the
+/// owners of desks.
 pub(super) async fn use_door(world: &mut World) -> Checked {
     wait_for_booking(world).await;
     let body = json!({"name": "Door", "kind": "door", "space": "spree"});

@@ -1,4 +1,5 @@
-//! Law 3: a person who was told of a booking is told of its changes, and the last email describes its state.
+//! Law 3: a person who was told of a booking is told of its changes, and the last email describes
+//! its state.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -103,7 +104,8 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     Ok(())
 }
 
-/// Each calendar that has a series has exactly its recipient's dates, and nobody's has a date twice.
+/// Each calendar that has a series has exactly its recipient's dates, and nobody's has a date
+/// twice.
 fn check_series(world: &World) -> Checked {
     let all = world.bookings();
     for (address, app) in &world.inbox.1.apps {
@@ -164,7 +166,8 @@ fn check_series(world: &World) -> Checked {
     Ok(())
 }
 
-/// An attendee's calendar has the meeting as it is, unless they have left it or the organiser knows that they were not told.
+/// An attendee's calendar has the meeting as it is, unless they have left it or the organiser knows
+/// that they were not told.
 fn check_attendee(world: &World, last: &Email, booking: &Booking) -> Checked {
     let attendees = world.app.look(|store| query::attendees(store, booking));
     let is_recipient =

@@ -1,4 +1,5 @@
-//! Law 4: importing an export changes nothing, and importing it into an empty space gives an equal one.
+//! Law 4: importing an export changes nothing, and importing it into an empty space gives an equal
+//! one.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,8 @@ use crate::api::{
     imports,
 };
 
-/// Why an exported booking may be refused in the copy: a rule or an account has changed since it was made, or it has no user.
+/// Why an exported booking may be refused in the copy: a rule or an account has changed since it
+/// was made, or it has no user.
 const CHANGED_SINCE: [&str; 10] = [
     "off_grid",
     "outside_opening_hours",

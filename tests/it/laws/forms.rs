@@ -1,7 +1,8 @@
 //! Law 8: every form keeps its promise.
 //!
-//! The pages are walked by their own links, and each form that they show is sent in a world of its own: once with what it needs, and
-//! once with every field filled. None may book another day than its fields show, drop typed input, or cause overage without a warning.
+//! The pages are walked by their own links, and each form that they show is sent in a world of its
+//! own: once with what it needs, and once with every field filled. None may book another day than
+//! its fields show, drop typed input, or cause overage without a warning.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +16,8 @@ use crate::{
     pages::browser::{Browser, Form, forms_in},
 };
 
-/// The forms that must be reached, and must book or change something, for the walk to mean anything.
+/// The forms that must be reached, and must book or change something, for the walk to mean
+/// anything.
 const BOOKING_FORMS: [&str; 11] = [
     "/admin/spaces/berlin/book",
     "/admin/today",
@@ -187,7 +189,8 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
     form
 }
 
-/// Sends the form with this number on a page, and answers what is asked. Returns whether that made or changed anything.
+/// Sends the form with this number on a page, and answers what is asked. Returns whether that made
+/// or changed anything.
 async fn send(
     (name, page, number): (&str, &str, usize),
     is_thorough: bool,

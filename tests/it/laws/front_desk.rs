@@ -15,7 +15,8 @@ use super::{
     world::{World, email},
 };
 
-/// Seats a guest without a host and checks them in. Undo must take both back at once, whatever the rules are.
+/// Seats a guest without a host and checks them in. Undo must take both back at once, whatever the
+/// rules are.
 pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
     let who = world.pick_staff();
     let desk = world.pick_desk().id;
@@ -56,7 +57,8 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
     Law::GivingBack.require(holds, "a walk-in is not undone", undone)
 }
 
-/// A member takes a new address, and the operator gives the old one back. No link outlasts the address that it went to.
+/// A member takes a new address, and the operator gives the old one back. No link outlasts the
+/// address that it went to.
 pub(super) async fn change_address(world: &mut World) -> Checked {
     let who = world.pick_member();
     let old = email(who);

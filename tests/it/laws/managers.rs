@@ -1,4 +1,5 @@
-//! Law 6, for teams: a manager can see, invite, remove and book for members, and nothing else. An invitation ends with that right.
+//! Law 6, for teams: a manager can see, invite, remove and book for members, and nothing else. An
+//! invitation ends with that right.
 
 use mesto_booking::{ids::TeamId, query};
 use serde_json::{Value, json};
@@ -33,7 +34,8 @@ fn pick_pair(world: &mut World) -> (Name, Name, bool) {
     (who, other, team.is_some() && world.user(other).team() == team)
 }
 
-/// Invites a member. The invitation is often answered at once, and sometimes its maker loses the right first.
+/// Invites a member. The invitation is often answered at once, and sometimes its maker loses the
+/// right first.
 pub(super) async fn invite(world: &mut World) -> Checked {
     let (maker, invited, _) = pick_pair(world);
     let team = managed_team(world, maker);
@@ -129,7 +131,8 @@ pub(super) async fn book_for_member(world: &mut World) -> Checked {
     )
 }
 
-/// A manager sees the other members' bookings without their texts, and is refused everything that is for staff or for the booking's user.
+/// A manager sees the other members' bookings without their texts, and is refused everything that
+/// is for staff or for the booking's user.
 pub(super) async fn overstep(world: &mut World) -> Checked {
     let (who, other, _) = pick_pair(world);
     let team = managed_team(world, who);

@@ -1,4 +1,5 @@
-//! Approval, attendees, visitors, requests from the public and changes of a series, held to laws 1 and 6.
+//! Approval, attendees, visitors, requests from the public and changes of a series, held to laws 1
+//! and 6.
 
 use mesto_booking::{
     bookings::booking::Booking,
@@ -163,7 +164,8 @@ pub(super) async fn expect_visitor(world: &mut World) -> Checked {
     )
 }
 
-/// A request that is accepted holds nothing, can be confirmed at once, and can be withdrawn while it is pending.
+/// A request that is accepted holds nothing, can be confirmed at once, and can be withdrawn while
+/// it is pending.
 pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
     let desk = world.pick_desk();
     let interval = world.pick_interval();

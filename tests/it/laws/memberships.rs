@@ -1,4 +1,5 @@
-//! Administrators' changes of plans, teams and passes, and the bookings and waits that cross the ends of days and months.
+//! Administrators' changes of plans, teams and passes, and the bookings and waits that cross the
+//! ends of days and months.
 
 use jiff::{ToSpan, civil::Date};
 use mesto_booking::{
@@ -56,7 +57,8 @@ pub(super) async fn change_terms(world: &mut World) -> Checked {
     check_past_statement(world, before).await
 }
 
-/// Puts a member on a plan with little or nothing, perhaps with a pass, and books for them. Other steps seldom get beyond an allowance.
+/// Puts a member on a plan with little or nothing, perhaps with a pass, and books for them. Other
+/// steps seldom get beyond an allowance.
 pub(super) async fn book_beyond_allowance(world: &mut World) -> Checked {
     let who = world.pick_member();
     let desk = world.pick_desk();
@@ -133,7 +135,8 @@ fn midnight_after(world: &World, date: Date) -> Instant {
     instant(next.expect("a day").timestamp())
 }
 
-/// Books through tonight, which at first is the night of the clock change, or through the last night of the month.
+/// Books through tonight, which at first is the night of the clock change, or through the last
+/// night of the month.
 pub(super) async fn book_overnight(world: &mut World) -> Checked {
     let today = world.date_of(world.now());
     let date = *world.rng.pick(&[today, today.last_of_month()]);

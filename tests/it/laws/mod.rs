@@ -1,7 +1,8 @@
 //! The laws that hold between features, as seeded properties. docs/internals/laws.md states them.
 //!
-//! A scenario switches features on at random and makes random calls to the API of one node. Each law's file has the calls that
-//! it judges. A scenario that breaks a law is shrunk to the few calls and features that it needs.
+//! A scenario switches features on at random and makes random calls to the API of one node. Each
+//! law's file has the calls that it judges. A scenario that breaks a law is shrunk to the few calls
+//! and features that it needs.
 //!
 //! `MESTO_LAWS_STEPS` sets the length of the run, and `MESTO_LAWS_SEED` its first seed.
 
@@ -48,7 +49,8 @@ use crate::rng::Rng;
 const QUICK_STEPS: u64 = 1_000;
 /// A run of at least this length must reach everything.
 const FULL_STEPS: u64 = 6_000;
-/// Such a run goes on up to this length while it has not reached everything, because each new action changes what the seeds reach.
+/// Such a run goes on up to this length while it has not reached everything, because each new
+/// action changes what the seeds reach.
 const COVERAGE_STEPS: u64 = 20_000;
 const STEPS_PER_SCENARIO: u64 = 100;
 
@@ -92,7 +94,8 @@ impl Law {
 #[derive(Debug, Clone)]
 struct Scenario {
     features: BTreeSet<Feature>,
-    /// Each step draws its action and arguments from its own seed, so it means the same when other steps are removed.
+    /// Each step draws its action and arguments from its own seed, so it means the same when other
+    /// steps are removed.
     steps: Vec<u64>,
 }
 
@@ -113,7 +116,8 @@ impl Scenario {
         }
     }
 
-    /// The first violation of each kind. The run goes on after one, so that a common fault hides no rare one.
+    /// The first violation of each kind. The run goes on after one, so that a common fault hides no
+    /// rare one.
     async fn run(&self, coverage: &Coverage, stop_at: Option<&str>) -> BTreeMap<String, Failure> {
         let mut world = World::new(self.features.clone(), coverage).await;
         let mut failures = BTreeMap::new();

@@ -1,5 +1,5 @@
-//! Law 2: every offer can be booked. Dry runs, alternatives, suggestions and availability agree with the booking
-//! itself.
+//! Law 2: every offer can be booked. Dry runs, alternatives, suggestions and availability agree
+//! with the booking itself.
 
 use std::collections::BTreeSet;
 
@@ -193,7 +193,8 @@ pub(super) async fn availability(world: &mut World) -> Checked {
             ["starts_at", "ends_at"].map(|it| instant(text(&slot[it]).parse().expect("a time")));
         ends.ms_since(starts)
     };
-    // The list also has the longer slots of other zones, which this desk can be booked for but does not have.
+    // The list also has the longer slots of other zones, which this desk can be booked for but does
+    // not have.
     let shortest_ms = free
         .iter()
         .filter_map(Value::as_u64)

@@ -1,4 +1,5 @@
-//! Law 2 on the pages: a desk that Home offers can be booked, and no Cancel or Undo button is refused.
+//! Law 2 on the pages: a desk that Home offers can be booked, and no Cancel or Undo button is
+//! refused.
 
 use super::{
     Checked, Law,

@@ -1,7 +1,8 @@
 //! Law 7: private text reaches only its audience.
 //!
-//! Every text that a person can attach to a booking is marked. Then each kind of caller reads every operation of the API, follows
-//! every link of the pages, retries their own writes and gets their emails.
+//! Every text that a person can attach to a booking is marked. Then each kind of caller reads every
+//! operation of the API, follows every link of the pages, retries their own writes and gets their
+//! emails.
 
 use std::collections::{BTreeMap, BTreeSet};
 

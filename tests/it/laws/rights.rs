@@ -1,4 +1,5 @@
-//! Law 6: a right ends with its source, an unverified address proves nothing, and a refusal tells no more than a read.
+//! Law 6: a right ends with its source, an unverified address proves nothing, and a refusal tells
+//! no more than a read.
 
 use mesto_service::Context;
 use serde_json::{Value, json};

@@ -1,4 +1,5 @@
-//! A model of the terms that each member's month is charged by. It is kept step by step, without the product's own history.
+//! A model of the terms that each member's month is charged by. It is kept step by step, without
+//! the product's own history.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +25,8 @@ pub(super) struct History {
     pub(super) terms: BTreeMap<(UserId, Month), Terms>,
     /// Whether each no-show was released while its space charged them.
     pub(super) no_shows: BTreeMap<BookingId, bool>,
-    /// The bookings of the months that are wholly anonymous, and the charges that those months had then.
+    /// The bookings of the months that are wholly anonymous, and the charges that those months had
+    /// then.
     pub(super) reduced: BTreeSet<(BookingId, Month)>,
     pub(super) sums: Taken,
     /// The most that each sum has ever been.
@@ -52,7 +54,8 @@ pub(super) fn follow(world: &mut World) {
     let mut history = std::mem::take(&mut world.history);
     let current = current_month(world);
     history.was_in_tokyo |= world.has(Feature::OtherTimeZone);
-    // A space that moves west returns to a month that had ended. Nothing says which terms that month has then.
+    // A space that moves west returns to a month that had ended. Nothing says which terms that
+    // month has then.
     let tokyo = TimeZone::get("Asia/Tokyo").expect("a time zone");
     let has_returned = history.was_in_tokyo && month_in(tokyo, world.now()) > current;
     for user in MEMBERS.map(|name| world.user(name)) {

@@ -101,7 +101,8 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let until_released = begun
             .iter()
             .filter_map(|it| Some(it.released_at?.ms_since(it.interval.starts()) / MINUTE_MS));
-        // The statistics divide a booking only at a month's end of the present time zone, and else count it where it began.
+        // The statistics divide a booking only at a month's end of the present time zone, and else
+        // count it where it began.
         let present = month_in(first, &world.time_zone());
         let in_statistics =
             all.iter().filter(|it| it.space == main && it.is_active()).filter_map(|it| {

@@ -1,4 +1,5 @@
-//! Law 1 for a new booking: its maker can take it back for two minutes, at no charge, and nobody else can.
+//! Law 1 for a new booking: its maker can take it back for two minutes, at no charge, and nobody
+//! else can.
 
 use mesto_booking::{bookings::booking::Booking, query};
 use mesto_service::{Context, Write};

@@ -1,4 +1,5 @@
-//! Law 9: an integrator who reads a booking only when a webhook names it knows the bookings that the API shows.
+//! Law 9: an integrator who reads a booking only when a webhook names it knows the bookings that
+//! the API shows.
 
 use std::{sync::Arc, time::Duration};
 
@@ -23,7 +24,8 @@ impl WebhookClient for Receiver {
     }
 }
 
-/// Whether a message gives a reason to read a field of a booking again. `known` is null for a new booking.
+/// Whether a message gives a reason to read a field of a booking again. `known` is null for a new
+/// booking.
 fn concerns(message: &Value, known: &Value, booking: &Value, field: &str) -> bool {
     let data = &message["data"];
     match text(&message["type"]) {

@@ -1,4 +1,5 @@
-//! One node with its spaces and people, the log of calls, and the random choices that steps make among them.
+//! One node with its spaces and people, the log of calls, and the random choices that steps make
+//! among them.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -34,7 +35,8 @@ use crate::{
     rng::Rng,
 };
 
-/// Saturday, 28 March 2026, 07:40 in Berlin. The clocks change in the next night, and then a week and a month end.
+/// Saturday, 28 March 2026, 07:40 in Berlin. The clocks change in the next night, and then a week
+/// and a month end.
 const START_MS: u64 = 1_774_680_000_000;
 
 /// The administrator and the front desk of the main space.
@@ -62,7 +64,8 @@ pub(super) struct World {
     pub(super) history: History,
     /// The charges as they were before the present step.
     pub(super) taken: Taken,
-    /// Whether the present step imports or changes terms, which may cause overage that no allowance permits.
+    /// Whether the present step imports or changes terms, which may cause overage that no allowance
+    /// permits.
     pub(super) may_add_excess: bool,
     /// The bookings that were pending before the present step.
     pub(super) pending: Vec<Booking>,
@@ -290,7 +293,8 @@ impl World {
         self.rng.pick(&desks).clone()
     }
 
-    /// Mostly a few hours of the next days; sometimes the running hour, or a whole day's opening hours.
+    /// Mostly a few hours of the next days; sometimes the running hour, or a whole day's opening
+    /// hours.
     pub(super) fn pick_interval(&mut self) -> Interval {
         let days = *self.rng.pick(&[0, 0, 0, 1, 1, 2, 3, 4]);
         let date = self.date_of(self.now()) + days.days();
@@ -312,7 +316,8 @@ impl World {
         Interval::new(starts, starts.plus_ms(hours * HOUR_MS)).expect("in order")
     }
 
-    /// One of the wanted bookings. Each is ranked by the step that made it, so removing other steps does not change the choice.
+    /// One of the wanted bookings. Each is ranked by the step that made it, so removing other steps
+    /// does not change the choice.
     pub(super) fn pick_booking(&mut self, wanted: impl Fn(&Booking) -> bool) -> Option<Booking> {
         let salt = self.rng.next();
         let rank = |booking: &Booking| {

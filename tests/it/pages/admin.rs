@@ -139,7 +139,8 @@ async fn hall(app: &Fixture) -> String {
     space.body["halls"][0]["id"].as_str().expect("a hall").to_owned()
 }
 
-/// Returns the value of the first attribute called `name` in a page, with quotes and ampersands unescaped.
+/// Returns the value of the first attribute called `name` in a page, with quotes and ampersands
+/// unescaped.
 fn attribute(page: &Response, name: &str) -> String {
     let start = format!(" {name}=\"");
     let (_, rest) = page.text.split_once(&start).expect("the attribute is there");

@@ -1,4 +1,5 @@
-//! Tests of edge cases of the admin pages: concurrent edits, pagination, desks in use and other users' bookings.
+//! Tests of edge cases of the admin pages: concurrent edits, pagination, desks in use and other
+//! users' bookings.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};

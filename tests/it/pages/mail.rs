@@ -1,4 +1,5 @@
-//! Tests of the mail settings page and of the doctor's part of the cluster page, with a node's real settings and a mock mail server.
+//! Tests of the mail settings page and of the doctor's part of the cluster page, with a node's real
+//! settings and a mock mail server.
 
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
@@ -30,7 +31,8 @@ const PAGE: &str = "/admin/mail";
 const DATA_KEY: &str = "the data key";
 const LOOPBACK: &str = "[webhooks]\nallowed_networks = ['127.0.0.1']\n";
 
-/// A node's settings. A login needs TLS, which the mock server lacks, so a failure of TLS counts as a passed check.
+/// A node's settings. A login needs TLS, which the mock server lacks, so a failure of TLS counts as
+/// a passed check.
 struct Settings {
     live: LiveSettings,
     amend_report: fn(&mut NodeReport),

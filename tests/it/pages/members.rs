@@ -1,4 +1,5 @@
-//! Tests of members' pages without scripts, and of their security: CSRF, cookies and the content security policy.
+//! Tests of members' pages without scripts, and of their security: CSRF, cookies and the content
+//! security policy.
 
 use std::io::Read;
 
@@ -217,7 +218,8 @@ async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() 
     let access = browser.cookies["mesto_access"].clone();
     let refresh = browser.cookies["mesto_refresh"].clone();
     assert!(!browser.open("/").await.text.contains(&access), "a token is in no page");
-    // The access token expires; two requests at once renew the session, and neither looks like a thief.
+    // The access token expires; two requests at once renew the session, and neither looks like a
+    // thief.
     app.clock.advance_ms(16 * 60 * 1_000);
     let old = browser.cookies.clone();
     assert_eq!(browser.open("/bookings").await.status, StatusCode::OK);
@@ -257,7 +259,8 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
     let call = browser.with_headers(get("/sign-in")).header("x-forwarded-proto", "https");
     let said = lines(app.send(call).await);
     assert!(said.contains("__Host-mesto_form=") && said.contains("; Secure"), "{said}");
-    // Another host of the domain can put a cookie without the prefix, and none with it: over TLS that opens no session.
+    // Another host of the domain can put a cookie without the prefix, and none with it: over TLS
+    // that opens no session.
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let planted = browser.with_headers(get("/bookings"));
     let planted = planted.header("x-forwarded-proto", "https");
@@ -376,7 +379,8 @@ async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
     assert_eq!(browser.open("/assets/mesto-0000000000.css").await.status, StatusCode::NOT_FOUND);
 }
 
-/// Fetches a page as a client that accepts gzip. Returns the headers, the compressed length and the text.
+/// Fetches a page as a client that accepts gzip. Returns the headers, the compressed length and the
+/// text.
 async fn get_gzipped(app: &Fixture, path: &str) -> (HeaderMap, usize, String) {
     let request = Request::builder()
         .uri(path)

@@ -1,4 +1,5 @@
-//! Tests of the pages for private spaces, for the privacy card of the profile, and for finding colleagues.
+//! Tests of the pages for private spaces, for the privacy card of the profile, and for finding
+//! colleagues.
 
 use axum::http::StatusCode;
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! What somebody without an account sees: Home, a room's request form, and the lack of a mail server.
+//! What somebody without an account sees: Home, a room's request form, and the lack of a mail
+//! server.
 
 use serde_json::json;
 

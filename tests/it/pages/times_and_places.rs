@@ -1,4 +1,5 @@
-//! Tests of how members' pages show time zones, days beyond the booking window, blocked desks and existing bookings.
+//! Tests of how members' pages show time zones, days beyond the booking window, blocked desks and
+//! existing bookings.
 
 use axum::http::StatusCode;
 use serde_json::json;
@@ -162,7 +163,8 @@ async fn start_page_offers_desks_for_times_without_a_booking() {
     assert_eq!(offered(&full), None);
     says(&full, "You already have a booking for the rest of that day.");
 
-    // A member who requests another desk for that time anyway gets a link to their existing booking.
+    // A member who requests another desk for that time anyway gets a link to their existing
+    // booking.
     let ask = format!(
         "/spaces/nevsky/book?desk={}&starts_at=2026-03-02T08:00:00Z&ends_at=2026-03-02T10:00:00Z",
         desks[1]

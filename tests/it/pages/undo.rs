@@ -16,7 +16,8 @@ async fn strict_club() -> Club {
     club
 }
 
-/// Books the room for an hour as Anna. Returns the booking's path, and the Undo of its page if it has one.
+/// Books the room for an hour as Anna. Returns the booking's path, and the Undo of its page if it
+/// has one.
 async fn book(
     club: &Club,
     anna: &mut Browser<'_>,

@@ -42,7 +42,8 @@ fn dispatcher(app: &Fixture) -> watch::Sender<bool> {
     stop
 }
 
-/// Creates a webhook through the page. Returns the page with its secret, and the webhook's own address.
+/// Creates a webhook through the page. Returns the page with its secret, and the webhook's own
+/// address.
 async fn made(root: &mut Browser<'_>, url: &str) -> (Response, String) {
     let form = root.open(HOME).await.form(HOME);
     let form = form.fill("url", url).fill("which", "all");

@@ -1,7 +1,8 @@
-//! The disks, backups and archives of the releases open whole, and a real process answers from them as the release did.
+//! The disks, backups and archives of the releases open whole, and a real process answers from them
+//! as the release did.
 //!
-//! The data is stamped in 2090. Cluster time never runs backwards, so it stands still here: no token expires and no timer
-//! fires, whatever today's date is.
+//! The data is stamped in 2090. Cluster time never runs backwards, so it stands still here: no
+//! token expires and no timer fires, whatever today's date is.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -90,7 +91,8 @@ fn quiet_cluster(release: Release) -> Cluster {
     cluster
 }
 
-/// Waits until linearizable reads work. `/readyz` stays 503 on this data, because cluster time is ahead of the clock.
+/// Waits until linearizable reads work. `/readyz` stays 503 on this data, because cluster time is
+/// ahead of the clock.
 pub(super) async fn wait_for_reads(cluster: &Cluster) {
     let can_read = || async {
         let response = cluster.http.get(cluster.url(1, "/api/v1/spaces")).send().await;
@@ -108,7 +110,8 @@ fn assert_sound(cluster: &Cluster, path: &Path) {
     assert_eq!(report.lines().last(), Some("sound"), "{report}");
 }
 
-/// Asserts that a data directory's recomputed digest equals the recorded one, and that it has every kind of record.
+/// Asserts that a data directory's recomputed digest equals the recorded one, and that it has every
+/// kind of record.
 fn assert_whole(directory: &Path, release: Release, name: &str) {
     let mut kinds = BTreeSet::new();
     let report = mesto_storage::verify_with(directory, &mut |key, _| {
@@ -171,7 +174,8 @@ async fn assert_responses(cluster: &Cluster, release: Release, name: &str) {
     assert!(differences.is_empty(), "\n{}", differences.join("\n"));
 }
 
-/// The node may report only what this test causes: the date of the data, and ports other than the recorded ones.
+/// The node may report only what this test causes: the date of the data, and ports other than the
+/// recorded ones.
 async fn assert_no_other_problem(cluster: &Cluster) {
     let readiness = cluster.get(1, "/readyz", OPERATOR).await.body;
     let problems = readiness["problems"].as_array().expect("a list");
@@ -224,7 +228,8 @@ async fn the_disks_are_served_after_compaction() {
     }
 }
 
-/// A serving node adds entries of its own at once, so only `recover` shows the state at the end of the old log.
+/// A serving node adds entries of its own at once, so only `recover` shows the state at the end of
+/// the old log.
 #[test]
 fn the_log_of_a_killed_node_replays_to_the_digest_of_the_release() {
     for release in releases() {
@@ -301,8 +306,8 @@ async fn every_wrapped_key_opens_with_the_data_key() {
         let path = "/cluster/rotate/data-key";
         let rotated = cluster.call(1, Method::POST, path, Some(OPERATOR), None, None);
         let rotated = rotated.await.expect("an answer");
-        // Two signing keys, a two-factor secret, the webhook key, two ACME keys and a client secret.
-        // From format 8, also the four secrets of the stored settings.
+        // Two signing keys, a two-factor secret, the webhook key, two ACME keys and a client
+        // secret. From format 8, also the four secrets of the stored settings.
         let keys = if release.format >= 8 { 11 } else { 7 };
         assert_eq!(rotated.body["rewrapped"], keys, "{rotated:?}");
     }

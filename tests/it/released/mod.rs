@@ -1,7 +1,8 @@
-//! Compatibility with releases: their data opens, their interfaces remain, and their nodes can be upgraded while serving.
+//! Compatibility with releases: their data opens, their interfaces remain, and their nodes can be
+//! upgraded while serving.
 //!
-//! The files in `tests/released/` were recorded from the released binaries and are never updated. If a test here fails, change
-//! the code.
+//! The files in `tests/released/` were recorded from the released binaries and are never updated.
+//! If a test here fails, change the code.
 
 mod data;
 mod interfaces;
@@ -30,7 +31,8 @@ pub(crate) const FORMAT_8: Release = Release { format: 8 };
 /// 0.4.0, commit 031a635.
 pub(crate) const FORMAT_9: Release = Release { format: 9 };
 
-/// Every release. Each is printed when its turn comes, so that the output of a failed test names it.
+/// Every release. Each is printed when its turn comes, so that the output of a failed test names
+/// it.
 fn releases() -> impl Iterator<Item = Release> {
     let announce = |release: &Release| eprintln!("the release of format {}", release.format);
     [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9].into_iter().inspect(announce)
@@ -63,7 +65,8 @@ impl Release {
         String::from_utf8(self.read(name)).expect("a text file")
     }
 
-    /// Unpacks `NAME.tar.gz` in `folder`. A data directory is called `node-1`, and an archive `NAME`.
+    /// Unpacks `NAME.tar.gz` in `folder`. A data directory is called `node-1`, and an archive
+    /// `NAME`.
     fn unpack(self, name: &str, folder: &Path) {
         let status = Command::new("tar")
             .arg("-xzf")

@@ -11,7 +11,8 @@ use super::data::wait_for_reads;
 use super::{Release, json, releases};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
-/// Events that the releases before format 9 recorded and did not deliver. A webhook without `events` gets the types that later versions add.
+/// Events that the releases before format 9 recorded and did not deliver. A webhook without
+/// `events` gets the types that later versions add.
 const ADDED_TYPES: [&str; 11] = [
     "archived",
     "restored",
@@ -74,7 +75,8 @@ async fn assert_bodies(release: Release) {
     for mut released in released {
         let today = timeout(Duration::from_secs(30), bodies.recv()).await;
         let today = today.ok().flatten().expect("another delivery");
-        // Format 8 sent its events about memberships with a `user` of null, against its own documentation.
+        // Format 8 sent its events about memberships with a `user` of null, against its own
+        // documentation.
         if released["data"]["space"].is_null() && released["data"]["user"].is_null() {
             released["data"]["user"] = today["data"]["user"].clone();
         }

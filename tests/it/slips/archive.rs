@@ -37,7 +37,8 @@ impl Site {
         Ok([first, last].map(|index| index.parse().expect("an index")))
     }
 
-    /// Holds at any moment: the newest chain can be restored, and no file is gone, because the run is shorter than `keep_days`.
+    /// Holds at any moment: the newest chain can be restored, and no file is gone, because the run
+    /// is shorter than `keep_days`.
     pub(super) fn check_archive(&mut self) {
         let is_finished =
             |file: &PathBuf| file.extension().is_some_and(|it| it == "base" || it == "log");

@@ -19,7 +19,8 @@ impl Site {
         );
     }
 
-    /// Makes `serve` use a copy of the machine's file that has `auto_join` and the other machines. Other commands keep the file itself.
+    /// Makes `serve` use a copy of the machine's file that has `auto_join` and the other machines.
+    /// Other commands keep the file itself.
     pub(super) fn add_auto_join(&self, machine: u64, serve: &mut Command) {
         // The first start after `mesto init` bootstraps every listed node.
         let is_first_start = self.file(machine, "data.bootstrap").exists();
@@ -30,7 +31,8 @@ impl Site {
         let mut config: Table = text.parse().expect("it is TOML");
         let own = config["nodes"][0].clone();
         serve.args(["--node", &own["id"].to_string()]);
-        // The lowest ids that are free, because a cluster gives a newcomer one above all that are listed.
+        // The lowest ids that are free, because a cluster gives a newcomer one above all that are
+        // listed.
         let mut ids = (1..).filter(|id| own["id"].as_integer() != Some(*id));
         let entry = |listed| {
             if listed == machine {

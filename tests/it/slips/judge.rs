@@ -1,4 +1,5 @@
-//! The record of acknowledged bookings, and the rules for which cluster may book and which bookings it must have.
+//! The record of acknowledged bookings, and the rules for which cluster may book and which bookings
+//! it must have.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -30,12 +31,14 @@ pub(super) struct Judge {
     origins: BTreeMap<String, Origin>,
     /// The cluster that answers at each machine.
     heard: BTreeMap<u64, String>,
-    /// The machines that are stopped or paused. A response that was on its way from one does not count as hearing it.
+    /// The machines that are stopped or paused. A response that was on its way from one does not
+    /// count as hearing it.
     silenced: BTreeSet<u64>,
     /// The last booking, as long as a node of its cluster has answered ever since.
     holder: Option<Booking>,
     met_at: Option<Instant>,
-    /// The clusters that began empty, and had accounts before they met an unrelated one. Neither stops the other.
+    /// The clusters that began empty, and had accounts before they met an unrelated one. Neither
+    /// stops the other.
     unstoppable: BTreeSet<String>,
     pub(super) violation: Option<String>,
 }
@@ -127,7 +130,8 @@ impl Judge {
         self.booking_since(moment).difference(&self.unstoppable).count() <= 1
     }
 
-    /// The bookings that a cluster must have: its own, and its parent's up to the index that the restore printed.
+    /// The bookings that a cluster must have: its own, and its parent's up to the index that the
+    /// restore printed.
     pub(super) fn owed(&self, cluster: &str) -> Vec<Booking> {
         let mut owed = Vec::new();
         if let Some(origin) = self.origins.get(cluster) {
@@ -160,7 +164,8 @@ mod tests {
         });
     }
 
-    /// The cluster "old" has booked at the indexes 1 and 2, and "new" is its restore up to 1, which has booked too.
+    /// The cluster "old" has booked at the indexes 1 and 2, and "new" is its restore up to 1, which
+    /// has booked too.
     fn after_restore() -> Judge {
         let mut judge = Judge::default();
         book(&mut judge, 1, "old", 1, Duration::ZERO);

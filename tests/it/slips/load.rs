@@ -1,4 +1,5 @@
-//! The load: one client for each machine, and all try to book the same desk and hour at the same time.
+//! The load: one client for each machine, and all try to book the same desk and hour at the same
+//! time.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -13,7 +14,8 @@ use serde_json::{Value, json};
 use super::judge::{Booking, Judge};
 use crate::cluster::api::PASSWORD;
 
-/// Each client sends at most one booking in this time. The hours of a year then last for 36 minutes.
+/// Each client sends at most one booking in this time. The hours of a year then last for 36
+/// minutes.
 const TICK: Duration = Duration::from_millis(250);
 /// A client signs in again before its access token expires.
 const SESSION: Duration = Duration::from_secs(600);
@@ -25,7 +27,8 @@ pub(super) struct Client {
     pub(super) http: reqwest::Client,
     pub(super) url: String,
     pub(super) token_file: PathBuf,
-    /// Held during each booking and each start, so that no booking counts for the cluster of an earlier process.
+    /// Held during each booking and each start, so that no booking counts for the cluster of an
+    /// earlier process.
     pub(super) process: Arc<tokio::sync::Mutex<()>>,
     /// Whether it leaves its machine's cluster as empty as it is.
     pub(super) is_idle: Arc<AtomicBool>,

@@ -1,4 +1,5 @@
-//! Seeded runs of an operator's slips on real nodes under load. `scripts/slips` runs them; docs/internals/slips.md explains them.
+//! Seeded runs of an operator's slips on real nodes under load. `scripts/slips` runs them;
+//! docs/internals/slips.md explains them.
 
 mod archive;
 mod auto_join;
@@ -16,7 +17,8 @@ use std::collections::BTreeMap;
 use self::plan::{Kind, Round};
 use self::site::Site;
 
-/// Runs rounds of slips on a new cluster, with a repair after each round. Returns the kinds of the slips that took effect.
+/// Runs rounds of slips on a new cluster, with a repair after each round. Returns the kinds of the
+/// slips that took effect.
 async fn run(seed: u64, rounds: &[Round], replay: String) -> Vec<Kind> {
     let mut site = Site::set_up(seed, replay).await;
     let mut reached = Vec::new();

@@ -1,4 +1,5 @@
-//! The slips with a machine that is not the cluster's own: a clone of a member, and a stranger at a member's address.
+//! The slips with a machine that is not the cluster's own: a clone of a member, and a stranger at a
+//! member's address.
 
 use std::fs;
 use std::sync::atomic::Ordering;
@@ -9,7 +10,8 @@ use super::site::{CLONE, MACHINES, Site};
 use super::slip::WHILE;
 
 impl Site {
-    /// Gives a clone its best chance: the only other voter that runs is as far behind as the clone, or further.
+    /// Gives a clone its best chance: the only other voter that runs is as far behind as the clone,
+    /// or further.
     pub(super) async fn run_clone(&mut self, original: u64) {
         let behind = original % 3 + 1;
         let third = (original + 1) % 3 + 1;
@@ -52,7 +54,8 @@ impl Site {
         self.stop(CLONE);
     }
 
-    /// While all nodes are off, a new machine begins an empty cluster at one's address. The other two must book again.
+    /// While all nodes are off, a new machine begins an empty cluster at one's address. The other
+    /// two must book again.
     pub(super) async fn let_stranger_in(&mut self, machine: u64) {
         MACHINES.into_iter().for_each(|machine| self.stop(machine));
         self.client(machine).is_idle.store(true, Ordering::Relaxed);

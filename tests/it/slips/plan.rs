@@ -59,7 +59,8 @@ impl Kind {
         SwappedVolumes,
     ];
 
-    /// Whether the slip can only begin a round. The product bears these only while the other two nodes are sound.
+    /// Whether the slip can only begin a round. The product bears these only while the other two
+    /// nodes are sound.
     fn needs_whole_cluster(self) -> bool {
         self >= OldCopy
     }

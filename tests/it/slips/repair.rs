@@ -1,4 +1,5 @@
-//! The wait after each slip, the repairs that the docs advise, and the check of the bookings afterwards.
+//! The wait after each slip, the repairs that the docs advise, and the check of the bookings
+//! afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -8,7 +9,8 @@ use serde_json::Value;
 use super::load::{cell, text};
 use super::site::{MACHINES, Site};
 
-/// The operator waits so long for a node to serve by itself. A slower node is only repaired without need.
+/// The operator waits so long for a node to serve by itself. A slower node is only repaired without
+/// need.
 const HOPE: Duration = Duration::from_secs(8);
 /// How long only one cluster must book for a slip to count as settled.
 const SETTLED: Duration = Duration::from_secs(2);
@@ -68,7 +70,8 @@ impl Site {
         view.filter(|view| view["cluster"] == *self.production)
     }
 
-    /// Switches every machine on, keeps the cluster that books, and replaces the nodes that are not its members.
+    /// Switches every machine on, keeps the cluster that books, and replaces the nodes that are not
+    /// its members.
     pub(super) async fn repair(&mut self) {
         let was_off = self.awake() != MACHINES;
         self.resume_all();
@@ -95,7 +98,8 @@ impl Site {
         self.touched.clear();
     }
 
-    /// Makes the cluster that books the production cluster, if it has the data. Returns one of its machines.
+    /// Makes the cluster that books the production cluster, if it has the data. Returns one of its
+    /// machines.
     async fn choose_cluster(&mut self) -> u64 {
         loop {
             let since = Instant::now();
@@ -134,7 +138,8 @@ impl Site {
         }
     }
 
-    /// Replaces a stopped machine's node with `rejoin`, or with `remove-node` and `join`, which every release has.
+    /// Replaces a stopped machine's node with `rejoin`, or with `remove-node` and `join`, which
+    /// every release has.
     async fn replace(&mut self, machine: u64, member: u64) {
         if !self.rng.one_in(3) && self.ask(machine, "rejoin --help").is_ok() {
             let token = self.token(member);

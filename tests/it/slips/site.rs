@@ -1,4 +1,5 @@
-//! Three machines that `init` and `join` set up, their processes and clocks, and the record of the steps so far.
+//! Three machines that `init` and `join` set up, their processes and clocks, and the record of the
+//! steps so far.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -28,7 +29,8 @@ pub(super) const CLONE: u64 = 4;
 /// How long anything may take that must happen.
 pub(super) const PATIENCE: Duration = Duration::from_secs(60);
 
-/// It ends in the table `[backup]`. Raft's timers are slow enough for debug builds on a busy machine.
+/// It ends in the table `[backup]`. Raft's timers are slow enough for debug builds on a busy
+/// machine.
 const SETTINGS: &str = "
 [raft]
 heartbeat_ms = 150
@@ -294,7 +296,8 @@ impl Site {
         MACHINES.into_iter().filter(is_awake).collect()
     }
 
-    /// Polls until `probe` has a result or the time is up. Every wait fails at once if two clusters book.
+    /// Polls until `probe` has a result or the time is up. Every wait fails at once if two clusters
+    /// book.
     pub(super) async fn within<T>(
         &self,
         time: Duration,

@@ -30,7 +30,8 @@ impl Site {
             Kind::Wipe => {
                 let was_whole = self.touched.is_empty();
                 self.restart(machines, Self::wipe).await;
-                // One machine that has lost its data comes back without the operator, unless another one has done so before.
+                // One machine that has lost its data comes back without the operator, unless
+                // another one has done so before.
                 if self.auto_join
                     && was_whole
                     && machines.len() == 1
@@ -48,7 +49,8 @@ impl Site {
             }
             Kind::Init => self.restart(machines, Self::init).await,
             Kind::OldDisks => {
-                // A cluster that has booked since would lose those bookings with a majority of its disks.
+                // A cluster that has booked since would lose those bookings with a majority of its
+                // disks.
                 let is_unused = |(cluster, at): &(String, Instant)| {
                     !self.judge.lock().booking_since(*at).contains(cluster)
                 };

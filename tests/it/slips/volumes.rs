@@ -1,4 +1,5 @@
-//! Slips with the volumes of nodes that have `auto_join`. Once every volume is back, the cluster must become whole without a repair.
+//! Slips with the volumes of nodes that have `auto_join`. Once every volume is back, the cluster
+//! must become whole without a repair.
 
 use std::fs;
 use std::path::PathBuf;
@@ -80,7 +81,8 @@ impl Site {
         self.await_whole().await;
     }
 
-    /// Waits until the doctor reports that an empty machine was replaced, or that it needs a person. Returns whether it was replaced.
+    /// Waits until the doctor reports that an empty machine was replaced, or that it needs a
+    /// person. Returns whether it was replaced.
     pub(super) async fn await_replacement(&mut self, machine: u64) -> bool {
         let report = format!("the node at {} started without", self.address(machine));
         let verdict = async |site: &Self| {

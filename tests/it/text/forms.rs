@@ -1,4 +1,5 @@
-//! Numbers and texts in the pages' forms: nothing is changed in silence, and errors name the wanted form.
+//! Numbers and texts in the pages' forms: nothing is changed in silence, and errors name the wanted
+//! form.
 
 use crate::{
     api::fixture::{Fixture, TOMORROW, get},

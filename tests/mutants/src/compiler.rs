@@ -129,7 +129,8 @@ impl Compiler {
         Ok(refused)
     }
 
-    /// Which mutant an error is about: the last one that begins before its place. Where a `match` lacks an arm, it is the first behind.
+    /// Which mutant an error is about: the last one that begins before its place. Where a `match`
+    /// lacks an arm, it is the first behind.
     fn culprit(&self, error: &Value) -> anyhow::Result<Option<u32>> {
         let mut spans = error["spans"].as_array().into_iter().flatten();
         let Some(mut span) = spans.find(|span| span["is_primary"] == true) else {
@@ -166,7 +167,8 @@ impl Compiler {
         self.build(self.package().folder(), &words)
     }
 
-    /// Builds the tests of the packages that rest on this one. All are built, since each would have others' packages compiled for itself.
+    /// Builds the tests of the packages that rest on this one. All are built, since each would have
+    /// others' packages compiled for itself.
     pub(crate) fn tests_above(&self) -> anyhow::Result<Vec<Binary>> {
         let mut all = self.build(&self.tree, &["test", "--no-run", "--lib", "--test", "it"])?;
         let above = self.packages.iter().filter(|it| self.is_above(it));

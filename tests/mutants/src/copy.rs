@@ -24,8 +24,8 @@ pub(crate) struct Copy {
 }
 
 impl Copy {
-    /// Copies the workspace in `root` to `tree`, and writes in all mutants that compile. Those that don't are dropped, as many at a
-    /// time as the compiler complains of.
+    /// Copies the workspace in `root` to `tree`, and writes in all mutants that compile. Those that
+    /// don't are dropped, as many at a time as the compiler complains of.
     pub(crate) fn make(
         root: &Path,
         tree: &Path,
@@ -73,8 +73,8 @@ fn copy_sources(root: &Path, tree: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Rewrites the files with all mutants except the refused ones, and adds the switch to the library. Returns the mutants
-/// that have no switch.
+/// Rewrites the files with all mutants except the refused ones, and adds the switch to the library.
+/// Returns the mutants that have no switch.
 fn write(
     root: &Path,
     tree: &Path,
@@ -96,7 +96,8 @@ fn write(
         left_out.extend(woven.left_out);
         let mut text = woven.text;
         if name == library {
-            // A check does not see these, and the build would refuse them. They panic when their turn comes.
+            // A check does not see these, and the build would refuse them. They panic when their
+            // turn comes.
             text.insert_str(0, "#![allow(arithmetic_overflow, unconditional_panic)]");
             let count = mutants.len().to_string();
             text += &include_str!("switch.rs").replace("HOW_MANY", &count);

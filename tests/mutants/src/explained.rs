@@ -7,7 +7,8 @@ use anyhow::Context as _;
 
 pub(crate) struct Explained(Vec<(String, String)>);
 
-/// Reads a file of paragraphs: the name of a source file on a line of its own, then a line for each mutant, `CHANGE -- REASON`.
+/// Reads a file of paragraphs: the name of a source file on a line of its own, then a line for each
+/// mutant, `CHANGE -- REASON`.
 pub(crate) fn read(path: &Path) -> anyhow::Result<Explained> {
     let text = fs::read_to_string(path).with_context(|| path.display().to_string())?;
     let mut file = "";

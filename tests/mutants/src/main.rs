@@ -1,11 +1,14 @@
-//! Tries the mutants of a package, as cargo-mutants lists them, with one build instead of one for each.
+//! Tries the mutants of a package, as cargo-mutants lists them, with one build instead of one for
+//! each.
 //!
-//! All changes are written into a copy of the sources, each behind a switch (R. Untch, J. Offutt and M. J. Harrold,
-//! *Mutation analysis using mutant schemata*, 1993). One run of each test finds out which switches it asks, so a mutant
-//! is tried with those tests only that reach it. Mutants in constants have no switch, and are left to cargo-mutants.
+//! All changes are written into a copy of the sources, each behind a switch (R. Untch, J. Offutt
+//! and M. J. Harrold, *Mutation analysis using mutant schemata*, 1993). One run of each test finds
+//! out which switches it asks, so a mutant is tried with those tests only that reach it. Mutants in
+//! constants have no switch, and are left to cargo-mutants.
 //!
-//! Mutants that survive the package's own tests are tried with the tests of the packages that depend on it. A mutant
-//! that survives all of them must be listed in `explained.txt`, with the reason why that is acceptable.
+//! Mutants that survive the package's own tests are tried with the tests of the packages that
+//! depend on it. A mutant that survives all of them must be listed in `explained.txt`, with the
+//! reason why that is acceptable.
 
 mod compiler;
 mod copy;

@@ -10,8 +10,8 @@ pub mod mutant_switch {
     static CHOSEN: AtomicU32 = AtomicU32::new(UNKNOWN);
     static NOTED: [AtomicBool; HOW_MANY + 1] = [const { AtomicBool::new(false) }; HOW_MANY + 1];
 
-    /// Whether this mutant is the one that is tried: `MUTANT` names it. With `MUTANTS_REACHED`, none is, and each that is asked about
-    /// is noted in that file.
+    /// Whether this mutant is the one that is tried: `MUTANT` names it. With `MUTANTS_REACHED`,
+    /// none is, and each that is asked about is noted in that file.
     #[inline]
     pub fn on(mutant: u32) -> bool {
         let chosen = CHOSEN.load(Relaxed);

@@ -17,7 +17,8 @@ use crate::compiler::Binary;
 
 /// A test that takes longer by itself is left out.
 const LONGEST: Duration = Duration::from_secs(30);
-/// With a mutant, a test counts as endless once it takes this long plus `TIMES` times as long as the slowest test did.
+/// With a mutant, a test counts as endless once it takes this long plus `TIMES` times as long as
+/// the slowest test did.
 const PATIENCE: Duration = Duration::from_secs(10);
 const TIMES: u32 = 8;
 
@@ -53,9 +54,9 @@ enum End {
 }
 
 impl<'a> Tests<'a> {
-    /// Runs each test alone, except those whose names contain one of `skipped`. Tests that already fail (because they
-    /// inspect the sources, for example) or take too long are excluded and reported. The mutants that a test reaches
-    /// are written to `notes`.
+    /// Runs each test alone, except those whose names contain one of `skipped`. Tests that already
+    /// fail (because they inspect the sources, for example) or take too long are excluded and
+    /// reported. The mutants that a test reaches are written to `notes`.
     pub(crate) fn look(
         binaries: &'a [Binary],
         skipped: &[String],

@@ -1,7 +1,8 @@
 //! Writes mutants into a source file, each behind its switch.
 //!
-//! `a < b` becomes `(if on(7) { a <= b } else if on(8) { a > b } else { a < b })`, and the code within `a` and `b` gets
-//! its switches only in the last branch, because one mutant is on at a time.
+//! `a < b` becomes `(if on(7) { a <= b } else if on(8) { a > b } else { a < b })`, and the code
+//! within `a` and `b` gets its switches only in the last branch, because one mutant is on at a
+//! time.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -18,8 +19,8 @@ pub(crate) const SWITCH: &str = "crate::mutant_switch::on(";
 /// A source file with its mutants inserted.
 pub(crate) struct Woven {
     pub(crate) text: String,
-    /// The mutants that have no switch, because they are in code evaluated at compile time or in a condition with
-    /// `let`.
+    /// The mutants that have no switch, because they are in code evaluated at compile time or in a
+    /// condition with `let`.
     pub(crate) left_out: Vec<u32>,
 }
 

@@ -1,4 +1,5 @@
-//! Audits teams and passes: their sums equal the stored charges and stay within their amounts, and teams count their members.
+//! Audits teams and passes: their sums equal the stored charges and stay within their amounts, and
+//! teams count their members.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +29,8 @@ const NEXT_PLAN: u8 = 40;
 const INVITATION_EXPIRES: u8 = 41;
 const NEXT_TEAM: u8 = 42;
 pub(crate) const TIMERS: [u8; 3] = [NEXT_PLAN, INVITATION_EXPIRES, NEXT_TEAM];
-/// Those that delete saved charges, names for invoices and counted recipients, or find nothing to do.
+/// Those that delete saved charges, names for invoices and counted recipients, or find nothing to
+/// do.
 pub(crate) const EXPIRIES: [u8; 4] = [43, 44, 45, 52];
 
 #[derive(Default)]
@@ -92,7 +94,8 @@ impl Charges {
         if sums != self.team_sums {
             return Err("the sums of teams differ from the charges".to_owned());
         }
-        // No simulated team changes its allowances after a member has left, or after the month of its bookings.
+        // No simulated team changes its allowances after a member has left, or after the month of
+        // its bookings.
         for team in &self.teams {
             for allowance in &team.allowances {
                 let key =

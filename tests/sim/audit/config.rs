@@ -1,6 +1,8 @@
-//! A model of the cluster's stored settings: no change is lost, applied twice, or applied to a stale version.
+//! A model of the cluster's stored settings: no change is lost, applied twice, or applied to a
+//! stale version.
 //!
-//! Every change sets [`MARK`] to a value of its own, by which the log, the responses and the state name it.
+//! Every change sets [`MARK`] to a value of its own, by which the log, the responses and the state
+//! name it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +14,8 @@ pub(crate) const MARK: &str = "mail.sender_name";
 
 #[derive(Debug, Default)]
 pub(crate) struct ConfigModel {
-    /// The marks of the applied changes, as JSON and in the order of the log. Their number is the version.
+    /// The marks of the applied changes, as JSON and in the order of the log. Their number is the
+    /// version.
     applied: Vec<String>,
     /// The marks of the changes whose clients were told that their version was stale.
     refused: BTreeSet<String>,

@@ -19,8 +19,8 @@ pub(crate) struct GroupsAndSeries {
 }
 
 impl GroupsAndSeries {
-    /// Each has as many bookings as it says, which follow it, made at its moment and no other; and no booking says that it
-    /// belongs to one that is not there.
+    /// Each has as many bookings as it says, which follow it, made at its moment and no other; and
+    /// no booking says that it belongs to one that is not there.
     pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
         let mut told: BTreeMap<String, Vec<&Booking>> = BTreeMap::new();
         for booking in bookings.values() {

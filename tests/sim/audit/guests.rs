@@ -1,4 +1,5 @@
-//! Audits guests: each is on their host's list and on nobody's timetable, and has a timer that erases them.
+//! Audits guests: each is on their host's list and on nobody's timetable, and has a timer that
+//! erases them.
 
 use std::collections::{BTreeMap, BTreeSet};
 

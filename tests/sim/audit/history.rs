@@ -41,7 +41,8 @@ pub(super) fn check(
     Ok(())
 }
 
-/// Checks that, once a space is reviewed, exactly its upcoming bookings at desks out of service are marked so.
+/// Checks that, once a space is reviewed, exactly its upcoming bookings at desks out of service are
+/// marked so.
 pub(super) fn check_marks(
     store: &MemoryStore,
     bookings: &BTreeMap<BookingId, Booking>,

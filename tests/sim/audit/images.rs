@@ -1,4 +1,5 @@
-//! Audits images: one that a hall shows is whole, any other has a timer that deletes it, and no chunk outlives its image.
+//! Audits images: one that a hall shows is whole, any other has a timer that deletes it, and no
+//! chunk outlives its image.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,5 @@
-//! Audits the stored keys: each can be unwrapped, and a rotation that was acknowledged has left none under an older data key.
+//! Audits the stored keys: each can be unwrapped, and a rotation that was acknowledged has left
+//! none under an older data key.
 
 use mesto_booking::{Store, query};
 use mesto_service::data_keys::DataKeys;

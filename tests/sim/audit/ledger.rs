@@ -1,7 +1,8 @@
 //! Audits the ledger: its hash chain is unbroken, and its records agree with the bookings.
 //!
-//! The audit replays the ledger from its beginning over plain maps, and the result must equal the stored state. For
-//! imported bookings, the ledger has only their number. A booking that is checked in can be ended only by a person.
+//! The audit replays the ledger from its beginning over plain maps, and the result must equal the
+//! stored state. For imported bookings, the ledger has only their number. A booking that is checked
+//! in can be ended only by a person.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +26,8 @@ struct Replayed {
     ever: BTreeSet<BookingId>,
     /// The bookings that are checked in at their current place.
     came: BTreeSet<BookingId>,
-    /// The index of the last entry in which somebody used a device. Its events have no user either, but are no timer's.
+    /// The index of the last entry in which somebody used a device. Its events have no user either,
+    /// but are no timer's.
     device_used_at: Option<u64>,
     imported: usize,
 }
@@ -78,7 +80,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// A change of a running booking leaves no gap: the time before its new start is booked at the old desk by the next record.
+    /// A change of a running booking leaves no gap: the time before its new start is booked at the
+    /// old desk by the next record.
     fn check_used_time_stays(&self) -> Result<(), String> {
         for (at, LedgerRecord { event, .. }) in self.records.iter().enumerate() {
             let EventKind::Moved { booking, from_desk, from, to, .. } = event.kind else {

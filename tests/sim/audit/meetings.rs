@@ -1,4 +1,5 @@
-//! Audits meetings: a request is decided once and before its start, and the indexes and timers agree with the records.
+//! Audits meetings: a request is decided once and before its start, and the indexes and timers
+//! agree with the records.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -130,7 +131,8 @@ impl Meetings {
         }
     }
 
-    /// No attendee or visitor belongs to an erased account, and a timer looks at each one daily once the visit is over.
+    /// No attendee or visitor belongs to an erased account, and a timer looks at each one daily
+    /// once the visit is over.
     fn check_erasure(&self, stored: &Stored, now: Instant) -> Result<(), String> {
         let is_sound = |user: Option<UserId>, timer: (u8, u64), over: Instant| {
             let latest_ms = over.max(now).as_ms() + DAY_MS;
@@ -155,7 +157,8 @@ impl Meetings {
     }
 }
 
-/// Replays the approvals in the ledger. No simulated booking moves from a desk that needs approval to one that does not.
+/// Replays the approvals in the ledger. No simulated booking moves from a desk that needs approval
+/// to one that does not.
 fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
     let mut replayed = BTreeMap::<BookingId, Approval>::new();
     for LedgerRecord { event, .. } in &stored.ledger.records {

@@ -1,11 +1,11 @@
 //! Audits the reminders in the ledger.
 //!
-//! A reminder comes once for each place that a booking has, at the time that its user chose. None comes for a booking that is
-//! cancelled, only held, or checked in.
+//! A reminder comes once for each place that a booking has, at the time that its user chose. None
+//! comes for a booking that is cancelled, only held, or checked in.
 //!
-//! Each user who wants reminders keeps one lead time for the whole run. Once the setting is acknowledged, the user must
-//! be reminded of every later booking. [`World::expect_timeliness`](crate::world::World) checks that the reminders are
-//! on time.
+//! Each user who wants reminders keeps one lead time for the whole run. Once the setting is
+//! acknowledged, the user must be reminded of every later booking.
+//! [`World::expect_timeliness`](crate::world::World) checks that the reminders are on time.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,8 @@ const MINUTE_MS: u64 = 60_000;
 pub(crate) struct Reminders {
     /// Each user's stored lead time, in minutes.
     pub(crate) minutes: BTreeMap<UserId, u16>,
-    /// The log index by which each user's setting was in effect, according to the responses to clients.
+    /// The log index by which each user's setting was in effect, according to the responses to
+    /// clients.
     pub(crate) known: BTreeMap<UserId, u64>,
 }
 
@@ -123,7 +124,8 @@ fn follow(event: &Event, before: Option<Stay>, keeps_check_ins: bool) -> Option<
     };
     match event.kind {
         EventKind::Booked { interval, .. } => Some(anew(interval, false)),
-        // From format 8, a check-in stays if the times overlap, or if the check-in for the new time has opened.
+        // From format 8, a check-in stays if the times overlap, or if the check-in for the new time
+        // has opened.
         EventKind::Moved { from, to, .. } => {
             let has_opened = to.starts().ms_since(event.at) <= OPENS_MINUTES * MINUTE_MS;
             let stays = before.filter(|it| {

@@ -1,4 +1,5 @@
-//! Audits removals: no booking or waitlist entry loses its desk's record, and nothing archived is booked afterwards.
+//! Audits removals: no booking or waitlist entry loses its desk's record, and nothing archived is
+//! booked afterwards.
 
 use mesto_booking::bookings::booking::Booking;
 

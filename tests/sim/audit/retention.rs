@@ -1,4 +1,5 @@
-//! Audits anonymous bookings: none loses its user too early, and a finished pass leaves out none that is old enough.
+//! Audits anonymous bookings: none loses its user too early, and a finished pass leaves out none
+//! that is old enough.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +20,8 @@ pub(super) const ANONYMIZE: u8 = 17;
 /// The pause between two steps of a pass. A finished pass pauses for a day.
 const STEP_PAUSE_MS: u64 = 1_000;
 
-/// No anonymous booking is younger than any setting allowed. A group or a series names its user until its last booking does not.
+/// No anonymous booking is younger than any setting allowed. A group or a series names its user
+/// until its last booking does not.
 pub(super) fn check(
     bookings: &BTreeMap<BookingId, Booking>,
     stored: &GroupsAndSeries,
@@ -52,7 +54,8 @@ pub(super) fn check(
     Ok(())
 }
 
-/// While the setting is on, a pass has a timer, and the last finished pass has made all that it could anonymous.
+/// While the setting is on, a pass has a timer, and the last finished pass has made all that it
+/// could anonymous.
 pub(super) fn check_pass(
     bookings: &BTreeMap<BookingId, Booking>,
     timers: &Timers,

@@ -1,7 +1,8 @@
 //! Audits buffers, quotas and blocks in the hall with rules.
 //!
-//! The audit takes the rules from the values that the hall was laid out with, not from a node's stored copy. It checks
-//! pairs and sums over plain lists, and shares no code with the state machine.
+//! The audit takes the rules from the values that the hall was laid out with, not from a node's
+//! stored copy. It checks pairs and sums over plain lists, and shares no code with the state
+//! machine.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,8 +23,9 @@ pub(crate) struct Blocks {
     pub(crate) timetables: BTreeSet<(DeskId, BlockId, u64, u64)>,
 }
 
-/// Between the bookings of two people, each desk of the zone is empty for as long as its buffer says; nobody has more
-/// bookings or hours in the zone than it allows. All bookings there are still to come.
+/// Between the bookings of two people, each desk of the zone is empty for as long as its buffer
+/// says; nobody has more bookings or hours in the zone than it allows. All bookings there are still
+/// to come.
 pub(crate) fn check_zone(in_zone: &[&Booking]) -> Result<(), String> {
     for (number, one) in in_zone.iter().enumerate() {
         for other in &in_zone[number + 1..] {
@@ -54,7 +56,8 @@ fn is_too_close(one: &Booking, other: &Booking) -> bool {
 }
 
 impl Blocks {
-    /// No booking stands inside a block, and the desks' timetables hold what the blocks say. No block ends while it is simulated.
+    /// No booking stands inside a block, and the desks' timetables hold what the blocks say. No
+    /// block ends while it is simulated.
     pub(crate) fn check(&self, active: &[&Booking]) -> Result<(), String> {
         let mut timetables = BTreeSet::new();
         for block in &self.blocks {

@@ -1,7 +1,8 @@
 //! Audits timers and check-ins: a no-show holds no desk, and nobody else loses one.
 //!
-//! Everything that is due by the stamp of an entry is done in that entry. Work that an entry leaves to the next one, such as retrying
-//! the waitlist after a team's allowance has changed, has a timer that is due at once.
+//! Everything that is due by the stamp of an entry is done in that entry. Work that an entry leaves
+//! to the next one, such as retrying the waitlist after a team's allowance has changed, has a timer
+//! that is due at once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,8 +42,9 @@ impl Timers {
         self.0.insert((number(1), key[9], number(10)));
     }
 
-    /// There is a timer for each booking to which somebody must come yet, for each that is held, pending or to be reminded of, for each
-    /// start to come that somebody was reminded of, for each who waits, and for each record of pending work, and no other; none is overdue.
+    /// There is a timer for each booking to which somebody must come yet, for each that is held,
+    /// pending or to be reminded of, for each start to come that somebody was reminded of, for each
+    /// who waits, and for each record of pending work, and no other; none is overdue.
     pub(crate) fn check(
         &self,
         bookings: &BTreeMap<BookingId, Booking>,

@@ -1,11 +1,14 @@
-//! Audits the waitlist: no entry is lost, promoted twice, promoted out of order, or left waiting for a free desk.
+//! Audits the waitlist: no entry is lost, promoted twice, promoted out of order, or left waiting
+//! for a free desk.
 //!
-//! The audit replays the ledger from its beginning over plain maps, tracking the entries that joined, left and were
-//! served, and the holder of each desk at each record. It shares no code with the state machine.
+//! The audit replays the ledger from its beginning over plain maps, tracking the entries that
+//! joined, left and were served, and the holder of each desk at each record. It shares no code with
+//! the state machine.
 //!
-//! - **Order.** When an entry is served, no earlier entry for that same desk could have had it: during the earlier
-//!   entry's time, either the desk was taken or its user had another booking. Entries from before the last schedule
-//!   change are exempt, because they may have been waiting to be matched to the new schedule.
+//! - **Order.** When an entry is served, no earlier entry for that same desk could have had it:
+//!   during the earlier entry's time, either the desk was taken or its user had another booking.
+//!   Entries from before the last schedule change are exempt, because they may have been waiting to
+//!   be matched to the new schedule.
 //! - **Nobody waits in vain.** Of those who wait now, none could have a desk that would do.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,8 +82,8 @@ impl Waits {
         Ok(told)
     }
 
-    /// Checks that an entry does not wait while a suitable desk is free, unless its user has another booking or it has
-    /// yet to be matched to a new schedule.
+    /// Checks that an entry does not wait while a suitable desk is free, unless its user has
+    /// another booking or it has yet to be matched to a new schedule.
     fn check_need(
         &self,
         wait: &Wait,

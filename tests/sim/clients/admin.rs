@@ -1,8 +1,8 @@
 //! Admin requests in the hall with rules: bulk cancel, and editing the floor plan.
 //!
-//! A floor is put as a whole under the version that was read, so of two clients that read the same version only one may
-//! put it. The coverage check requires such conflicts, so a client takes some time to redraw, and some clients have the
-//! hall open twice.
+//! A floor is put as a whole under the version that was read, so of two clients that read the same
+//! version only one may put it. The coverage check requires such conflicts, so a client takes some
+//! time to redraw, and some clients have the hall open twice.
 
 use std::time::Duration;
 
@@ -21,7 +21,8 @@ const DRAWING_MS: u64 = 2_000;
 const OPEN_TWICE: f64 = 0.3;
 
 impl Client {
-    /// Cancels what there is in a part of the day at the hall's desks, as often as it is told that there may be more.
+    /// Cancels what there is in a part of the day at the hall's desks, as often as it is told that
+    /// there may be more.
     pub(super) async fn bulk_cancel(&mut self) {
         let desks = self.clients.rules_desks.lock().clone();
         let first = FIRST + self.rng.below(SLOTS);
@@ -51,8 +52,8 @@ impl Client {
         }
     }
 
-    /// Turns the hall's desks by a degree, if nobody has changed the hall since it was looked at. The desk outside the zone may
-    /// become another kind, whatever bookings it has.
+    /// Turns the hall's desks by a degree, if nobody has changed the hall since it was looked at.
+    /// The desk outside the zone may become another kind, whatever bookings it has.
     pub(super) async fn redraw_there(&mut self) {
         let uri = format!("/api/v1/admin/spaces/{SPACE}/halls/Ruled");
         let look = Request::new("GET", uri.clone()).token(OPERATOR);

@@ -1,4 +1,5 @@
-//! Stories in an annex: a space that is always open, and that only one story uses. So each step can count on the one before.
+//! Stories in an annex: a space that is always open, and that only one story uses. So each step can
+//! count on the one before.
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
@@ -53,7 +54,8 @@ impl Client {
         Some(post(&format!("desks/{desk}/check-in"), code).token(token))
     }
 
-    /// Books a desk by its code, stays longer and leaves early. Then the front desk receives a guest.
+    /// Books a desk by its code, stays longer and leaves early. Then the front desk receives a
+    /// guest.
     pub(super) async fn walk_in(&mut self) -> Option<()> {
         let Annex { slug, path, desks } = self.annex().await?;
         let (email, token) = self.somebody("passing").await?;
@@ -119,7 +121,8 @@ impl Client {
             .await
     }
 
-    /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the hold.
+    /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the
+    /// hold.
     pub(super) async fn wait_for_a_desk(&mut self) -> Option<()> {
         let Annex { slug, path, desks } = self.annex().await?;
         let (_, first) = self.somebody("early").await?;
@@ -148,7 +151,8 @@ impl Client {
         self.order(post("admin/bookings/cancel", cancel)).await.map(drop)
     }
 
-    /// Books a group and a series with a reminder, and cancels both. Then a desk is blocked for a moment.
+    /// Books a group and a series with a reminder, and cancels both. Then a desk is blocked for a
+    /// moment.
     pub(super) async fn book_and_cancel_several(&mut self) -> Option<()> {
         let Annex { path, desks: [desk, _], .. } = self.annex().await?;
         let (_, token) = self.somebody("regular").await?;
@@ -176,7 +180,8 @@ impl Client {
             .map(drop)
     }
 
-    /// Cancels a booking and restores it. Then its space gets another time zone, so it is counted again.
+    /// Cancels a booking and restores it. Then its space gets another time zone, so it is counted
+    /// again.
     pub(super) async fn undo_and_change_time_zone(&mut self) -> Option<()> {
         let Annex { path, desks, .. } = self.annex().await?;
         let (_, token) = self.somebody("undecided").await?;

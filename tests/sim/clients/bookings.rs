@@ -72,7 +72,8 @@ impl Client {
         self.availability(local, min_index).await;
     }
 
-    /// Read your writes: an index that was seen, on whatever node. The one that showed it has it already, so another is asked.
+    /// Read your writes: an index that was seen, on whatever node. The one that showed it has it
+    /// already, so another is asked.
     pub(super) fn min_index(&mut self) -> Option<u64> {
         if self.seen_index == 0 || !self.rng.chance(0.3) {
             return None;

@@ -1,8 +1,8 @@
 //! Requests in the check-in hall, where a no-show loses the desk.
 //!
-//! Its zone opens a minute after the run begins and goes on hour by hour, so that jumps of the clocks reach bookings
-//! while they wait for somebody. As in the hall with rules, nothing here is in the history; the audit checks the
-//! invariants.
+//! Its zone opens a minute after the run begins and goes on hour by hour, so that jumps of the
+//! clocks reach bookings while they wait for somebody. As in the hall with rules, nothing here is
+//! in the history; the audit checks the invariants.
 
 use serde_json::{Value, json};
 
@@ -77,8 +77,8 @@ impl Client {
         (0..USERS).map(user).collect()
     }
 
-    /// Each of them wants to be reminded so long before, and says so again and again: some will be reminded at once, some when
-    /// an hour has passed on all clocks, some never.
+    /// Each of them wants to be reminded so long before, and says so again and again: some will be
+    /// reminded at once, some when an hour has passed on all clocks, some never.
     async fn want_reminders(&mut self) {
         let user = self.check_in_user();
         let minutes = 5 + 30 * (user % USERS);
@@ -167,7 +167,8 @@ impl Client {
         }
     }
 
-    /// How often the desks have got new codes. A code that is read afterwards holds until the next time.
+    /// How often the desks have got new codes. A code that is read afterwards holds until the next
+    /// time.
     pub(super) fn desk_code_rotations(&self) -> u64 {
         self.clients.shared.coverage.lock().of(Event::DeskCodesRotated)
     }
@@ -195,8 +196,8 @@ impl Client {
         self.write_there(Some(user), request).await;
     }
 
-    /// Moves a booking that needs a check-in. The check-in is then expected at the new place, and no longer at the old
-    /// one.
+    /// Moves a booking that needs a check-in. The check-in is then expected at the new place, and
+    /// no longer at the old one.
     async fn move_with_check_in(&mut self) {
         let Some((user, booking)) = self.check_in_booking() else {
             return;

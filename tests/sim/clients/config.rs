@@ -1,4 +1,5 @@
-//! Changes of the cluster's stored settings, two at a time. [`crate::audit::config`] has the model that judges them.
+//! Changes of the cluster's stored settings, two at a time. [`crate::audit::config`] has the model
+//! that judges them.
 
 use std::sync::Arc;
 
@@ -14,7 +15,8 @@ use crate::machine::OPERATOR;
 const PATH: &str = "/api/v1/cluster/config";
 
 impl Client {
-    /// Sends two changes to two nodes at once, repeats one under its key, and reads the result on any node.
+    /// Sends two changes to two nodes at once, repeats one under its key, and reads the result on
+    /// any node.
     pub(super) async fn change_config(&mut self) -> Option<()> {
         let (mark, request) = self.config_change();
         let (rival_mark, rival) = self.config_change();

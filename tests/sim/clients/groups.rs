@@ -1,8 +1,8 @@
 //! Group bookings and series: several bookings in one request.
 //!
-//! In histories each of them is a create, or a cancel, of its own, all of one client at one moment and with one index. So
-//! the checker sees what single bookings are judged by, and the audit that they were made all or none
-//! ([`crate::audit::groups`]).
+//! In histories each of them is a create, or a cancel, of its own, all of one client at one moment
+//! and with one index. So the checker sees what single bookings are judged by, and the audit that
+//! they were made all or none ([`crate::audit::groups`]).
 
 use std::time::Duration;
 
@@ -81,7 +81,8 @@ impl Client {
         self.keep(user, "series", &actions, made, Event::SeriesBooked);
     }
 
-    /// Remembers the created bookings, so that any client may cancel or move them, in part or as a whole.
+    /// Remembers the created bookings, so that any client may cancel or move them, in part or as a
+    /// whole.
     fn keep(
         &self,
         owner: u64,
@@ -141,8 +142,8 @@ impl Client {
         }
     }
 
-    /// One request that is several operations, tried until it is answered or the client has had enough. `group_slots` is the time
-    /// of a group that is being cancelled.
+    /// One request that is several operations, tried until it is answered or the client has had
+    /// enough. `group_slots` is the time of a group that is being cancelled.
     async fn book_all(
         &mut self,
         user: u64,
@@ -231,7 +232,8 @@ impl Client {
                 self.clients.shared.fail("all or nothing", what);
             }
             self.clients.acknowledge(response.index.unwrap_or(0));
-            // Cancelling a group leaves a seat that was moved out of its time. Any other must be cancelled.
+            // Cancelling a group leaves a seat that was moved out of its time. Any other must be
+            // cancelled.
             let outcome = |view: BookingView| match group_slots {
                 Some(slots) if view.active && !view.slots.iter().any(|it| slots.contains(it)) => {
                     not_applied()

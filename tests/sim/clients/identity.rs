@@ -1,4 +1,5 @@
-//! API tokens, invitations, password resets and two-factor codes: single use and revocation hold on all nodes.
+//! API tokens, invitations, password resets and two-factor codes: single use and revocation hold on
+//! all nodes.
 
 use std::time::Duration;
 
@@ -18,7 +19,8 @@ pub(super) const POLLING_MS: u64 = 2_000;
 pub(super) const POLL_PAUSE: Duration = Duration::from_millis(100);
 
 impl Client {
-    /// A token is good on every node until its revocation is acknowledged, and on none from then on.
+    /// A token is good on every node until its revocation is acknowledged, and on none from then
+    /// on.
     pub(super) async fn use_api_token(&mut self) {
         let Some((_, session)) = self.somebody("token").await else {
             return;
@@ -124,7 +126,8 @@ impl Client {
         }
     }
 
-    /// A code to recover with that two show at the same time, on two nodes, opens one session at the most.
+    /// A code to recover with that two show at the same time, on two nodes, opens one session at
+    /// the most.
     pub(super) async fn use_second_factor(&mut self) {
         let Some((email, session)) = self.somebody("careful").await else {
             return;

@@ -1,4 +1,5 @@
-//! The picture of a hall: uploaded, replaced and removed, while other nodes serve it. `audit/images.rs` checks what is stored.
+//! The picture of a hall: uploaded, replaced and removed, while other nodes serve it.
+//! `audit/images.rs` checks what is stored.
 
 use std::io::Cursor;
 

@@ -1,4 +1,5 @@
-//! Imports from files, and the invitations of imported members. A file that is imported again finds its rows stored.
+//! Imports from files, and the invitations of imported members. A file that is imported again finds
+//! its rows stored.
 
 use serde_json::{Value, json};
 
@@ -10,7 +11,8 @@ use crate::machine::OPERATOR;
 use crate::mail::{BOUNCING, UNLUCKY};
 
 impl Client {
-    /// Imports two members and their bookings. One accepts the invitation, and cancels what was imported.
+    /// Imports two members and their bookings. One accepts the invitation, and cancels what was
+    /// imported.
     pub(super) async fn import_members_and_bookings(&mut self) -> Option<()> {
         let key = self.key();
         let [one, other] = ["a", "b"].map(|which| format!("moved-{key}-{which}@example.com"));
@@ -48,7 +50,8 @@ impl Client {
         self.import_twice(&what, file.to_owned()).await
     }
 
-    /// One invitation bounces and another meets an outage. An administrator retries a failed email, and gives one up.
+    /// One invitation bounces and another meets an outage. An administrator retries a failed email,
+    /// and gives one up.
     pub(super) async fn invite_in_vain(&mut self) -> Option<()> {
         let key = self.key();
         let file = format!(

@@ -41,7 +41,8 @@ impl Client {
         self.expect_suspended(&token).await
     }
 
-    /// No route proposes this command, but it is in the released formats, so every build must apply it.
+    /// No route proposes this command, but it is in the released formats, so every build must apply
+    /// it.
     pub(super) async fn suspend_by_old_command(&mut self) -> Option<()> {
         let (_, token) = self.somebody("denied").await?;
         let me = self.body_of(Request::new("GET", "/api/v1/me").token(&token)).await?;
@@ -198,7 +199,8 @@ impl Client {
         self.order(Request::new("POST", routes::PROPOSE).file(envelope.encode())).await.map(drop)
     }
 
-    /// Any node may be unable to answer, and the session may have run out, but none may say that this is not allowed or not there.
+    /// Any node may be unable to answer, and the session may have run out, but none may say that
+    /// this is not allowed or not there.
     pub(super) async fn expect_success(&mut self, request: Request, what: &str) -> Option<()> {
         let has_session = has_session(&request);
         let status = self.answer_elsewhere(request).await?.status;
@@ -209,7 +211,8 @@ impl Client {
         (status < 300).then_some(())
     }
 
-    /// Any node may be unable to answer, the session may have run out, and passwords may be off. Otherwise the refusal has this code.
+    /// Any node may be unable to answer, the session may have run out, and passwords may be off.
+    /// Otherwise the refusal has this code.
     pub(super) async fn expect_refusal(
         &mut self,
         request: Request,

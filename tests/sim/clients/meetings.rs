@@ -1,4 +1,5 @@
-//! Meetings and changes of a series, each in an annex with two rooms. `audit/meetings.rs` checks the outcome.
+//! Meetings and changes of a series, each in an annex with two rooms. `audit/meetings.rs` checks
+//! the outcome.
 
 use serde_json::{Value, json};
 
@@ -28,7 +29,8 @@ impl Client {
         ended
     }
 
-    /// One request stays pending and one is left to expire. The others are decided, one of them both ways at once.
+    /// One request stays pending and one is left to expire. The others are decided, one of them
+    /// both ways at once.
     async fn decide_requests(&mut self) -> Option<()> {
         let question =
             json!({"key": "purpose", "label": "Purpose", "type": "text", "required": true});
@@ -53,7 +55,8 @@ impl Client {
         self.switch();
         let later = json!({"starts_at": instant(SLOT + 2)});
         self.body_of(call("PATCH", &format!("bookings/{id}")).body(later).token(&token)).await?;
-        // Staff try to take the approved time, before and after the change is decided. The audit finds it if they get it.
+        // Staff try to take the approved time, before and after the change is decided. The audit
+        // finds it if they get it.
         let take = post("bookings", json!({"desk": desks[0], "starts_at": instant(SLOT + 1)}))
             .token(&as_staff);
         self.body_of(take.clone()).await;
@@ -79,7 +82,8 @@ impl Client {
         self.race([act(&id, "approve"), act(&id, "decline")]).await.map(drop)
     }
 
-    /// Two outsiders confirm requests for the same time at once. The winner's may be approved and withdrawn. A third checks in.
+    /// Two outsiders confirm requests for the same time at once. The winner's may be approved and
+    /// withdrawn. A third checks in.
     async fn request_as_outsider(&mut self) -> Option<()> {
         let check_in = json!({"opens_minutes_before": 120, "release_minutes_after": 10});
         let Annex { slug, desks, .. } =
@@ -117,7 +121,8 @@ impl Client {
         Some(json!({"token": self.request_token(&email)?}))
     }
 
-    /// Attendees are replaced, arrive and decline. One of them has visitors, and may delete their account.
+    /// Attendees are replaced, arrive and decline. One of them has visitors, and may delete their
+    /// account.
     async fn receive_attendees_and_visitors(&mut self) -> Option<()> {
         let Annex { slug, desks, .. } = self.rooms(json!({})).await?;
         // An unverified organiser can email outsiders only as staff.
@@ -171,7 +176,8 @@ impl Client {
         Some(())
     }
 
-    /// A display is paired and each of its buttons is pressed. A door lets the people of a meeting in, and is revoked.
+    /// A display is paired and each of its buttons is pressed. A door lets the people of a meeting
+    /// in, and is revoked.
     async fn use_devices(&mut self) -> Option<()> {
         let Annex { slug, desks, .. } = self.rooms(json!({})).await?;
         let create = |kind: &str| {
@@ -214,7 +220,8 @@ impl Client {
         self.expect_refusal(enter(&member), "unauthenticated", "a revoked door").await
     }
 
-    /// A change that fails on the last date moves no date. Then the later dates move, and the middle one is cancelled.
+    /// A change that fails on the last date moves no date. Then the later dates move, and the
+    /// middle one is cancelled.
     async fn change_monthly_series(&mut self) -> Option<()> {
         let desks = self.rooms(json!({"days_ahead": 90})).await?.desks;
         let (_, token) = self.somebody("monthly").await?;
@@ -267,7 +274,8 @@ impl Client {
         .await
     }
 
-    /// Sends two requests at once, each to any node, of which only one may succeed. Returns the winner's position.
+    /// Sends two requests at once, each to any node, of which only one may succeed. Returns the
+    /// winner's position.
     async fn race(&mut self, requests: [Request; 2]) -> Option<usize> {
         let why = format!("both {} and {} succeeded", requests[0], requests[1]);
         let [one, other] = requests.map(|request| {

@@ -1,6 +1,7 @@
 //! Requests about a membership plan and an assigned desk, with users and a day of their own.
 //!
-//! They use the desk without a zone in the hall with rules. `audit/memberships.rs` checks the outcome.
+//! They use the desk without a zone in the hall with rules. `audit/memberships.rs` checks the
+//! outcome.
 
 use serde_json::{Value, json};
 

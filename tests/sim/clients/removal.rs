@@ -1,6 +1,8 @@
-//! The life of a private space: it is made, perhaps booked, removed and restored, while other nodes are asked about it.
+//! The life of a private space: it is made, perhaps booked, removed and restored, while other nodes
+//! are asked about it.
 //!
-//! The story ends at its first request that is not acknowledged, so the audit also sees removals that were cut short.
+//! The story ends at its first request that is not acknowledged, so the audit also sees removals
+//! that were cut short.
 
 use serde_json::json;
 

@@ -1,4 +1,5 @@
-//! Sends a client's requests, with retries, timeouts and switches of node, and records them in the history.
+//! Sends a client's requests, with retries, timeouts and switches of node, and records them in the
+//! history.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,7 +11,8 @@ use crate::coverage::Event;
 use crate::http::{Request, Response};
 
 impl Client {
-    /// Performs a read, and also checks its response against the clock. Returns whether the response was informative.
+    /// Performs a read, and also checks its response against the clock. Returns whether the
+    /// response was informative.
     pub(super) async fn read(
         &mut self,
         user: Option<u64>,
@@ -184,8 +186,8 @@ impl Client {
         Ended::Open
     }
 
-    /// Some clients repeat a request that was answered, and must get the same response. A different response is
-    /// recorded too, because two responses to one key reveal a forgotten key.
+    /// Some clients repeat a request that was answered, and must get the same response. A different
+    /// response is recorded too, because two responses to one key reveal a forgotten key.
     pub(super) async fn repeat(
         &mut self,
         user: u64,

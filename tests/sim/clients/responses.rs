@@ -10,7 +10,8 @@ use crate::coverage::Event;
 use crate::http::Response;
 
 impl Client {
-    /// Returns the outcome of an action according to its response, or `None` if the response says nothing about it.
+    /// Returns the outcome of an action according to its response, or `None` if the response says
+    /// nothing about it.
     pub(super) fn outcome(&self, action: &Action, response: &Response) -> Option<Outcome> {
         if !response.is_success() {
             return refusal(action, response, &self.clients).map(Outcome::Refused);

@@ -1,4 +1,5 @@
-//! Old bookings, and the setting that makes them anonymous. `audit/retention.rs` checks the outcome.
+//! Old bookings, and the setting that makes them anonymous. `audit/retention.rs` checks the
+//! outcome.
 
 use std::ops::RangeInclusive;
 
@@ -10,12 +11,14 @@ use crate::http::Request;
 
 /// How much earlier a cluster with a past opens: six weeks.
 pub(crate) const PAST_MS: u64 = 42 * DAY_MS;
-/// The values of the setting. The old bookings end 34 to 39 days before the faults begin, so some values reach only a part.
+/// The values of the setting. The old bookings end 34 to 39 days before the faults begin, so some
+/// values reach only a part.
 pub(crate) const DAYS: RangeInclusive<u64> = 32..=37;
 const FIRST: u64 = FIRST_SLOT - PAST_MS / HOUR_MS;
 
 impl Client {
-    /// Books a series and a group, and cancels a booking. The users are those that other clients use later.
+    /// Books a series and a group, and cancels a booking. The users are those that other clients
+    /// use later.
     pub(crate) async fn book_the_past(mut self) -> Option<()> {
         let desk = self.clients.desks.lock().first()?.clone();
         let series = json!({"desk": &*desk, "starts_at": instant(FIRST), "rrule": "FREQ=DAILY;BYDAY=MO,TH,FR;COUNT=3"});

@@ -1,8 +1,8 @@
 //! Requests in the hall with rules, which has users, desks and a day of its own.
 //!
-//! Bookings in this hall are in no history, so the checker does not see them. The audit checks the rules against the
-//! numbers below, not against a node's stored copy: see [`crate::audit`]. Any request here may fail or be lost, as long
-//! as the state obeys the rules at every audited index.
+//! Bookings in this hall are in no history, so the checker does not see them. The audit checks the
+//! rules against the numbers below, not against a node's stored copy: see [`crate::audit`]. Any
+//! request here may fail or be lost, as long as the state obeys the rules at every audited index.
 
 use serde_json::{Value, json};
 
@@ -173,7 +173,8 @@ impl Client {
         }
     }
 
-    /// A dry run names every rule, and judges one interval alike however often it is in the question.
+    /// A dry run names every rule, and judges one interval alike however often it is in the
+    /// question.
     async fn dry_run(&mut self) {
         let Some((desk, from, to)) = self.place_there() else {
             return;

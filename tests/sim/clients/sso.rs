@@ -44,7 +44,8 @@ impl Client {
         self.order(Request::new("DELETE", path)).await.map(drop)
     }
 
-    /// The API would fetch a new provider's discovery document, so only the client secret goes through it.
+    /// The API would fetch a new provider's discovery document, so only the client secret goes
+    /// through it.
     async fn add_provider(&mut self) -> Option<Value> {
         let name = self.key();
         let settings = ProviderSettings {
@@ -77,7 +78,8 @@ impl Client {
         )
     }
 
-    /// One cookie, shown to two nodes at once, opens one session at the most. Returns its access token.
+    /// One cookie, shown to two nodes at once, opens one session at the most. Returns its access
+    /// token.
     async fn finish_sign_in_twice(&mut self, provider: &Value, email: &str) -> Option<String> {
         let id: ProviderId = text(provider, "id").parse().ok()?;
         let assertion = Assertion {
@@ -135,7 +137,8 @@ impl Client {
         while !self.allow_passwords(true).await {}
     }
 
-    /// Repeats the request under its key until it is decided, so that no late copy leaves passwords off. Whether it succeeded.
+    /// Repeats the request under its key until it is decided, so that no late copy leaves passwords
+    /// off. Whether it succeeded.
     async fn allow_passwords(&mut self, enabled: bool) -> bool {
         let request =
             Request::new("PUT", "/api/v1/admin/password-sign-in").body(json!({"enabled": enabled}));

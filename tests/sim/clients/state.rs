@@ -31,7 +31,8 @@ pub(crate) struct Clients {
     pub(crate) desks: Mutex<Vec<Id>>,
     /// Bookings that clients have met, to be cancelled and moved by anyone: whose, and which.
     pub(crate) bookings: Mutex<Vec<(u64, Id)>>,
-    /// The desks of the hall with rules, the bookings that clients have met there and whose they are, and its blocks.
+    /// The desks of the hall with rules, the bookings that clients have met there and whose they
+    /// are, and its blocks.
     pub(crate) rules_desks: Mutex<Vec<Id>>,
     pub(crate) rules_bookings: Mutex<Vec<(u64, Id)>>,
     pub(crate) rules_blocks: Mutex<Vec<Id>>,
@@ -225,8 +226,8 @@ impl Clients {
         }
     }
 
-    /// Records a client's request, and returns the record's number. The outcome is unknown until a response arrives,
-    /// whatever happens to the client.
+    /// Records a client's request, and returns the record's number. The outcome is unknown until a
+    /// response arrives, whatever happens to the client.
     pub(crate) fn record(&self, record: Record) -> usize {
         let records = &mut self.history.lock().records;
         records.push(record);

@@ -1,4 +1,5 @@
-//! A closed month, and the mistakes that are found in it. Each story checks the hours of a member of its own.
+//! A closed month, and the mistakes that are found in it. Each story checks the hours of a member
+//! of its own.
 
 use serde_json::{Value, json};
 
@@ -12,7 +13,8 @@ const PAST: u64 = SLOT - 21 * 24;
 const EARLIER: u64 = PAST - 28 * 24;
 
 impl Client {
-    /// The first story closes the month, perhaps while others change it. Later ones are all corrections.
+    /// The first story closes the month, perhaps while others change it. Later ones are all
+    /// corrections.
     pub(super) async fn correct_closed_month(&mut self) -> Option<()> {
         let annex = self.annex().await?;
         let (clerk, as_clerk) = self.somebody("clerk").await?;

@@ -7,7 +7,8 @@ use super::identity::text;
 use super::{Client, instant};
 
 impl Client {
-    /// A manager invites a member, and both use up the team's hours and a pass. Half of the stories leave the team and the pass in place.
+    /// A manager invites a member, and both use up the team's hours and a pass. Half of the stories
+    /// leave the team and the pass in place.
     pub(super) async fn share_allowances(&mut self) -> Option<()> {
         let desks = self.annex().await?.desks;
         let (manager, as_manager) = self.somebody("manager").await?;

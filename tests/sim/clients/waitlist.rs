@@ -1,7 +1,7 @@
 //! Waitlist requests in the check-in hall.
 //!
-//! Many users compete for few desks. A user who finds a desk taken waits for it, or for any desk of the zone, and a
-//! freed desk goes to the first entry. The audit checks the order from the ledger.
+//! Many users compete for few desks. A user who finds a desk taken waits for it, or for any desk of
+//! the zone, and a freed desk goes to the first entry. The audit checks the order from the ledger.
 
 use serde_json::{Value, json};
 
@@ -70,7 +70,8 @@ impl Client {
         }
     }
 
-    /// Moves a held booking. That confirms it: no hold is left, and the booking outlasts the hold's deadline.
+    /// Moves a held booking. That confirms it: no hold is left, and the booking outlasts the hold's
+    /// deadline.
     async fn move_held(&mut self) {
         let Some((user, booking)) = self.something_held().await else {
             return;
@@ -80,7 +81,8 @@ impl Client {
         }
     }
 
-    /// Searches the users for one with a hold, because a hold seldom lasts long. Returns the user and the booking.
+    /// Searches the users for one with a hold, because a hold seldom lasts long. Returns the user
+    /// and the booking.
     async fn something_held(&mut self) -> Option<(u64, Id)> {
         for user in self.check_in_users() {
             let session = self.session(user).await?;

@@ -55,7 +55,8 @@ impl World {
         self.later(down_ms, Later::Start(id));
     }
 
-    /// Whether this is the old build refusing a disk whose format was raised. The operator then goes forward again.
+    /// Whether this is the old build refusing a disk whose format was raised. The operator then
+    /// goes forward again.
     pub(super) fn old_build_refused(&mut self, id: NodeId, end: &End) -> bool {
         let is_refusal =
             matches!(end, End::NotStarted(why) if why.contains("this disk has format"));

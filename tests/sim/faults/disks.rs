@@ -48,8 +48,8 @@ impl World {
         allowed.is_some_and(|allowed| self.machines[&id].disk.counts().faults > allowed.fired)
     }
 
-    /// Whether a node's disk may be destroyed: the voters that are whole without it are a majority of every membership
-    /// that may be in force.
+    /// Whether a node's disk may be destroyed: the voters that are whole without it are a majority
+    /// of every membership that may be in force.
     pub(super) fn may_lose(&self, id: NodeId) -> bool {
         let jobs = self.clients.jobs.lock();
         if self.injector.lost.contains(&id) || jobs.joining == Some(id) || jobs.leaving == Some(id)
@@ -150,8 +150,9 @@ impl World {
         }
     }
 
-    /// No protocol bears a disk that forgets a vote, or an entry that a majority needs it for. So the copy is put back only while
-    /// its leader is still in office, and every other node has all that this one had.
+    /// No protocol bears a disk that forgets a vote, or an entry that a majority needs it for. So
+    /// the copy is put back only while its leader is still in office, and every other node has all
+    /// that this one had.
     pub(super) fn put_back(&mut self) {
         let Some((id, copy, server)) = self.injector.copy.take() else {
             return;

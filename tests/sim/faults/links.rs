@@ -80,12 +80,14 @@ impl World {
         self.later(lasting_ms, Later::Repair(cut));
     }
 
-    /// Like a firewall in front of the leader: some or all peers are refused, and the leader's own calls go through.
+    /// Like a firewall in front of the leader: some or all peers are refused, and the leader's own
+    /// calls go through.
     pub(super) fn refuse_connections(&mut self) {
         let Some(leader) = self.leader() else { return };
         let peers = self.machines.keys().filter(|id| **id != leader);
 
-        // Where this is the only fault, one peer is refused, and the leader must stay. The liveness test has the other case.
+        // Where this is the only fault, one peer is refused, and the leader must stay. The liveness
+        // test has the other case.
         let most_peers = if self.plan.enabled == [Fault::Refusals] { 1 } else { usize::MAX };
         let mut links = Vec::new();
         for peer in peers.take(most_peers) {

@@ -158,7 +158,8 @@ impl World {
         }
     }
 
-    /// A wiped disk under its old id has forgotten what it acknowledged: nobody may give it anything to acknowledge again.
+    /// A wiped disk under its old id has forgotten what it acknowledged: nobody may give it
+    /// anything to acknowledge again.
     fn check_refused(&mut self, id: NodeId) {
         let Some(running) = self.machines[&id].running() else {
             return;

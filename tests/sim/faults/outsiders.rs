@@ -1,4 +1,5 @@
-//! Machines that are not the cluster's own: clones of its members, and strangers at their addresses.
+//! Machines that are not the cluster's own: clones of its members, and strangers at their
+//! addresses.
 
 use mesto_raft::{NodeId, ProblemKind, Severity, gate};
 
@@ -16,7 +17,8 @@ const MAX_CLONES: usize = 3;
 const STRANGER_SERVES_MS: u64 = 2_500;
 
 impl World {
-    /// Copies a running member's machine. The copy starts at once or later, so it is current or stale.
+    /// Copies a running member's machine. The copy starts at once or later, so it is current or
+    /// stale.
     pub(super) fn clone_machine(&mut self) {
         let count = self.injector.clones.len();
         let Some(id) = self.node_without_allowed_stop() else {
@@ -54,7 +56,8 @@ impl World {
         self.injector.clones[number].start();
     }
 
-    /// While all nodes are down, a new machine takes one's address and makes a cluster. Then the others start.
+    /// While all nodes are down, a new machine takes one's address and makes a cluster. Then the
+    /// others start.
     pub(super) fn let_stranger_in(&mut self) {
         let Some(taken) = self.someone().filter(|_| self.injector.stranger.is_none()) else {
             return;

@@ -36,7 +36,8 @@ impl World {
         }
     }
 
-    /// Mostly a cut waits for a moment at which it hurts: when entries are on their way to the disk, now and then many.
+    /// Mostly a cut waits for a moment at which it hurts: when entries are on their way to the
+    /// disk, now and then many.
     pub(super) fn cut_one(&mut self) {
         if let Some(id) = self.someone() {
             let unflushed = *self.injector.rng.pick(&[0, 1, 1, 8, 30]);
@@ -44,7 +45,8 @@ impl World {
         }
     }
 
-    /// Cuts a node's power as soon as `unflushed` entries are not flushed, or after `left_ms` at the latest.
+    /// Cuts a node's power as soon as `unflushed` entries are not flushed, or after `left_ms` at
+    /// the latest.
     pub(super) fn cut_when(&mut self, id: NodeId, unflushed: u64, left_ms: u64) {
         let Some(machine) = self.machines.get(&id).filter(|machine| machine.is_up()) else {
             return;
@@ -163,10 +165,11 @@ impl World {
         note!(self.shared, "the clock of node {id} jumps {by_ms} ms, back: {back}");
     }
 
-    /// All machines sleep as one, as when the host of them all is suspended: each clock goes on from the same later
-    /// time. A jump of one clock moves the time of the log only while its node leads; this moves it for the next leader
-    /// too, so that timers set for a quarter of an hour or for the next slot fire within a run. Mostly they wake when
-    /// something is due, as if they had served all the while; else it was due during an outage.
+    /// All machines sleep as one, as when the host of them all is suspended: each clock goes on
+    /// from the same later time. A jump of one clock moves the time of the log only while its node
+    /// leads; this moves it for the next leader too, so that timers set for a quarter of an hour or
+    /// for the next slot fire within a run. Mostly they wake when something is due, as if they had
+    /// served all the while; else it was due during an outage.
     fn sleep(&mut self) {
         let outage_ms = *self.injector.rng.pick(&[60_000, 1_000_000, 3_600_000]);
         let is_outage = self.injector.rng.chance(OUTAGE);
@@ -192,7 +195,8 @@ impl World {
         waits.next()
     }
 
-    /// Takes `by_ms` from the total budget for forward jumps. Returns `false` if too little is left.
+    /// Takes `by_ms` from the total budget for forward jumps. Returns `false` if too little is
+    /// left.
     fn may_jump(&mut self, by_ms: u64) -> bool {
         let may = self.injector.jumped_ms + by_ms <= JUMPS_MS;
         if may {

@@ -10,9 +10,11 @@ use crate::world::World;
 
 /// A minute, a day and a year.
 const OFFSETS_MS: [u64; 3] = [60_000, 86_400_000, 365 * 86_400_000];
-/// How long after one wrong clock the next may come: until every node has forgotten its last reading of the first.
+/// How long after one wrong clock the next may come: until every node has forgotten its last
+/// reading of the first.
 const PAUSE_MS: u64 = 6_000;
-/// How far the cluster's time may be ahead of every right clock: readings take time to travel, and monotonic clocks drift.
+/// How far the cluster's time may be ahead of every right clock: readings take time to travel, and
+/// monotonic clocks drift.
 const SLACK_MS: u64 = 1_000;
 
 impl World {

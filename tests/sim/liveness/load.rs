@@ -1,4 +1,5 @@
-//! The clients of the liveness test: each books and reads through one healthy node, and asks its doctor.
+//! The clients of the liveness test: each books and reads through one healthy node, and asks its
+//! doctor.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

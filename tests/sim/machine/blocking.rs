@@ -1,7 +1,8 @@
 //! Makes a runtime's blocking work deterministic.
 //!
-//! Imports, images and joins call `spawn_blocking`, whose thread would race with the node's tasks. Here the runtime has one such
-//! thread, which waits at a gate. The gate opens when no task can run, and the runtime waits until the thread has ended.
+//! Imports, images and joins call `spawn_blocking`, whose thread would race with the node's tasks.
+//! Here the runtime has one such thread, which waits at a gate. The gate opens when no task can
+//! run, and the runtime waits until the thread has ended.
 
 use std::sync::Arc;
 use std::time::Duration;

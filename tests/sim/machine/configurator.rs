@@ -1,4 +1,5 @@
-//! A node's side of the stored settings. It takes any value and puts none into effect, since mail and webhooks are simulated.
+//! A node's side of the stored settings. It takes any value and puts none into effect, since mail
+//! and webhooks are simulated.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! Routes that only simulated nodes have. Each enters the product just behind an exchange that needs a real socket or a browser.
+//! Routes that only simulated nodes have. Each enters the product just behind an exchange that
+//! needs a real socket or a browser.
 
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -23,17 +24,21 @@ use mesto_service::{
 };
 use serde_json::{Value, json};
 
-/// Proposes the encoded envelope in the body, for a command that no route of the product proposes here.
+/// Proposes the encoded envelope in the body, for a command that no route of the product proposes
+/// here.
 pub(crate) const PROPOSE: &str = "/simulation/propose";
 /// Stores the encoded ACME record in the body, as the leader does when it orders a certificate.
 pub(crate) const ACME: &str = "/simulation/acme";
-/// Finishes a sign-in that an identity provider has vouched for. The body is what the browser's cookie holds, as JSON.
+/// Finishes a sign-in that an identity provider has vouched for. The body is what the browser's
+/// cookie holds, as JSON.
 pub(crate) const SIGN_IN: &str = "/simulation/sign-in";
 /// Pairs a display by the code in the body, and returns its token.
 pub(crate) const PAIR: &str = "/simulation/pair";
-/// Presses the first button of a kind that a display shows. The body is the display's token and the name of the `Action`.
+/// Presses the first button of a kind that a display shows. The body is the display's token and the
+/// name of the `Action`.
 pub(crate) const PRESS: &str = "/simulation/press";
-/// Accepts an invitation, as its page does. The body is the member's token and the id of the series.
+/// Accepts an invitation, as its page does. The body is the member's token and the id of the
+/// series.
 pub(crate) const ACCEPT: &str = "/simulation/accept";
 /// Returns the token that was emailed to the last attendee of the booking whose id is the body.
 pub(crate) const LINK: &str = "/simulation/link";

@@ -1,4 +1,5 @@
-//! The operator's membership changes: adding a node by its id or with a join token, replacing one, and removing one.
+//! The operator's membership changes: adding a node by its id or with a join token, replacing one,
+//! and removing one.
 
 use std::time::Duration;
 
@@ -121,7 +122,8 @@ impl Operator {
         }
     }
 
-    /// Asks with the cluster secret until the cluster has removed the old member and admitted the new one.
+    /// Asks with the cluster secret until the cluster has removed the old member and admitted the
+    /// new one.
     pub(super) async fn replace(&mut self, successor: Successor) -> &'static str {
         let Successor { old, id, http_of, storage } = successor;
         self.begin_removal(old);

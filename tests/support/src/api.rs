@@ -149,15 +149,16 @@ impl Cluster {
         must(self.try_person(name).await)
     }
 
-    /// Registers some at a time: a node hashes few passwords at once, and each takes long where nothing is optimised.
+    /// Registers some at a time: a node hashes few passwords at once, and each takes long where
+    /// nothing is optimised.
     pub async fn people(&self, prefix: &str, count: usize) -> Vec<Person> {
         let names = (0..count).map(|number| format!("{prefix}-{number}"));
         let people = names.map(|name| async move { self.person(&name).await });
         futures_util::stream::iter(people).buffered(8).collect().await
     }
 
-    /// Makes a space that is open day and night in UTC, with `count` desks in one hall, bookable a year ahead. Returns the
-    /// ids of the desks.
+    /// Makes a space that is open day and night in UTC, with `count` desks in one hall, bookable a
+    /// year ahead. Returns the ids of the desks.
     pub async fn try_space(&self, slug: &str, count: usize) -> anyhow::Result<Vec<String>> {
         let all_day = json!([["00:00", "24:00"]]);
         let desks: Vec<Value> = (0..count)
@@ -184,8 +185,9 @@ impl Cluster {
         must(self.try_space(slug, desks).await);
     }
 
-    /// Free cells of a space on one day, `days` days after the first day that begins at least six hours after this run began. So no
-    /// cell begins while a test runs, and `days` names the same date before and after midnight.
+    /// Free cells of a space on one day, `days` days after the first day that begins at least six
+    /// hours after this run began. So no cell begins while a test runs, and `days` names the same
+    /// date before and after midnight.
     pub async fn cells(&self, slug: &str, days: i64, token: &str) -> Vec<Cell> {
         #[expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
         static BEGAN: LazyLock<jiff::Timestamp> = LazyLock::new(jiff::Timestamp::now);
@@ -219,8 +221,8 @@ impl Cluster {
         self.call(id, Method::POST, "/bookings", Some(&person.token), key, Some(&body)).await
     }
 
-    /// Books a whole day of the space `house` for `people`, one desk each, all at once on node `id`. Returns the number
-    /// of bookings.
+    /// Books a whole day of the space `house` for `people`, one desk each, all at once on node
+    /// `id`. Returns the number of bookings.
     pub async fn book_day(&self, id: u64, people: &[Person], day: i64) -> usize {
         let cells = self.cells("house", day, &people[0].token).await;
         let mut desks: Vec<&str> = cells.iter().map(|cell| cell.desk.as_str()).collect();
@@ -240,7 +242,8 @@ impl Cluster {
         futures_util::future::join_all(books).await.into_iter().sum()
     }
 
-    /// Books as a careful client does: the same key on another node after a failed connection or a retryable answer.
+    /// Books as a careful client does: the same key on another node after a failed connection or a
+    /// retryable answer.
     pub async fn book_surely(
         &self,
         person: &Person,

@@ -1,6 +1,8 @@
-//! Moves the clocks of running nodes, through the files that `src/service/clock.rs` reads in a build with debug assertions.
+//! Moves the clocks of running nodes, through the files that `src/service/clock.rs` reads in a
+//! build with debug assertions.
 //!
-//! Only continuous backup follows the monotonic clock that is moved here. Consensus and timeouts keep to real time.
+//! Only continuous backup follows the monotonic clock that is moved here. Consensus and timeouts
+//! keep to real time.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -10,7 +12,8 @@ use tokio::time::sleep;
 
 use crate::processes::Cluster;
 
-/// In [`Cluster::pass`], each step takes a tenth of its length, so a node gets several turns in a second of its time.
+/// In [`Cluster::pass`], each step takes a tenth of its length, so a node gets several turns in a
+/// second of its time.
 const STEP: Duration = Duration::from_millis(500);
 
 impl Cluster {
@@ -31,7 +34,8 @@ impl Cluster {
         self.set_offset(id, "wall", ahead.as_millis());
     }
 
-    /// Moves the monotonic clock of every node in one jump. In a release build, or with `MESTO_TEST_REAL_TIME`, it waits instead.
+    /// Moves the monotonic clock of every node in one jump. In a release build, or with
+    /// `MESTO_TEST_REAL_TIME`, it waits instead.
     pub async fn skip(&self, time: Duration) {
         if !cfg!(debug_assertions) || env::var_os("MESTO_TEST_REAL_TIME").is_some() {
             return sleep(time).await;

@@ -22,7 +22,8 @@ pub struct Faketime {
 impl Faketime {
     /// Returns `None` if the library is missing, or does not change the time.
     pub fn find() -> Option<Self> {
-        // The `faketime` command knows the path, but fails if a killed process with its pid has left shared memory.
+        // The `faketime` command knows the path, but fails if a killed process with its pid has
+        // left shared memory.
         let paths = FOLDERS.map(|folder| Path::new(folder).join("faketime/libfaketimeMT.so.1"));
         let library = paths.into_iter().find(|path| path.is_file())?;
         let mut date = Command::new("date");
@@ -34,7 +35,8 @@ impl Faketime {
         (3_500..3_700).contains(&offset_s).then_some(Self { library })
     }
 
-    /// Makes `command` read its clock's offset from `file` about once a second. The monotonic clock stays right.
+    /// Makes `command` read its clock's offset from `file` about once a second. The monotonic clock
+    /// stays right.
     pub fn preload(&self, command: &mut Command, file: &Path) {
         command
             .env("LD_PRELOAD", &self.library)

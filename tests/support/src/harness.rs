@@ -1,4 +1,5 @@
-//! The arguments that `cargo test` passes to every test binary, for those without the standard harness.
+//! The arguments that `cargo test` passes to every test binary, for those without the standard
+//! harness.
 
 /// Flattened into the arguments of such a binary.
 #[derive(Debug, clap::Args)]
@@ -33,7 +34,8 @@ pub struct Harness {
 }
 
 impl Harness {
-    /// Whether the binary called `name` has nothing to do: `cargo test NAME` means tests of other binaries.
+    /// Whether the binary called `name` has nothing to do: `cargo test NAME` means tests of other
+    /// binaries.
     pub fn means_others(&self, name: &str) -> bool {
         if let (true, Some(word)) = (self.by_hand, self.filters.first()) {
             let why = format!("what is \"{word}\"? See --help.\n");

@@ -1,4 +1,5 @@
-//! Support for tests and benchmarks: real nodes and their client, seeded random numbers, and the history checker.
+//! Support for tests and benchmarks: real nodes and their client, seeded random numbers, and the
+//! history checker.
 //!
 //! This package depends on no other package of the workspace, so the tests of each can use it.
 

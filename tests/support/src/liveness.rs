@@ -1,6 +1,7 @@
 //! The table of the liveness test, which the simulator and the chaos test both go through.
 //!
-//! In each cell one node of three gets a fault that never heals, and clients reach only the other two.
+//! In each cell one node of three gets a fault that never heals, and clients reach only the other
+//! two.
 
 use std::fmt;
 
@@ -177,7 +178,8 @@ impl fmt::Display for Cell {
     }
 }
 
-/// The document of the space `annex-NUMBER`, which is always open. The command that creates it is a large message.
+/// The document of the space `annex-NUMBER`, which is always open. The command that creates it is a
+/// large message.
 pub fn large_space(number: u64) -> Value {
     let day = json!([["00:00", "24:00"]]);
     let desk =

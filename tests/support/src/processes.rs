@@ -1,7 +1,7 @@
 //! Configures, starts, signals and kills the processes of a cluster.
 //!
-//! A method that depends on the nodes' behaviour has a `try_` form, which returns an error where the plain form panics.
-//! A failure of the machine or a mistake in the test always panics.
+//! A method that depends on the nodes' behaviour has a `try_` form, which returns an error where
+//! the plain form panics. A failure of the machine or a mistake in the test always panics.
 
 use std::fs;
 use std::net::TcpListener;
@@ -75,7 +75,8 @@ impl Cluster {
         cluster
     }
 
-    /// Creates a cluster without nodes. Its configuration begins with `settings`, and its files stay in `folder`.
+    /// Creates a cluster without nodes. Its configuration begins with `settings`, and its files
+    /// stay in `folder`.
     pub fn empty(folder: &Path, settings: &str, binary: PathBuf) -> Self {
         fs::write(folder.join("cluster.toml"), settings).expect("the folder is writable");
         // This fails only if a provider is installed already.
@@ -103,15 +104,17 @@ impl Cluster {
         self.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1
     }
 
-    /// Adds a machine to the configuration, without starting it or making it a member. Returns its node id.
+    /// Adds a machine to the configuration, without starting it or making it a member. Returns its
+    /// node id.
     pub fn extend(&mut self) -> u64 {
         let id = self.next_id();
         self.configure(id, format!("node-{id}"), None);
         id
     }
 
-    /// Adds node `id` to the configuration, with `data` as its directory below the cluster's folder. With `peer_listen`
-    /// the node listens on that port, and leaves its peer address to a proxy.
+    /// Adds node `id` to the configuration, with `data` as its directory below the cluster's
+    /// folder. With `peer_listen` the node listens on that port, and leaves its peer address to a
+    /// proxy.
     pub fn configure(&mut self, id: u64, data: String, peer_listen: Option<u16>) {
         let node = NodeProcess {
             id,
@@ -144,7 +147,8 @@ impl Cluster {
         fs::write(self.config(), edit(config)).expect("the folder is writable");
     }
 
-    /// Lets a machine that runs empty join the cluster. `options` are passed to `mesto cluster add-node`.
+    /// Lets a machine that runs empty join the cluster. `options` are passed to `mesto cluster
+    /// add-node`.
     pub fn try_add(&self, id: u64, options: &[&str]) -> Result<()> {
         let (http, peer) = self.addresses(id);
         let id = id.to_string();
@@ -390,7 +394,8 @@ impl Cluster {
         child.lock().try_wait().expect("our own child")
     }
 
-    /// Waits for the end of node `id`, which was signalled or has ended. The node can then be started again.
+    /// Waits for the end of node `id`, which was signalled or has ended. The node can then be
+    /// started again.
     pub fn reap(&mut self, id: u64) -> ExitStatus {
         let child = self.node_mut(id).child.take().expect("it runs");
         wait_for(child.into_inner()).expect("our own child")
@@ -437,13 +442,14 @@ pub fn chosen_binary() -> PathBuf {
     std::env::var_os("MESTO_BIN").map_or_else(built_binary, PathBuf::from)
 }
 
-/// Returns a port that nobody uses just now. It lies below those that the system gives to outgoing connections, because a
-/// client could take one of those before the node starts.
+/// Returns a port that nobody uses just now. It lies below those that the system gives to outgoing
+/// connections, because a client could take one of those before the node starts.
 pub fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;
-    // Two runs at once begin at different places; within a run no port is given twice. In a namespace of its own, this
-    // process may have the same id as another one outside, so the clock helps.
+    // Two runs at once begin at different places; within a run no port is given twice. In a
+    // namespace of its own, this process may have the same id as another one outside, so the clock
+    // helps.
     static NEXT: LazyLock<AtomicU32> = LazyLock::new(|| {
         #[expect(clippy::disallowed_methods, reason = "any changing number will do")]
         let since = std::time::UNIX_EPOCH.elapsed().unwrap_or_default();

@@ -1,8 +1,9 @@
 //! The seeded random number generator of all tests.
 //!
-//! Each purpose has a stream of its own, named by a word, so that what one part draws does not change what another part
-//! gets: a planted bug then meets the same faults as the healthy run. A seed that once failed must always mean the same
-//! run. So the algorithm is a named one (xoshiro256**), and sampling is done here, because `rand` may change its own.
+//! Each purpose has a stream of its own, named by a word, so that what one part draws does not
+//! change what another part gets: a planted bug then meets the same faults as the healthy run. A
+//! seed that once failed must always mean the same run. So the algorithm is a named one
+//! (xoshiro256**), and sampling is done here, because `rand` may change its own.
 
 use std::time::Duration;
 

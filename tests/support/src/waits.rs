@@ -1,4 +1,5 @@
-//! Waits until the nodes of a cluster reach a state. A wait that fails shows the ends of their logs.
+//! Waits until the nodes of a cluster reach a state. A wait that fails shows the ends of their
+//! logs.
 
 use std::process::ExitStatus;
 use std::time::{Duration, Instant};
@@ -151,7 +152,8 @@ impl Cluster {
         self.leader_but(None).await
     }
 
-    /// Waits until all running nodes are at one index. Different digests there are a [`WrongAnswer`].
+    /// Waits until all running nodes are at one index. Different digests there are a
+    /// [`WrongAnswer`].
     pub async fn try_converge(&self) -> Result<()> {
         let mut deadline = Deadline::of(self.limits.converge);
         loop {
@@ -196,8 +198,8 @@ impl Cluster {
         }
     }
 
-    /// Sends SIGTERM, and blocks until the node ends with success. A node that fails is not reaped, so the caller can
-    /// ask how it ended.
+    /// Sends SIGTERM, and blocks until the node ends with success. A node that fails is not reaped,
+    /// so the caller can ask how it ended.
     pub fn try_terminate(&mut self, id: u64) -> Result<()> {
         Self::signal_pid(self.pid(id), "TERM");
         let status = self.try_end(id, STOP_LIMIT)?;

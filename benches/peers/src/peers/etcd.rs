@@ -21,7 +21,8 @@ use crate::procs::{Server, cpu_of, own_cpu, stop_all, until};
 use crate::results::{About, metric_sum};
 
 const NODES: u16 = 3;
-/// Clients of one connection, as etcd's own guide to its performance has it (1,000 clients on 100 connections).
+/// Clients of one connection, as etcd's own guide to its performance has it (1,000 clients on 100
+/// connections).
 const CLIENTS_PER_CONNECTION: u32 = 10;
 /// The largest that etcd's guide suggests; the default of 2 GiB would end a long run.
 const QUOTA_BYTES: u64 = 8 * 1_024 * 1_024 * 1_024;

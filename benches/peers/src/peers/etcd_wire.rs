@@ -1,4 +1,5 @@
-//! The messages of etcd's API that a booking needs, as its documentation of version 3 numbers their fields.
+//! The messages of etcd's API that a booking needs, as its documentation of version 3 numbers their
+//! fields.
 
 use prost::{Message, Oneof};
 use tonic::codegen::http::uri::PathAndQuery;

@@ -1,7 +1,8 @@
 //! The bare file: an unreplicated, single-process store as a reference.
 //!
-//! Clients hand their bookings to one thread, which takes all that wait, looks each up in memory, appends those that are
-//! free as lines, syncs once, and answers. Nobody can book faster than this with an fsync before each answer.
+//! Clients hand their bookings to one thread, which takes all that wait, looks each up in memory,
+//! appends those that are free as lines, syncs once, and answers. Nobody can book faster than this
+//! with an fsync before each answer.
 
 use std::collections::HashSet;
 use std::fs::File;

@@ -1,9 +1,10 @@
 //! hiqlite: SQLite behind Raft, inside three processes that each serve the endpoint.
 //!
-//! It is a library, meant to live in an application, so the application is here: this program, started as
-//! `serve-hiqlite`, with the same endpoint that stands in front of PostgreSQL. Its durable mode is
-//! `wal_sync = Immediate`: the log is synced before Raft is told that it was appended. (By default it is synced every
-//! 200 ms, and an acknowledged write can be lost when the power goes.)
+//! It is a library, meant to live in an application, so the application is here: this program,
+//! started as `serve-hiqlite`, with the same endpoint that stands in front of PostgreSQL. Its
+//! durable mode is `wal_sync = Immediate`: the log is synced before Raft is told that it was
+//! appended. (By default it is synced every 200 ms, and an acknowledged write can be lost when the
+//! power goes.)
 
 use std::borrow::Cow;
 use std::path::Path;
@@ -121,7 +122,8 @@ impl Hiqlite {
                 .current_dir(&data);
             hiqlite.counter.apply(&mut command);
             let log = folder.join(format!("n{node}.log"));
-            // Its own way of stopping waits ten seconds for a load balancer; the data is thrown away.
+            // Its own way of stopping waits ten seconds for a load balancer; the data is thrown
+            // away.
             let server = Server::start("hiqlite", command, &log, Signal::KILL)?;
             hiqlite.servers.push(server);
         }

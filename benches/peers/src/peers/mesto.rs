@@ -1,4 +1,5 @@
-//! Mesto itself: three nodes through `scripts/cluster`; HTTP, a token, and an idempotency key for each booking.
+//! Mesto itself: three nodes through `scripts/cluster`; HTTP, a token, and an idempotency key for
+//! each booking.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -128,8 +129,8 @@ impl Peer for Mesto {
         self.cluster.syncs()
     }
 
-    /// Mesto reports only the number of bookings. A double booking still shows, because the stored count must match the
-    /// acknowledged bookings, and those must all be different.
+    /// Mesto reports only the number of bookings. A double booking still shows, because the stored
+    /// count must match the acknowledged bookings, and those must all be different.
     async fn audit(&mut self) -> anyhow::Result<Audit> {
         let leader = self.cluster.leader().await?;
         let text = Http::new(&leader).get("/metrics", None).await?;

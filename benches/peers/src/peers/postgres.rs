@@ -1,5 +1,5 @@
-//! PostgreSQL in three ways: the transaction from the client, the whole booking in one stored function, and the
-//! transaction behind an HTTP endpoint.
+//! PostgreSQL in three ways: the transaction from the client, the whole booking in one stored
+//! function, and the transaction behind an HTTP endpoint.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -22,8 +22,8 @@ use crate::plan::{Booking, Cell, Way};
 use crate::procs::{Server, cpu_of, own_cpu, until};
 use crate::results::About;
 
-/// Connections of the pool. A commit waits for two disks, so more are of use than there are cores; beyond this, backends
-/// only take turns.
+/// Connections of the pool. A commit waits for two disks, so more are of use than there are cores;
+/// beyond this, backends only take turns.
 const POOL: usize = 64;
 
 const LOCK: &str = "SELECT id FROM desks WHERE id = $1 FOR UPDATE";
@@ -278,8 +278,9 @@ impl PostgresBackend {
     }
 }
 
-/// A connection with a transaction on it. Only a finished one goes back to the pool: one that failed, or that nobody
-/// waited for, would leave its transaction, and the lock on its desk, to the connection's next user.
+/// A connection with a transaction on it. Only a finished one goes back to the pool: one that
+/// failed, or that nobody waited for, would leave its transaction, and the lock on its desk, to the
+/// connection's next user.
 struct Lease(Option<Object>);
 
 impl Lease {

@@ -1,4 +1,5 @@
-//! PostgreSQL's three servers: a primary and two standbys, of which any one must have synced a commit.
+//! PostgreSQL's three servers: a primary and two standbys, of which any one must have synced a
+//! commit.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -15,15 +16,17 @@ use crate::plan::Fixture;
 use crate::procs::{Account, Server, cpu_of, run, stop_all, until};
 use crate::relay::Relay;
 
-/// The database owner. It has no password, because the server listens on loopback and lives only as long as the run.
+/// The database owner. It has no password, because the server listens on loopback and lives only as
+/// long as the run.
 const OWNER: &str = "peers";
 /// How long connections that were closed may take to be gone.
 const GONE_LIMIT: Duration = Duration::from_secs(10);
 
-/// The settings that the PostgreSQL manual advises for a server with spare memory and a disk without seeks.
+/// The settings that the PostgreSQL manual advises for a server with spare memory and a disk
+/// without seeks.
 pub(super) const SETTINGS: &[(&str, &str)] = &[
-    // "a reasonable starting value for shared_buffers is 25 % of the memory"; three share this machine, and the
-    // data is smaller than this by far.
+    // "a reasonable starting value for shared_buffers is 25 % of the memory"; three share this
+    // machine, and the data is smaller than this by far.
     ("shared_buffers", "512MB"),
     ("wal_buffers", "16MB"),
     // Checkpoints far apart: each makes the pages after it be written whole.
@@ -33,14 +36,16 @@ pub(super) const SETTINGS: &[(&str, &str)] = &[
     ("random_page_cost", "1.1"),
     ("jit", "off"),
     ("max_connections", "300"),
-    // A commit is acknowledged once it is synced here and on one standby: the same quorum as for the other peers.
+    // A commit is acknowledged once it is synced here and on one standby: the same quorum as for
+    // the other peers.
     ("fsync", "on"),
     ("synchronous_commit", "on"),
     ("wal_sync_method", "fdatasync"),
 ];
 const STANDBYS: [&str; 2] = ["s1", "s2"];
 
-/// Without foreign keys, which would cost it two more locks a booking: the transaction finds the desk itself.
+/// Without foreign keys, which would cost it two more locks a booking: the transaction finds the
+/// desk itself.
 const SCHEMA: &str = "
 CREATE TABLE desks (id integer PRIMARY KEY, label text NOT NULL);
 CREATE TABLE users (id integer PRIMARY KEY, email text NOT NULL);
@@ -164,7 +169,8 @@ impl Servers {
         .await
     }
 
-    /// Waits until the connections of a cell are gone, so that the next one has the server to itself.
+    /// Waits until the connections of a cell are gone, so that the next one has the server to
+    /// itself.
     pub(super) async fn wait_alone(&self) -> anyhow::Result<()> {
         let client = connect(self.primary()).await?;
         let question =
@@ -279,7 +285,8 @@ fn append(path: &Path, text: &str) -> anyhow::Result<()> {
     Ok(file.write_all(text.as_bytes())?)
 }
 
-/// Finds the directory of Debian's newest PostgreSQL or, on other systems, the directory of `postgres`.
+/// Finds the directory of Debian's newest PostgreSQL or, on other systems, the directory of
+/// `postgres`.
 pub(super) fn bin_dir() -> anyhow::Result<PathBuf> {
     let mut found: Vec<(u32, PathBuf)> = Vec::new();
     for entry in fs::read_dir("/usr/lib/postgresql").into_iter().flatten() {

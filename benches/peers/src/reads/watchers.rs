@@ -40,7 +40,8 @@ pub(crate) struct Watched {
     /// Memory of the fullest node, before and with the streams.
     pub(crate) before_mib: u64,
     pub(crate) with_mib: u64,
-    /// The CPU seconds of all nodes per 1,000 delivered events, including the cost of the bookings themselves.
+    /// The CPU seconds of all nodes per 1,000 delivered events, including the cost of the bookings
+    /// themselves.
     pub(crate) cpu_s_per_1000: f64,
 }
 

@@ -1,4 +1,5 @@
-//! A follower's record of its leader's heartbeats: when the last one came, and how far apart they have recently been.
+//! A follower's record of its leader's heartbeats: when the last one came, and how far apart they
+//! have recently been.
 
 use std::time::Duration;
 
@@ -10,7 +11,8 @@ use crate::types::Vote;
 const WINDOW: Duration = Duration::from_secs(30);
 
 pub(super) struct Heartbeats {
-    /// A gap this long is an outage of this node or its link, because a leader would have been replaced meanwhile.
+    /// A gap this long is an outage of this node or its link, because a leader would have been
+    /// replaced meanwhile.
     outage: Duration,
     /// The leader's vote, and since when it has been heard without an outage.
     leader: Option<(Vote, Instant)>,

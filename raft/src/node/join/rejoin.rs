@@ -1,7 +1,8 @@
-//! The cluster's side of a rejoin: it removes the member at the newcomer's addresses, so that an ordinary join can follow.
+//! The cluster's side of a rejoin: it removes the member at the newcomer's addresses, so that an
+//! ordinary join can follow.
 //!
-//! The node that is asked does this with requests that every leader of format 7 knows. The limit on replacements is the leader's
-//! decision, because several machines may ask different nodes at once.
+//! The node that is asked does this with requests that every leader of format 7 knows. The limit on
+//! replacements is the leader's decision, because several machines may ask different nodes at once.
 
 use std::time::Duration;
 
@@ -18,12 +19,13 @@ use crate::types::{Member, NodeId};
 
 /// The lifetime of the token that is recorded for a newcomer with the cluster secret.
 const TOKEN_TTL: Duration = Duration::from_secs(3_600);
-/// The least time between two replacements of one machine by `auto_join`. Each costs an id and a copy of all data.
+/// The least time between two replacements of one machine by `auto_join`. Each costs an id and a
+/// copy of all data.
 const AUTO_JOIN_INTERVAL: Duration = Duration::from_secs(30);
 
 impl Node {
-    /// Makes room for `new`, which presents `secret`: removes the member at its addresses, and makes
-    /// sure that it has a token to join with. Returns whether a member was removed.
+    /// Makes room for `new`, which presents `secret`: removes the member at its addresses, and
+    /// makes sure that it has a token to join with. Returns whether a member was removed.
     pub(super) async fn make_room(
         &self,
         secret: u128,
@@ -113,7 +115,8 @@ impl Node {
     }
 }
 
-/// Finds the member at the addresses of `new`, unless that is `new` itself. Refuses if there are two.
+/// Finds the member at the addresses of `new`, unless that is `new` itself. Refuses if there are
+/// two.
 fn member_to_replace<'a>(
     record: &'a AppliedRecord,
     new: &Member,
@@ -140,7 +143,8 @@ fn has_just_joined(record: &AppliedRecord, member: &Member, key: &ClusterKey, no
 }
 
 impl Inner {
-    /// Records that a node at `peer` replaces the member `old`, or refuses that. The caller holds the membership lock.
+    /// Records that a node at `peer` replaces the member `old`, or refuses that. The caller holds
+    /// the membership lock.
     pub(in crate::node) async fn record_replacement(
         &self,
         old: NodeId,

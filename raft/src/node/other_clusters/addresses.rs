@@ -13,7 +13,8 @@ pub(super) enum Claim {
     None,
     /// Relatives: the address was a predecessor's, and its machine may have another use by now.
     Inherited,
-    /// All: the address was a predecessor's, and this cluster has fewer members than that had. So the machine is expected to rejoin.
+    /// All: the address was a predecessor's, and this cluster has fewer members than that had. So
+    /// the machine is expected to rejoin.
     Reserved,
     /// All: the address is a member's, or in the configuration.
     Own,
@@ -34,7 +35,8 @@ pub(super) struct AddressToAsk {
 pub(super) struct Addresses {
     /// Those at which no member answers.
     pub(super) unanswered: Vec<AddressToAsk>,
-    /// The peer addresses of which a cluster must hold most. Relatives count the same ones: those of their predecessors.
+    /// The peer addresses of which a cluster must hold most. Relatives count the same ones: those
+    /// of their predecessors.
     contested: BTreeSet<String>,
 }
 

@@ -10,14 +10,15 @@ use crate::node::{Inner, Node};
 use crate::types::{ClusterId, Member, NodeId};
 
 impl Node {
-    /// The cluster that this one was restored or recovered from. A node that joins later knows it once it has asked a member for
-    /// its status, which is before it can lead.
+    /// The cluster that this one was restored or recovered from. A node that joins later knows it
+    /// once it has asked a member for its status, which is before it can lead.
     pub fn ancestor(&self) -> Option<Ancestor> {
         self.inner.others.lock().history.ancestor.clone()
     }
 
-    /// Whether the ancestor, or another cluster restored from it, has lately served at an address of the ancestor's members. A drill
-    /// does not count. This is known after [`Node::check_health`].
+    /// Whether the ancestor, or another cluster restored from it, has lately served at an address
+    /// of the ancestor's members. A drill does not count. This is known after
+    /// [`Node::check_health`].
     pub fn ancestor_serves(&self) -> bool {
         self.inner.others.lock().serving_ancestor().is_some()
     }
@@ -56,7 +57,8 @@ impl Node {
         (was_here && inner.peers.identity.cluster().is_none()).then_some(list.cluster)
     }
 
-    /// Gives the node the list that this machine has kept. With an empty disk, it asks those members before it bootstraps a cluster.
+    /// Gives the node the list that this machine has kept. With an empty disk, it asks those
+    /// members before it bootstraps a cluster.
     pub fn remember(&self, list: MemberList) {
         self.inner.others.lock().remembered = Some(list);
     }

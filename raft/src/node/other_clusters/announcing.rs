@@ -72,7 +72,8 @@ impl Inner {
             standing = standing.max(seen.map_or(Standing::Yielded, |seen| seen.standing));
         }
 
-        // A serving cluster has a majority of its voters, also while this node has not heard from them.
+        // A serving cluster has a majority of its voters, also while this node has not heard from
+        // them.
         let quorum = self.membership().voter_ids().count() / 2 + 1;
         let unheard = match standing {
             Standing::Serving => quorum.saturating_sub(running.len()),
@@ -107,7 +108,8 @@ impl Inner {
     pub(super) fn claim(&self, addresses: &Addresses) -> Option<Announcement> {
         let mut own = self.announcement(addresses)?;
 
-        // Rivals heed the insistence only of a cluster that serves, and this one waits for nothing but them.
+        // Rivals heed the insistence only of a cluster that serves, and this one waits for nothing
+        // but them.
         if own.insists && self.is_in_step() {
             own.standing = Standing::Serving;
         }

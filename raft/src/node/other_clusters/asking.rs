@@ -1,4 +1,5 @@
-//! Asks one address which cluster runs there, also if the node has a build that makes no announcement.
+//! Asks one address which cluster runs there, also if the node has a build that makes no
+//! announcement.
 
 use std::time::Duration;
 
@@ -16,8 +17,8 @@ use crate::types::ClusterId;
 
 /// Stands for a cluster of an older build with another secret, which does not tell its id.
 const UNKNOWN_CLUSTER: ClusterId = ClusterId(0);
-/// How long all questions to one address may take. Two rounds must be shorter than [`super::PAUSE_TIME`], or a slow address would
-/// look like a pause of this process.
+/// How long all questions to one address may take. Two rounds must be shorter than
+/// [`super::PAUSE_TIME`], or a slow address would look like a pause of this process.
 const ADDRESS_TIMEOUT: Duration = Duration::from_millis(1_500);
 const _: () = assert!(2 * ADDRESS_TIMEOUT.as_millis() < super::PAUSE_TIME.as_millis());
 
@@ -53,8 +54,8 @@ pub(super) fn without_claim(cluster: ClusterId) -> Announcement {
 }
 
 impl Inner {
-    /// Asks which cluster runs at an address. If this cluster has a claim on the address, the question
-    /// carries its announcement, `own`.
+    /// Asks which cluster runs at an address. If this cluster has a claim on the address, the
+    /// question carries its announcement, `own`.
     pub(super) async fn ask_address(
         &self,
         target: &AddressToAsk,
@@ -72,7 +73,8 @@ impl Inner {
             _ => None,
         };
 
-        // The cached address of a name may have gone to another machine, on which this cluster has no claim.
+        // The cached address of a name may have gone to another machine, on which this cluster has
+        // no claim.
         let question = match &caller {
             Some(caller) if !dns::is_stale(&target.peer) => caller.seal(&self.peers.keys.own()),
             _ => Bytes::new(),
@@ -92,7 +94,8 @@ impl Inner {
             let _ = timeout_at(deadline, self.call_relative(caller, theirs)).await;
         }
 
-        // A stale address may be another machine's, so a cluster there counts only if it also calls.
+        // A stale address may be another machine's, so a cluster there counts only if it also
+        // calls.
         let callers = &self.others.lock().callers;
         let is_calling = callers.keys().any(|(cluster, ..)| *cluster == theirs.cluster);
         if dns::is_stale(&target.peer) && !is_calling {
@@ -120,8 +123,8 @@ impl Inner {
         join_all(keys.iter().map(call)).await;
     }
 
-    /// Asks a node of version 0.1 or 0.2, which makes no announcement. It tells its cluster to a node with its secret, and tells
-    /// anybody whether it is ready.
+    /// Asks a node of version 0.1 or 0.2, which makes no announcement. It tells its cluster to a
+    /// node with its secret, and tells anybody whether it is ready.
     async fn ask_older_build(&self, target: &AddressToAsk) -> Option<Heard> {
         let cluster = match self.peers.identify(target.node, &target.peer, SMALL_TIMEOUT).await {
             Ok((introduction, _)) => Some(introduction.cluster?),
@@ -138,7 +141,8 @@ impl Inner {
             return Some(Heard::Cluster { theirs, is_proven });
         };
 
-        // A restore moves the index far ahead, so the index tells a relative from a member with a wrong secret.
+        // A restore moves the index far ahead, so the index tells a relative from a member with a
+        // wrong secret.
         let distance = index.abs_diff(*self.progress.applied.borrow());
         let is_other = ours.is_none() || distance > INDEX_LEAP / 2;
         let cluster = match cluster {
@@ -148,7 +152,8 @@ impl Inner {
         };
 
         let theirs = Announcement {
-            // It does not tell its descent, so it counts as a relative of any restored cluster, and as nobody's successor.
+            // It does not tell its descent, so it counts as a relative of any restored cluster, and
+            // as nobody's successor.
             predecessors: self.others.lock().history.descent(),
             standing: Standing::Serving,
             nodes: 1,

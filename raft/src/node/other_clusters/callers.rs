@@ -1,8 +1,9 @@
 //! Other clusters that call this node, and the proof that a caller is a relative.
 //!
-//! A cluster calls each of its addresses at which no member answers, and says what it is. The call is sealed with the cluster's
-//! secret. A restore on a new machine has another secret, so relatives also seal calls with the ids of the disks that both know.
-//! Those are random, and leave a cluster only in its backups.
+//! A cluster calls each of its addresses at which no member answers, and says what it is. The call
+//! is sealed with the cluster's secret. A restore on a new machine has another secret, so relatives
+//! also seal calls with the ids of the disks that both know. Those are random, and leave a cluster
+//! only in its backups.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +23,8 @@ impl Inner {
         self.peers.identity.cluster().is_none() || (self.is_alone() && !self.has_data())
     }
 
-    /// Returns the keys that can prove a call between the two clusters: the ids of the disks that both may know, and the secret.
+    /// Returns the keys that can prove a call between the two clusters: the ids of the disks that
+    /// both may know, and the secret.
     pub(super) fn keys_shared_with(&self, theirs: &Announcement) -> Vec<ClusterKey> {
         let mut clusters = self.others.lock().history.predecessors.clone();
         if let Some(cluster) = self.peers.identity.cluster() {
@@ -58,13 +60,15 @@ impl Inner {
             return;
         }
 
-        // An address that the caller has only inherited may since have gone to an unrelated cluster.
+        // An address that the caller has only inherited may since have gone to an unrelated
+        // cluster.
         if caller.member_disk.is_none() && !caller.is_reserved {
             return;
         }
 
-        // A restore at an address that its backup does not know learns only from the call that it is in a member's place. Any other
-        // call for an unknown address may have been replayed by the node there.
+        // A restore at an address that its backup does not know learns only from the call that it
+        // is in a member's place. Any other call for an unknown address may have been replayed by
+        // the node there.
         let is_ancestor = self.others.lock().serving_ancestor() == Some(cluster);
         let is_for_us = is_ancestor || self.own_peer_address().as_ref() == Some(&caller.to);
         let keys = self.keys_shared_with(&caller.announcement);

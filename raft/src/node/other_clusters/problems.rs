@@ -21,7 +21,8 @@ fn problem(severity: Severity, message: String) -> HealthProblem {
     HealthProblem { kind: ProblemKind::OtherCluster, severity, message }
 }
 
-/// Of two relatives, the one that gives way may hold writes that the other lacks. Returns a warning about that.
+/// Of two relatives, the one that gives way may hold writes that the other lacks. Returns a warning
+/// about that.
 fn lost_writes(
     own: &Announcement,
     theirs: &Announcement,
@@ -32,7 +33,8 @@ fn lost_writes(
         return None;
     }
 
-    // Only a restored cluster knows when it was restored, and neither knows the time of the last write that both have.
+    // Only a restored cluster knows when it was restored, and neither knows the time of the last
+    // write that both have.
     let wrote_after_restore =
         ancestor.is_some_and(|ancestor| loser.written_at_ms > ancestor.restored_at_ms);
     let is_source = winner.predecessors.contains(&loser.cluster);
@@ -107,7 +109,8 @@ fn advice_when_serving(own: &Announcement, theirs: &Announcement, is_out_of_step
 }
 
 impl Inner {
-    /// Whether this node must ask the other addresses again before it serves, as after a pause of its process.
+    /// Whether this node must ask the other addresses again before it serves, as after a pause of
+    /// its process.
     pub(in crate::node) fn must_ask_again(&self) -> bool {
         self.others.lock().is_outdated()
     }
@@ -187,8 +190,8 @@ impl Inner {
         Some(problem(severity, message))
     }
 
-    /// Reports that this node has a majority although it was removed. Old copies of removed members' disks can form a majority of
-    /// their own, under the same cluster id.
+    /// Reports that this node has a majority although it was removed. Old copies of removed
+    /// members' disks can form a majority of their own, under the same cluster id.
     fn removed_majority(&self) -> Option<HealthProblem> {
         let removed_at = self.peers.removed_at()?;
         let fresh_at = (*self.fresh_at.lock())?;

@@ -1,20 +1,23 @@
 //! Decides which of two clusters at the same addresses serves.
 //!
-//! A cluster with data competes only with those that may be its relatives. The first rule that tells two competitors apart decides:
+//! A cluster with data competes only with those that may be its relatives. The first rule that
+//! tells two competitors apart decides:
 //!
 //! 1. One with data comes before an empty one, and a real one before a drill.
-//! 2. A restored cluster that clients have used comes before those that it has replaced and before its unused siblings, unless the
-//!    operator has decided otherwise.
-//! 3. One that serves comes before one that does not. If neither serves, the one that was used last comes first, and if both do,
-//!    the larger one.
+//! 2. A restored cluster that clients have used comes before those that it has replaced and before
+//!    its unused siblings, unless the operator has decided otherwise.
+//! 3. One that serves comes before one that does not. If neither serves, the one that was used last
+//!    comes first, and if both do, the larger one.
 //!
-//! Anybody can announce anything, so a cluster that serves and has writes to lose gives way only to a rival that it believes.
-//! Otherwise it *insists*, and the rival stops instead. A cluster that sees a relative also proves itself to it, so one of the two
-//! stops if they share a key. Versions 0.3 and 0.4 lack the second rule, so a successor insists too, which they understand.
+//! Anybody can announce anything, so a cluster that serves and has writes to lose gives way only to
+//! a rival that it believes. Otherwise it *insists*, and the rival stops instead. A cluster that
+//! sees a relative also proves itself to it, so one of the two stops if they share a key. Versions
+//! 0.3 and 0.4 lack the second rule, so a successor insists too, which they understand.
 
 use crate::peer::announcement::{Announcement, Standing};
 
-/// Another cluster at this one's addresses, with the strongest claim that any of its nodes has made.
+/// Another cluster at this one's addresses, with the strongest claim that any of its nodes has
+/// made.
 #[derive(Clone, Debug)]
 pub(super) struct Rival {
     pub(super) announcement: Announcement,
@@ -71,7 +74,8 @@ impl Rival {
         self.is_proven || is_outnumbered
     }
 
-    /// Whether it may take itself for the winner, so that a node that does not give way must insist.
+    /// Whether it may take itself for the winner, so that a node that does not give way must
+    /// insist.
     pub(super) fn contests(&self, own: &Announcement) -> bool {
         let theirs = &self.announcement;
         theirs.standing != Standing::Yielded && (self.outranks(own) || own.replaces(theirs))
@@ -79,14 +83,16 @@ impl Rival {
 
     /// Whether this node must give way to it.
     pub(super) fn fences(&self, own: &Announcement) -> bool {
-        // A single node in the place of several yields without proof, as in version 0.4, but only while the rival is there.
+        // A single node in the place of several yields without proof, as in version 0.4, but only
+        // while the rival is there.
         let needs_proof =
             own.standing == Standing::Serving && own.has_writes_to_lose() && !own.is_outsized();
         self.outranks(own) && (!needs_proof || self.is_believed(own))
     }
 }
 
-/// The third rule. It must stay as versions 0.3 and 0.4 have it, or each of two clusters could take itself for the winner.
+/// The third rule. It must stay as versions 0.3 and 0.4 have it, or each of two clusters could take
+/// itself for the winner.
 fn rank(of: &Announcement) -> impl Ord + use<> {
     let size = (of.nodes > 1, of.is_lone_restore(), of.has_most_addresses, of.nodes);
     let claim = match of.standing {

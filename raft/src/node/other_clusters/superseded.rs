@@ -1,7 +1,8 @@
 //! Keeps a fenced cluster fenced while the relative that has taken its place is down.
 //!
-//! Otherwise a reboot of the winner would let the old nodes serve, and book the same desks again. The record is log metadata that
-//! members pass on in their reports. Only the operator ends it, with `unfence`.
+//! Otherwise a reboot of the winner would let the old nodes serve, and book the same desks again.
+//! The record is log metadata that members pass on in their reports. Only the operator ends it,
+//! with `unfence`.
 
 use mesto_storage::Log;
 
@@ -70,7 +71,8 @@ impl Inner {
         self.others.lock().superseded_after(used_at_ms)
     }
 
-    /// Whether this node must add nothing to the log, not even for a timer: a write would make its data look the newest.
+    /// Whether this node must add nothing to the log, not even for a timer: a write would make its
+    /// data look the newest.
     pub(in crate::node) fn is_fenced(&self) -> bool {
         let is_superseded = self.superseded().is_some();
         let others = self.others.lock();

@@ -1,7 +1,8 @@
 //! The steps by which a node begins and ceases to serve beside other clusters.
 //!
-//! A node that starts, or has given way, first announces that it wants to serve, then asks, and serves only when its rivals have
-//! given way. Of two that do so at once, at least one sees the other.
+//! A node that starts, or has given way, first announces that it wants to serve, then asks, and
+//! serves only when its rivals have given way. Of two that do so at once, at least one sees the
+//! other.
 
 use std::time::Duration;
 
@@ -10,13 +11,15 @@ use tokio::time::Instant;
 use super::rivals::Rival;
 use crate::peer::announcement::{Announcement, Standing};
 
-/// For how many rounds a cluster still counts as serving without a majority. Rounds are counted and not time, so that a process
-/// that was paused keeps its standing.
+/// For how many rounds a cluster still counts as serving without a majority. Rounds are counted and
+/// not time, so that a process that was paused keeps its standing.
 const SERVING_ROUNDS: u32 = 8;
-/// After how many rounds of giving way a node waits until the rival is gone, and no longer only until it stalls. The winner can
-/// then restart its nodes one by one. This is longer than a cluster without a majority counts as serving.
+/// After how many rounds of giving way a node waits until the rival is gone, and no longer only
+/// until it stalls. The winner can then restart its nodes one by one. This is longer than a cluster
+/// without a majority counts as serving.
 const YIELD_ROUNDS: u32 = 20;
-/// How long the winner waits for a rival that does not give way, unless that one books the same desks.
+/// How long the winner waits for a rival that does not give way, unless that one books the same
+/// desks.
 pub(super) const GIVE_WAY_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Whether a node may serve, as far as other clusters are concerned.
@@ -26,7 +29,8 @@ pub(super) enum ServingState {
     Asking { since: Instant },
     /// It does not serve, and has given way for so many rounds.
     GivingWay { rounds: u32 },
-    /// It has taken its turn, and serves whenever it has a majority. `rounds_left` runs down while it has none.
+    /// It has taken its turn, and serves whenever it has a majority. `rounds_left` runs down while
+    /// it has none.
     Taken { rounds_left: u32 },
 }
 
@@ -43,7 +47,8 @@ impl ServingState {
         matches!(self, Self::Taken { .. })
     }
 
-    /// The standing of this node alone. Clients are served as soon as it is in step, which may be before the next round.
+    /// The standing of this node alone. Clients are served as soon as it is in step, which may be
+    /// before the next round.
     pub(super) fn standing(self, is_stalled: bool, is_in_step: bool) -> Standing {
         match self {
             _ if self.has_yielded() => Standing::Yielded,

@@ -1,6 +1,8 @@
-//! The operator's way out of fencing: a cluster overrules one rival, which holds until the operator decides for that rival.
+//! The operator's way out of fencing: a cluster overrules one rival, which holds until the operator
+//! decides for that rival.
 //!
-//! The decision is log metadata that members pass on in their reports, so it needs neither a majority nor a format.
+//! The decision is log metadata that members pass on in their reports, so it needs neither a
+//! majority nor a format.
 
 use futures_util::future::BoxFuture;
 use mesto_storage::Log;
@@ -24,7 +26,8 @@ pub(in crate::node) fn load_overruled(log: &Log) -> Result<Vec<Overruled>, MetaE
 }
 
 impl OtherClusters {
-    /// Whether a decision against the rival holds. A later decision for it counts only with proof, since anybody can announce one.
+    /// Whether a decision against the rival holds. A later decision for it counts only with proof,
+    /// since anybody can announce one.
     pub(super) fn is_overruled(&self, rival: &Rival, own: &Announcement) -> bool {
         let theirs = &rival.announcement;
         let opposed = if rival.is_believed(own) { theirs.precedence_over(own) } else { 0 };
@@ -50,8 +53,9 @@ impl OtherClusters {
 }
 
 impl Node {
-    /// Lets this cluster serve although the cluster with the id `rival` outranks it. While the rival can book, that needs
-    /// `accepts_double_bookings`. Works on any node that sees or remembers the rival, also without a majority.
+    /// Lets this cluster serve although the cluster with the id `rival` outranks it. While the
+    /// rival can book, that needs `accepts_double_bookings`. Works on any node that sees or
+    /// remembers the rival, also without a majority.
     pub fn unfence(
         &self,
         rival: String,

@@ -1,4 +1,5 @@
-//! A node's records of its probes: what it knows of each other voter, when a large probe is due, and the latest verdicts.
+//! A node's records of its probes: what it knows of each other voter, when a large probe is due,
+//! and the latest verdicts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -21,7 +22,8 @@ use crate::peer::messages::Probe;
 use crate::peer::wire::PeerRefusal;
 use crate::types::NodeId;
 
-/// A large probe is as long as the delayed call, within these bounds. The lower one is more than a jumbo frame.
+/// A large probe is as long as the delayed call, within these bounds. The lower one is more than a
+/// jumbo frame.
 const LARGE_BYTES: RangeInclusive<usize> = (10 << 10)..=(64 << 10);
 /// The time between two large probes while no call is delayed.
 const LARGE_INTERVAL: Duration = Duration::from_secs(5);
@@ -147,8 +149,8 @@ impl Records {
         }
     }
 
-    /// Updates what this node reports about itself. Returns whether a link has failed or recovered, or a call is newly delayed. The
-    /// others are told that at once.
+    /// Updates what this node reports about itself. Returns whether a link has failed or recovered,
+    /// or a call is newly delayed. The others are told that at once.
     pub(super) fn update_own_condition(&mut self) -> bool {
         let old_links = std::mem::take(&mut self.own.links);
         let old_delays = std::mem::take(&mut self.own.delayed_calls);
@@ -234,7 +236,8 @@ impl Records {
             Err(CallError::Refused(
                 PeerRefusal::Node | PeerRefusal::Storage | PeerRefusal::Cluster,
             )) => {
-                // Another store answers there, so the way in which the member's last process ended explains nothing.
+                // Another store answers there, so the way in which the member's last process ended
+                // explains nothing.
                 voter.newest.take_if(|(probe, _)| probe.condition.exit.is_some());
                 voter.link.note_failure(time);
             }
@@ -263,7 +266,8 @@ impl Records {
         due
     }
 
-    /// The time limit of a large probe. The handshakes and TCP's slow start take up to ten round trips.
+    /// The time limit of a large probe. The handshakes and TCP's slow start take up to ten round
+    /// trips.
     pub(super) fn large_timeout(&self, id: NodeId) -> Duration {
         let round_trip = self.voters.get(&id).map(|voter| voter.link.round_trip());
         2 * self.timing.interval + 10 * round_trip.unwrap_or_default()
@@ -339,7 +343,8 @@ impl Records {
         self.faulty.contains(&id)
     }
 
-    /// A voter's problem, once it has lasted. A node that stops or starts looks like a network fault for a moment.
+    /// A voter's problem, once it has lasted. A node that stops or starts looks like a network
+    /// fault for a moment.
     pub(crate) fn problem(&self, id: NodeId) -> Option<HealthProblem> {
         let (problem, since) = self.problems.get(&id)?;
         (since.elapsed() >= self.timing.silence()).then(|| problem.clone())

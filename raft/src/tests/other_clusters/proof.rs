@@ -1,4 +1,5 @@
-//! Relatives with different secrets that both serve when they meet, and a stranger that poses as one.
+//! Relatives with different secrets that both serve when they meet, and a stranger that poses as
+//! one.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +22,8 @@ use crate::types::ClusterId;
 const MOMENT: Duration = Duration::from_secs(3);
 
 impl Site {
-    /// Replaces a member of the first cluster by a node at the address of machine `at`. Node `via` stays.
+    /// Replaces a member of the first cluster by a node at the address of machine `at`. Node `via`
+    /// stays.
     async fn replace_member(&mut self, old: NodeId, new: NodeId, at: NodeId, via: NodeId) {
         self.stop(&[old]).await;
         sleep(MOMENT).await;
@@ -35,7 +37,8 @@ impl Site {
         sleep(MOMENT).await;
     }
 
-    /// Restores the backup on a new machine that is cut off, and lets it meet the others. Returns the nodes that serve then.
+    /// Restores the backup on a new machine that is cut off, and lets it meet the others. Returns
+    /// the nodes that serve then.
     async fn meet_a_restore(
         &mut self,
         id: NodeId,
@@ -94,7 +97,8 @@ async fn one_serves_if_every_disk_was_replaced_since_the_backup() {
     }
 }
 
-/// Listens at a member's address, and answers each caller that it is the successor of that caller's cluster.
+/// Listens at a member's address, and answers each caller that it is the successor of that caller's
+/// cluster.
 #[derive(Default)]
 struct Impostor {
     last_caller: Mutex<Option<AskingNode>>,
@@ -168,7 +172,8 @@ async fn a_stranger_fences_a_cluster_without_writes_only_while_it_runs() {
 
 #[tokio::test(start_paused = true)]
 async fn a_restore_that_cannot_prove_itself_stops_beside_an_old_cluster_that_serves_on() {
-    // The backup is from before format 10, and the old cluster answers at one or at two of its addresses.
+    // The backup is from before format 10, and the old cluster answers at one or at two of its
+    // addresses.
     for third_address in [5, 3] {
         let mut site = Site::new(35, false).await;
         site.replace_member(1, 4, 4, 2).await;

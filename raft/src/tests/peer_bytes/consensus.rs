@@ -1,4 +1,5 @@
-//! Raft's own messages, made from openraft's types. Neighbouring fields have different values, so that swapping them changes the bytes.
+//! Raft's own messages, made from openraft's types. Neighbouring fields have different values, so
+//! that swapping them changes the bytes.
 
 use bytes::Bytes;
 use openraft::raft::{
@@ -44,7 +45,8 @@ fn membership(voters: &[[NodeId; 3]]) -> Membership<NodeId, Member> {
     members.to_membership().expect("every voter is a member")
 }
 
-/// Converts a value for the wire, back, and for the wire again, so that its pinned bytes check both conversions.
+/// Converts a value for the wire, back, and for the wire again, so that its pinned bytes check both
+/// conversions.
 fn sent<Wire: From<T>, T: From<Wire>>(value: T) -> Wire {
     Wire::from(T::from(Wire::from(value)))
 }

@@ -1,4 +1,5 @@
-//! What surrounds a message: headers, MACs, refusals, the opening of a connection, and the values derived from the secret.
+//! What surrounds a message: headers, MACs, refusals, the opening of a connection, and the values
+//! derived from the secret.
 
 use std::io::Cursor;
 use std::ops::Range;

@@ -59,7 +59,8 @@ impl Golden {
         assert_eq!(codec::encode(&decoded), bytes, "{name}");
     }
 
-    /// Pins one value of each variant of an enum, in order. Fails if the enum has a further variant.
+    /// Pins one value of each variant of an enum, in order. Fails if the enum has a further
+    /// variant.
     pub(super) fn pin_variants<T: Serialize + DeserializeOwned>(
         &mut self,
         name: &str,
@@ -70,7 +71,8 @@ impl Golden {
             self.pin(&format!("{name}.{tag}"), value);
         }
 
-        // serde calls an unknown tag an invalid value. After a known tag, the bytes either decode or end too early.
+        // serde calls an unknown tag an invalid value. After a known tag, the bytes either decode
+        // or end too early.
         let next_tag = values.len();
         let next = codec::decode::<T>(&codec::encode(&next_tag));
         let is_unknown = next.is_err_and(|error| error.to_string().contains("invalid value"));

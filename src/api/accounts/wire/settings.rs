@@ -229,8 +229,8 @@ impl RegistrationBody {
                 None
             }
             PolicyBody::Domains => {
-                // All domains are parsed before the results are combined, so that each invalid one is
-                // reported.
+                // All domains are parsed before the results are combined, so that each invalid one
+                // is reported.
                 let parsed: Vec<Option<MailDomain>> = self
                     .domains
                     .iter()

@@ -1,4 +1,5 @@
-//! Request and response bodies of single sign-on. The requests hold a client secret, so they have no `Debug`.
+//! Request and response bodies of single sign-on. The requests hold a client secret, so they have
+//! no `Debug`.
 
 use mesto_booking::accounts::sso::{
     LinkedIdentity, MAX_CLIENT_SECRET_BYTES, Provider, SESSION_HOURS,

@@ -73,7 +73,8 @@ impl GroupRequest {
             fields.refuse("/seats", "out_of_range", why);
         }
 
-        // All seats are parsed before the results are combined, so that each invalid one is reported.
+        // All seats are parsed before the results are combined, so that each invalid one is
+        // reported.
         let parsed_seats: Vec<Option<NewSeat>> = self
             .seats
             .iter()

@@ -17,8 +17,8 @@ use crate::{
 /// The most characters of a client's own name for a field or parameter that a response repeats.
 const QUOTED_NAME_CHARS: usize = 64;
 
-/// Rewrites a body without white space and with sorted keys, for its fingerprint. It has been parsed
-/// into a type already, so this cannot fail.
+/// Rewrites a body without white space and with sorted keys, for its fingerprint. It has been
+/// parsed into a type already, so this cannot fail.
 pub(super) fn canonical(body: &[u8]) -> Result<String, Problem> {
     let value: Value = serde_json::from_slice(body).map_err(|error| malformed(body, &error))?;
     Ok(serde_json::to_string(&value).expect("parsed JSON can be written"))

@@ -56,7 +56,8 @@ impl QuestionBody {
 
         let label = fields.text(&format!("{at}/label"), &self.label);
 
-        // One option beyond the limit is kept, so that the domain can refuse a list that is too long.
+        // One option beyond the limit is kept, so that the domain can refuse a list that is too
+        // long.
         let options = self
             .options
             .iter()

@@ -158,8 +158,8 @@ impl AllowanceTermsBody {
 
     /// Parses the field `allowances` of a plan or a team.
     pub(super) fn parse_all(all: &[Self], fields: &mut Fields) -> Vec<Allowance> {
-        // A kind may have only one allowance, so one more than there are kinds is enough for the domain
-        // to refuse the list.
+        // A kind may have only one allowance, so one more than there are kinds is enough for the
+        // domain to refuse the list.
         all.iter()
             .take(DeskKind::ALL.len() + 1)
             .enumerate()

@@ -188,7 +188,8 @@ impl AuditRecordBody {
 }
 
 impl ProofBody {
-    /// Shows the result of a verification that began at `from`. After a break, `records` and `chain` are those of `from`.
+    /// Shows the result of a verification that began at `from`. After a break, `records` and
+    /// `chain` are those of `from`.
     #[must_use]
     pub fn show(proof: &Proof, from: Walked) -> Self {
         let walked = proof.walked.unwrap_or(from);

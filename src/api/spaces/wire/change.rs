@@ -88,7 +88,8 @@ impl SpaceChange {
             fields.refuse("", "empty", "name something to change");
         }
 
-        // An invalid field becomes `None` too, but `fields` then has an error and the change is refused.
+        // An invalid field becomes `None` too, but `fields` then has an error and the change is
+        // refused.
         let slug = self.slug.as_ref().and_then(|text| fields.text("/slug", text));
         let name = self.name.as_ref().and_then(|text| fields.text("/name", text));
         let time_zone = self.time_zone.as_ref().and_then(|text| parse_time_zone(&mut fields, text));

@@ -82,7 +82,8 @@ macro_rules! desk_document {
         }
 
         impl $name {
-            /// Parses the desk at the pointer `at`, except its id. `find_zone` returns the zone that a text means, or why there is none.
+            /// Parses the desk at the pointer `at`, except its id. `find_zone` returns the zone
+            /// that a text means, or why there is none.
             fn draft<Z>(
                 &self,
                 fields: &mut Fields,
@@ -148,7 +149,8 @@ desk_document! {
     zone: "Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.",
 }
 
-/// The change of a room at the pointer `at`, from its description and its rules `approval` and `public_requests`.
+/// The change of a room at the pointer `at`, from its description and its rules `approval` and
+/// `public_requests`.
 pub(super) fn room_change(
     fields: &mut Fields,
     at: &str,

@@ -198,7 +198,8 @@ pub(super) fn details_pointer(field: &str) -> String {
     format!("{within}/{field}")
 }
 
-/// A zone's rules override some of the space's. Checks that the combined rules still allow a booking.
+/// A zone's rules override some of the space's. Checks that the combined rules still allow a
+/// booking.
 fn check_zones(fields: &mut Fields, details: &SpaceDetails, halls: &[HallPlan]) {
     for (hall_number, hall) in halls.iter().enumerate() {
         for (zone_number, zone) in hall.zones.iter().enumerate() {

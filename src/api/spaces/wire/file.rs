@@ -1,7 +1,7 @@
 //! Export of a space as a document, and conversion between JSON and TOML.
 //!
-//! An exported document can be put again: it has names, not ids. TOML has no `null`, which in a zone's rules lifts the space's
-//! limit; there it is written `"unlimited"`.
+//! An exported document can be put again: it has names, not ids. TOML has no `null`, which in a
+//! zone's rules lifts the space's limit; there it is written `"unlimited"`.
 
 use mesto_booking::spaces::layout::{Desk, Hall, Zone};
 use mesto_service::{
@@ -95,7 +95,8 @@ pub fn json_of_toml(text: &str) -> Result<Value, String> {
     Ok(value)
 }
 
-/// TOML's dates and times become strings, and so do `nan` and `inf`, which JSON would have as `null`.
+/// TOML's dates and times become strings, and so do `nan` and `inf`, which JSON would have as
+/// `null`.
 fn json_of(value: toml::Value) -> Value {
     use toml::Value as Toml;
     match value {
@@ -118,8 +119,8 @@ fn json_of(value: toml::Value) -> Value {
     }
 }
 
-/// Returns a function that finds the line of a JSON pointer's value in a TOML text. For a value that
-/// is missing, it finds the line of the nearest table around it.
+/// Returns a function that finds the line of a JSON pointer's value in a TOML text. For a value
+/// that is missing, it finds the line of the nearest table around it.
 pub fn line_in_toml(text: &str) -> impl Fn(&str) -> Option<usize> {
     let root = DeTable::parse(text).ok().map(|table| DeValue::Table(table.into_inner()));
 

@@ -108,8 +108,8 @@ impl Default for RulesBody {
 }
 
 impl RulesBody {
-    /// The rules that the request leaves out and that keep their values, because older clients do not
-    /// know them.
+    /// The rules that the request leaves out and that keep their values, because older clients do
+    /// not know them.
     pub(super) fn left_out(&self) -> impl Iterator<Item = OptionalSetting> + use<> {
         let rules = [
             (OptionalSetting::RunningSlot, self.book_running_slot.is_none()),

@@ -49,8 +49,8 @@ pub(super) fn ends(period: &str) -> [String; 2] {
     [opens, closes].map(str::to_owned)
 }
 
-/// When a period opens and closes, in minutes after midnight. One that closes before it opens runs over midnight.
-/// `previous` is when the period that was written before it opens, or 0.
+/// When a period opens and closes, in minutes after midnight. One that closes before it opens runs
+/// over midnight. `previous` is when the period that was written before it opens, or 0.
 pub(super) fn minutes(opens: &str, closes: &str, previous: u16) -> Result<(u16, u16), Error> {
     let opens = parse_time(opens).ok_or(MALFORMED)?;
     let closes = parse_time(closes).ok_or(MALFORMED)?;
@@ -62,7 +62,8 @@ pub(super) fn minutes(opens: &str, closes: &str, previous: u16) -> Result<(u16, 
     };
 
     let is_ambiguous = match (opens.clock, closes.clock) {
-        // 9-5pm opens in the morning, 7-10pm may open in the evening, and 10-2am runs overnight from either.
+        // 9-5pm opens in the morning, 7-10pm may open in the evening, and 10-2am runs overnight
+        // from either.
         (Clock::Either, Clock::Twelve) => {
             opens.minute >= closes_minute || opens.minute + NOON < closes_minute
         }

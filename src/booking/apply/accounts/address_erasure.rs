@@ -1,7 +1,8 @@
 //! Erasing an account's address where it stands as a guest's, a requester's or a visitor's.
 //!
-//! Those are not indexed by address, so they are searched: the first step with the erasure, and the rest by a timer. Only a verified
-//! address is searched for, or anybody could register an address to remove its owner's visits.
+//! Those are not indexed by address, so they are searched: the first step with the erasure, and the
+//! rest by a timer. Only a verified address is searched for, or anybody could register an address
+//! to remove its owner's visits.
 
 use crate::{
     accounts::account::{AddressSearch, User},

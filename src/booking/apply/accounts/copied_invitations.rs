@@ -1,5 +1,6 @@
-//! Invitation links that an administrator copies for an imported member. Each is separate from the emailed link, and from the links
-//! of other administrators, so that it can end with its maker's right.
+//! Invitation links that an administrator copies for an imported member. Each is separate from the
+//! emailed link, and from the links of other administrators, so that it can end with its maker's
+//! right.
 
 use crate::{
     accounts::{
@@ -17,7 +18,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Stores a link, or only records that a stored one was copied again. The caller has checked the actor's role.
+    /// Stores a link, or only records that a stored one was copied again. The caller has checked
+    /// the actor's role.
     pub(super) fn copy_invitation(
         &mut self,
         user: UserId,

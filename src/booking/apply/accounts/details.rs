@@ -1,4 +1,5 @@
-//! An administrator's changes of an account's name, address, phone number, staff note, team and next plan.
+//! An administrator's changes of an account's name, address, phone number, staff note, team and
+//! next plan.
 
 use crate::{
     accounts::{
@@ -32,7 +33,8 @@ impl Applier<'_> {
             return Ok(());
         };
 
-        // The holder of the new address can reset the password, and would stay an administrator after losing their own role.
+        // The holder of the new address can reset the password, and would stay an administrator
+        // after losing their own role.
         let is_or_becomes_admin = user.role == Role::Admin || role == Some(Role::Admin);
         if is_or_becomes_admin && self.actor != Actor::Operator {
             return Err(Refusal::Forbidden);
@@ -81,8 +83,8 @@ impl Applier<'_> {
         user
     }
 
-    /// Keeps a confirmed second factor from ending with a password reset, although the account's new
-    /// address is unverified. See [`Self::end_credentials`].
+    /// Keeps a confirmed second factor from ending with a password reset, although the account's
+    /// new address is unverified. See [`Self::end_credentials`].
     fn mark_second_factor_as_owners(&mut self, user: UserId) {
         if let Some(mut factor) = keys::SECOND_FACTOR.get(self.store, user) {
             factor.is_owners = Added(factor.confirmed_at.is_some().then_some(()));

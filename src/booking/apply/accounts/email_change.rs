@@ -1,4 +1,5 @@
-//! Changing an account's address. A member's request takes effect when a token that was sent to the new address comes back.
+//! Changing an account's address. A member's request takes effect when a token that was sent to the
+//! new address comes back.
 
 use crate::{
     accounts::{account::User, identity::AccountEvent, token::Purpose},
@@ -46,7 +47,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Where only some domains may register, a member stays within them: the owner of a domain decides who can reset a password.
+    /// Where only some domains may register, a member stays within them: the owner of a domain
+    /// decides who can reset a password.
     fn check_domain(&self, email: &Email) -> Result<(), Refusal> {
         let registration = keys::SETTINGS.get_or_default(self.store).registration;
         if matches!(registration, Registration::Domains(_)) && registration.admits(email).is_err() {
@@ -62,7 +64,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Gives the user an address that is free, and ends every link that went to the old one. The caller saves the user.
+    /// Gives the user an address that is free, and ends every link that went to the old one. The
+    /// caller saves the user.
     pub(super) fn replace_email(&mut self, user: &mut User, new: Email) {
         self.return_invitations(user);
         keys::USER_BY_EMAIL.put(self.store, &new, &user.id);

@@ -1,4 +1,5 @@
-//! Password reset, email verification and emailed invitations. Their tokens are single-use and expire, and a new one replaces the previous one.
+//! Password reset, email verification and emailed invitations. Their tokens are single-use and
+//! expire, and a new one replaces the previous one.
 
 use crate::{
     accounts::{
@@ -21,8 +22,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Does nothing if no active account has the address. Only the reply shows that, and it goes no further than the node that would
-    /// send the email.
+    /// Does nothing if no active account has the address. Only the reply shows that, and it goes no
+    /// further than the node that would send the email.
     pub(in crate::apply) fn request_password_reset(
         &mut self,
         email: &Email,
@@ -96,7 +97,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Ends the sign-ins through providers that know the user by another address, whose holder may be somebody else.
+    /// Ends the sign-ins through providers that know the user by another address, whose holder may
+    /// be somebody else.
     fn unlink_former_addresses(&mut self, user: UserId) {
         let email = keys::USER.get(self.store, user).and_then(|account| account.email);
         for identity in keys::identity_of_user::all(self.store, user) {

@@ -19,7 +19,8 @@ use crate::{
     text::Email,
 };
 
-/// How long an invitation is kept that was used or has expired, in milliseconds. It stays longer where no new ones come.
+/// How long an invitation is kept that was used or has expired, in milliseconds. It stays longer
+/// where no new ones come.
 const INVITE_RETENTION_MS: u64 = 30 * DAY_MS;
 
 impl Applier<'_> {
@@ -87,8 +88,8 @@ impl Applier<'_> {
         self.note(AccountEvent::InviteRemoved { invite: invite.id });
     }
 
-    /// Self-registration needs either the settings' permission or an invitation token. A caller who may create accounts for others
-    /// needs neither. Returns the invitation that is used.
+    /// Self-registration needs either the settings' permission or an invitation token. A caller who
+    /// may create accounts for others needs neither. Returns the invitation that is used.
     pub(in crate::apply) fn check_admission(
         &self,
         email: &Email,
@@ -106,7 +107,8 @@ impl Applier<'_> {
         keys::INVITE.save(self.store, &invite);
     }
 
-    /// Revokes the access that a former administrator created and could still use: open invitations, copied links, webhooks and devices.
+    /// Revokes the access that a former administrator created and could still use: open
+    /// invitations, copied links, webhooks and devices.
     pub(in crate::apply) fn withdraw_access_made_by(&mut self, user: UserId) {
         self.withdraw_invitations_by(user);
         if self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {

@@ -1,4 +1,5 @@
-//! Commands about accounts: users, sessions, tokens, invitations, two-factor authentication and keys.
+//! Commands about accounts: users, sessions, tokens, invitations, two-factor authentication and
+//! keys.
 
 mod access;
 mod address_erasure;

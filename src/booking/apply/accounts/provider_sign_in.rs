@@ -1,4 +1,5 @@
-//! Sign-in through an identity provider: links or creates the account, applies its claims, and opens a session.
+//! Sign-in through an identity provider: links or creates the account, applies its claims, and
+//! opens a session.
 
 use super::sessions::check_new_session;
 use crate::{
@@ -103,8 +104,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Removes the account's credentials, so that a person who registered the address without verifying it keeps no access to
-    /// the real owner's account.
+    /// Removes the account's credentials, so that a person who registered the address without
+    /// verifying it keeps no access to the real owner's account.
     pub(super) fn remove_credentials(&mut self, user: UserId) {
         if keys::CREDENTIAL.get(self.store, user).is_some() {
             keys::CREDENTIAL.delete(self.store, user);
@@ -152,8 +153,8 @@ impl Applier<'_> {
         keys::identity_of_user::delete(self.store, user, &identity.issuer);
     }
 
-    /// Takes a new address from the provider that gave the present one, unless another account has it. Reset emails must not go to
-    /// the next holder of the old address.
+    /// Takes a new address from the provider that gave the present one, unless another account has
+    /// it. Reset emails must not go to the next holder of the old address.
     fn follow_address(&mut self, mut user: User, provider: &Provider, assertion: &Assertion) {
         let identity = keys::identity_of_user::get(self.store, user.id, &provider.settings.issuer);
         let new = query::vouched_address(self.store, provider, assertion);
@@ -173,7 +174,8 @@ impl Applier<'_> {
         self.save_user(&mut user);
     }
 
-    /// A role as it can be given now: the front desk of a space that is gone or archived is a member.
+    /// A role as it can be given now: the front desk of a space that is gone or archived is a
+    /// member.
     fn usable_role(&self, role: Role) -> Role {
         self.check_role(role).map_or(Role::Member, |()| role)
     }

@@ -1,4 +1,5 @@
-//! Administration of single sign-on: identity providers, turning passwords off, and unlinking identities.
+//! Administration of single sign-on: identity providers, turning passwords off, and unlinking
+//! identities.
 
 use super::rotation::check_wrapping;
 use crate::{
@@ -131,8 +132,8 @@ impl Applier<'_> {
         self.account(user)?;
 
         if !keys::identity_of_user::all(self.store, user).is_empty() {
-            // Tokens and feeds that have lapsed would work again without the identity. Nothing lapses
-            // before format 8, which the setting needs.
+            // Tokens and feeds that have lapsed would work again without the identity. Nothing
+            // lapses before format 8, which the setting needs.
             if query::have_tokens_lapsed(self.store, self.now(), user) {
                 self.drop_api_tokens_of(user);
                 self.drop_feed(user);

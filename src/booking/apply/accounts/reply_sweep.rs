@@ -1,7 +1,8 @@
 //! Removing stored replies on time after an erasure.
 //!
-//! A stored reply can hold a name and an address. Expired replies are swept as commands come in, so a quiet cluster would keep them
-//! for ever. An erasure therefore sets a timer for the moment when all replies until then have expired.
+//! A stored reply can hold a name and an address. Expired replies are swept as commands come in, so
+//! a quiet cluster would keep them for ever. An erasure therefore sets a timer for the moment when
+//! all replies until then have expired.
 
 use crate::{
     apply::Applier,

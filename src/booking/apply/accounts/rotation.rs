@@ -1,4 +1,5 @@
-//! Installing and rotating the keys in the state: signing keys, the secret of desk codes, the webhook key and the data key.
+//! Installing and rotating the keys in the state: signing keys, the secret of desk codes, the
+//! webhook key and the data key.
 
 use crate::{
     accounts::{account::SigningKey, identity::AccountEvent},
@@ -16,13 +17,14 @@ use crate::{
     store::Store,
 };
 
-/// The most signing keys; a rotation beyond that drops the oldest. A retired key still verifies recent tokens, and derives the
-/// secrets of retried requests.
+/// The most signing keys; a rotation beyond that drops the oldest. A retired key still verifies
+/// recent tokens, and derives the secrets of retried requests.
 const MAX_SIGNING_KEYS: usize = 64;
 /// The same limit for `InstallSigningKey`, as it was released.
 const MAX_INSTALLED_SIGNING_KEYS: usize = 8;
 
-/// Refuses a new value unless the active data key wraps it, or it is in clear and there is no data key.
+/// Refuses a new value unless the active data key wraps it, or it is in clear and there is no data
+/// key.
 pub(super) fn check_wrapping<T>(store: &dyn Store, value: &Wrappable<T>) -> Result<(), Refusal> {
     match value {
         Wrappable::Wrapped(wrapped) => check_wrapped(store, wrapped),
@@ -188,7 +190,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Replaces a stored key by its newly wrapped form, unless it has changed since the proposer read it.
+    /// Replaces a stored key by its newly wrapped form, unless it has changed since the proposer
+    /// read it.
     fn rewrap(&mut self, Rewrapped { place, old, new }: Rewrapped) {
         const FOUND: &str = "it was just read";
         let store = &mut *self.store;

@@ -97,7 +97,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Returns the user's second factor after this proof is used, or `None` if no second factor is required.
+    /// Returns the user's second factor after this proof is used, or `None` if no second factor is
+    /// required.
     pub(in crate::apply) fn check_second_factor(
         &self,
         user: UserId,

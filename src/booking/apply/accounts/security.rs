@@ -16,7 +16,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Records a change of an account's security, and ends what the table says. The session `keep` stays open.
+    /// Records a change of an account's security, and ends what the table says. The session `keep`
+    /// stays open.
     pub(in crate::apply) fn secure(&mut self, what: AccountEvent, keep: Option<SessionId>) {
         self.note(what);
         let (event, user) =
@@ -62,7 +63,8 @@ impl Applier<'_> {
             }
         }
 
-        // A mailbox alone must not overcome a second factor, so an account with a verified address keeps one of any age.
+        // A mailbox alone must not overcome a second factor, so an account with a verified address
+        // keeps one of any age.
         let factor = keys::SECOND_FACTOR.get(self.store, user);
         let is_invited_staff = || {
             ends_links_and_lockouts
@@ -85,8 +87,8 @@ impl Applier<'_> {
         self.drop_room_feeds(user, |room_feed| ends(effects.feed, room_feed.feed.created_at));
     }
 
-    /// Whether the account was registered with an invitation that gave a role. Its maker chose the person, so the second factor
-    /// is the rightful one, whoever reads the mailbox.
+    /// Whether the account was registered with an invitation that gave a role. Its maker chose the
+    /// person, so the second factor is the rightful one, whoever reads the mailbox.
     fn was_invited_as_staff(&self, user: UserId) -> bool {
         // An id holds the log index that made it, and so leads to the events of that entry.
         let events_at = |id_number| {

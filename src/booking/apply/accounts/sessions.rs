@@ -151,7 +151,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Closes a user's sessions, except one. An intruder may have asked for a new address in one of them, so that request ends too.
+    /// Closes a user's sessions, except one. An intruder may have asked for a new address in one of
+    /// them, so that request ends too.
     pub(in crate::apply) fn drop_sessions_of(&mut self, user: UserId, keep: Option<SessionId>) {
         self.forget_tokens(user, crate::accounts::token::Purpose::EmailChange);
         for id in keys::SESSION_OF_USER.all_of(self.store, user) {

@@ -36,7 +36,8 @@ impl Applier<'_> {
         }
         self.require_passwords()?;
 
-        // Checked before the address, so that a caller who may not register cannot learn which addresses are taken.
+        // Checked before the address, so that a caller who may not register cannot learn which
+        // addresses are taken.
         let invite = self.check_admission(&email, invite)?;
         self.check_email_is_free(&email)?;
 
@@ -252,7 +253,8 @@ impl Applier<'_> {
         Ok(Outcome::Erased { bookings_cancelled, more })
     }
 
-    /// Cancels as many of a user's upcoming bookings as one entry may. Returns their number, and whether more are left.
+    /// Cancels as many of a user's upcoming bookings as one entry may. Returns their number, and
+    /// whether more are left.
     pub(super) fn cancel_upcoming(&mut self, user: UserId) -> (u32, bool) {
         let upcoming = self.upcoming(user, MAX_CANCELLED + 1);
         let cancelled = &upcoming[..upcoming.len().min(MAX_CANCELLED)];
@@ -298,7 +300,8 @@ impl Applier<'_> {
         user.status = UserStatus::Erased;
         self.end_membership(&mut user);
 
-        // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
+        // Reminder timers are found through the user's reminder time, so it stays until the last
+        // booking is cancelled.
         let preferences = keys::PREFERENCES.get(self.store, user.id).unwrap_or_default();
         let kept = Preferences {
             reminder_minutes: preferences.reminder_minutes,

@@ -66,8 +66,8 @@ impl Applier<'_> {
         self.cancel_as(booking, Approval::Withdrawn, None)
     }
 
-    /// As [`Self::cancel`], with a reason. If the booking is a pending request, `ending` becomes its
-    /// approval.
+    /// As [`Self::cancel`], with a reason. If the booking is a pending request, `ending` becomes
+    /// its approval.
     pub(in crate::apply) fn cancel_as(
         &mut self,
         mut booking: Booking,
@@ -105,7 +105,8 @@ impl Applier<'_> {
         booking
     }
 
-    /// The bookings of a user that haven't started, in order of start, and then those of their guests; at most `limit`.
+    /// The bookings of a user that haven't started, in order of start, and then those of their
+    /// guests; at most `limit`.
     pub(in crate::apply) fn upcoming(&self, user: UserId, limit: usize) -> Vec<BookingId> {
         let today = self.now().day();
         let max_timetables = (limit + 1) * MAX_DAYS_TOUCHED;

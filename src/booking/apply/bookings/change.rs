@@ -244,7 +244,8 @@ impl Applier<'_> {
             return Ok(old);
         }
 
-        // Build the next version, as if it were a new booking there, and then give it what it keeps.
+        // Build the next version, as if it were a new booking there, and then give it what it
+        // keeps.
         let mut new = Booking {
             space: admitted.desk.space,
             hall: admitted.desk.hall,

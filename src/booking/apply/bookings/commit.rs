@@ -1,4 +1,5 @@
-//! Stores bookings. No other file does, so a booking's indexes, timers, statistics, charges, events and emails follow every change.
+//! Stores bookings. No other file does, so a booking's indexes, timers, statistics, charges, events
+//! and emails follow every change.
 
 use crate::{
     apply::Applier,
@@ -118,14 +119,16 @@ impl Applier<'_> {
         self.announce(transition, old, new);
     }
 
-    /// Gives a booking a new version for a change of its texts. Its index stays, since that leads to the notice of a bulk cancel.
+    /// Gives a booking a new version for a change of its texts. Its index stays, since that leads
+    /// to the notice of a bulk cancel.
     pub(in crate::apply) fn commit_version(&mut self, mut booking: Booking) {
         booking.version += 1;
         keys::BOOKING.save(self.store, &booking);
         self.record_details_changed(&booking);
     }
 
-    /// Stores a booking with another waiver. Its index stays, since that says when a no-show was released. The caller settles it.
+    /// Stores a booking with another waiver. Its index stays, since that says when a no-show was
+    /// released. The caller settles it.
     pub(in crate::apply) fn commit_waiver(&mut self, booking: &mut Booking) {
         // `commit_version` raises the version of its own copy only.
         self.commit_version(booking.clone());
@@ -153,7 +156,8 @@ impl Applier<'_> {
         self.commit_version(booking.clone());
     }
 
-    /// Counts a booking in another time zone. Nothing that clients see of it changes, so it keeps its version.
+    /// Counts a booking in another time zone. Nothing that clients see of it changes, so it keeps
+    /// its version.
     pub(in crate::apply) fn commit_local_start(&mut self, old: &Booking, local: LocalStart) {
         let new = Booking { local, ..old.clone() };
         self.recount(old, &new);
@@ -163,7 +167,8 @@ impl Applier<'_> {
         self.update_statements(&new);
     }
 
-    /// As [`Self::commit_local_start`], for the approved place of a waiting change, if that has this start.
+    /// As [`Self::commit_local_start`], for the approved place of a waiting change, if that has
+    /// this start.
     pub(in crate::apply) fn commit_approved_start(
         &mut self,
         id: BookingId,
@@ -291,7 +296,8 @@ impl Applier<'_> {
 
     /// Puts a booking on its user's timetables, or on the list of its host's guests.
     ///
-    /// An anonymous booking is on neither. It can still change after the cluster's time was set back.
+    /// An anonymous booking is on neither. It can still change after the cluster's time was set
+    /// back.
     fn add_to_user(&mut self, booking: &Booking) {
         if booking.is_anonymous() {
             return;

@@ -1,7 +1,7 @@
 //! Creating a booking.
 //!
-//! [`Applier::create_booking`] checks a request, and [`Applier::create`] writes the booking. Groups,
-//! series, imports and the waitlist do their own admission, and then call `create` too.
+//! [`Applier::create_booking`] checks a request, and [`Applier::create`] writes the booking.
+//! Groups, series, imports and the waitlist do their own admission, and then call `create` too.
 
 use crate::{
     apply::Applier,
@@ -44,7 +44,8 @@ pub(in crate::apply) struct Draft {
     pub(in crate::apply) info: Option<NewInfo>,
     /// The token by which a requester without an account manages the booking.
     pub(in crate::apply) request_token: Option<TokenHash>,
-    /// Answers that were given for several desks. The booking gets those that its own desk asks for.
+    /// Answers that were given for several desks. The booking gets those that its own desk asks
+    /// for.
     pub(in crate::apply) shared_answers: Option<Vec<Answer>>,
 }
 

@@ -1,4 +1,5 @@
-//! Keeps the indexes of a user's [history](crate::query::history) and groups, and fills them after an upgrade.
+//! Keeps the indexes of a user's [history](crate::query::history) and groups, and fills them after
+//! an upgrade.
 
 use crate::{
     apply::Applier,
@@ -14,8 +15,8 @@ use crate::{
 const STEP_BOOKINGS: usize = 200;
 
 impl Applier<'_> {
-    /// Moves a booking in its user's history. `None` stands for a booking that did not exist, or has
-    /// no user any more.
+    /// Moves a booking in its user's history. `None` stands for a booking that did not exist, or
+    /// has no user any more.
     pub(super) fn update_history(&mut self, old: Option<&Booking>, new: Option<&Booking>) {
         let old = old.and_then(history_key);
         let new = new.and_then(history_key);
@@ -55,7 +56,8 @@ impl Applier<'_> {
         keys::GROUP.save(self.store, group);
     }
 
-    /// Indexes the next bookings. The last step has all spaces reviewed, because older formats marked no booking.
+    /// Indexes the next bookings. The last step has all spaces reviewed, because older formats
+    /// marked no booking.
     pub(in crate::apply) fn index_some_history(&mut self) {
         if query::is_history_indexed(self.store) {
             return;

@@ -18,8 +18,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Begins a review of a space, from its first booking. Returns whether one is needed, which it is
-    /// not in a space without upcoming bookings.
+    /// Begins a review of a space, from its first booking. Returns whether one is needed, which it
+    /// is not in a space without upcoming bookings.
     pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
         let is_needed = self.is_enabled(gate::REVIEWS_BOOKINGS)
             && keys::desk_scan::timetables(self.store, space, None, self.now().day())
@@ -106,7 +106,8 @@ impl Applier<'_> {
         if booking.unavailable.is_some() {
             self.restore_check_in(&mut booking);
         }
-        // A place that cannot be used at all is charged only to a user who checks in, also where nobody else has to.
+        // A place that cannot be used at all is charged only to a user who checks in, also where
+        // nobody else has to.
         if unavailable.is_some_and(|reason| reason != Unavailable::PartlyClosed)
             && booking.interval.starts() > self.now()
             && booking.checked_in_at.is_none()

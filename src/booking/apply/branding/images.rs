@@ -16,8 +16,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Stores the part that the image lacks next, and ignores any other. So two uploads of the same image may run side by side, and
-    /// no chunk is ever overwritten.
+    /// Stores the part that the image lacks next, and ignores any other. So two uploads of the same
+    /// image may run side by side, and no chunk is ever overwritten.
     pub(in crate::apply) fn append_image(&mut self, part: &ImagePart) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut record = keys::IMAGE.get(self.store, part.info.id).unwrap_or(ImageRecord {
@@ -41,7 +41,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// The hall's version stays: saving a floor plan cannot undo this, so an open editor need not reload.
+    /// The hall's version stays: saving a floor plan cannot undo this, so an open editor need not
+    /// reload.
     pub(in crate::apply) fn set_hall_image(
         &mut self,
         id: HallId,
@@ -62,8 +63,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Puts `new` in use and deletes `old`. An incomplete image has expired or been replaced during its upload; that is refused as
-    /// stale, so that the proposer uploads it again.
+    /// Puts `new` in use and deletes `old`. An incomplete image has expired or been replaced during
+    /// its upload; that is refused as stale, so that the proposer uploads it again.
     pub(in crate::apply) fn replace_image(
         &mut self,
         owner: ImageOwner,

@@ -140,7 +140,8 @@ impl Applier<'_> {
         self.end_request(booking, Approval::Expired, None);
     }
 
-    /// The approval of a cancelled booking that is restored. Undo by staff does not approve a request that can still be decided.
+    /// The approval of a cancelled booking that is restored. Undo by staff does not approve a
+    /// request that can still be decided.
     pub(in crate::apply) fn restored_approval(
         &self,
         old: &Booking,

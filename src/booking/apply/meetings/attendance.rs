@@ -24,7 +24,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// The caller's invitations to a meeting. After a change of address, an account can be listed twice.
+    /// The caller's invitations to a meeting. After a change of address, an account can be listed
+    /// twice.
     fn own_invitations(&self, meeting: Meeting) -> Result<Vec<InvitedDate>, Refusal> {
         self.authority()?;
 
@@ -189,7 +190,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Takes back the replies to a booking that has a new time. Those who declined are invited again, as far as the room holds them.
+    /// Takes back the replies to a booking that has a new time. Those who declined are invited
+    /// again, as far as the room holds them.
     pub(in crate::apply) fn ask_again(&mut self, booking: &Booking) {
         if !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
             return;
@@ -238,7 +240,8 @@ impl Applier<'_> {
         Ok(Outcome::Booking(self.stored_booking(id)))
     }
 
-    /// Records that an attendee has come. That keeps the room, from a day before the start as a check-in by staff does.
+    /// Records that an attendee has come. That keeps the room, from a day before the start as a
+    /// check-in by staff does.
     pub(in crate::apply) fn mark_arrived(&mut self, booking: &Booking, mut attendee: Attendee) {
         if attendee.arrived_at.is_none() {
             attendee.arrived_at = Some(self.now());

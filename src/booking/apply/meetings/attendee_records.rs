@@ -23,7 +23,8 @@ use crate::{
 
 /// The most bookings from which one entry erases an attendee.
 const MAX_ERASED: usize = 50;
-/// The most invitations of one address that an account can take over. Older ones stay an outsider's until they expire.
+/// The most invitations of one address that an account can take over. Older ones stay an outsider's
+/// until they expire.
 const MAX_OF_ADDRESS: usize = 400;
 
 impl Applier<'_> {
@@ -56,9 +57,10 @@ impl Applier<'_> {
         }
     }
 
-    /// Gives an account that is being erased the invitations of its address, so that they are erased
-    /// with it. If the address is unproven and the member deletes the account, invitations from before
-    /// the account stay: otherwise anybody could remove them by registering the address.
+    /// Gives an account that is being erased the invitations of its address, so that they are
+    /// erased with it. If the address is unproven and the member deletes the account, invitations
+    /// from before the account stay: otherwise anybody could remove them by registering the
+    /// address.
     pub(in crate::apply) fn take_over_invitations_to_erase(&mut self, user: &User) {
         if self.is_enabled(gate::ERASES_ADDRESSES_EVERYWHERE) {
             let is_unvouched =
@@ -70,8 +72,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Gives an account the invitations that its address got as an outsider's, to bookings that were made or changed after this log
-    /// index.
+    /// Gives an account the invitations that its address got as an outsider's, to bookings that
+    /// were made or changed after this log index.
     pub(in crate::apply) fn take_over_invitations(&mut self, user: &User, after_index: u64) {
         if !self.is_enabled(gate::HAS_MEETINGS) {
             return;
@@ -98,8 +100,8 @@ impl Applier<'_> {
         }
     }
 
-    /// The bookings whose invitations an account holds only because it claims an address, newest first. It lists one more than
-    /// can be given back at once.
+    /// The bookings whose invitations an account holds only because it claims an address, newest
+    /// first. It lists one more than can be given back at once.
     fn claimed_invitations(&self, user: &User) -> Vec<BookingId> {
         let is_claim = user.role == Role::Member
             && user.email_verified_at.is_none()
@@ -131,7 +133,8 @@ impl Applier<'_> {
                     self.unindex_attendee(booking, &attendee);
                     attendee.user = None;
 
-                    // As a member's, the address got its invitation despite the daily limit, so it must be told of changes.
+                    // As a member's, the address got its invitation despite the daily limit, so it
+                    // must be told of changes.
                     let meeting = self.stored_booking(booking);
                     if !attendee.emailed && meeting.user != user.id {
                         attendee.emailed = true;
@@ -147,8 +150,8 @@ impl Applier<'_> {
 
     /// The timer that erases a booking's attendees.
     ///
-    /// A booking whose end changes gets a second timer. Both look at the booking as it is then. They are due at whole UTC days, so
-    /// that repeated changes set the same one.
+    /// A booking whose end changes gets a second timer. Both look at the booking as it is then.
+    /// They are due at whole UTC days, so that repeated changes set the same one.
     pub(super) fn attendees_expire(&self, booking: &Booking) -> Timer {
         let over_ms = over_at(booking).max(self.now()).as_ms();
         Timer {
@@ -166,7 +169,8 @@ impl Applier<'_> {
             return;
         }
 
-        // A person who is invited to a recurring event's last date keeps the past ones, which each update sends to their calendar again.
+        // A person who is invited to a recurring event's last date keeps the past ones, which each
+        // update sends to their calendar again.
         let series = booking.recurring_event().and_then(|id| query::series(self.store, id));
         let dates = series.into_iter().flat_map(|(_, dates)| dates).filter(Booking::is_active);
         let last = dates
@@ -200,7 +204,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Erases a user as an attendee and as a host of visitors, as far as one entry may. Returns whether more is left.
+    /// Erases a user as an attendee and as a host of visitors, as far as one entry may. Returns
+    /// whether more is left.
     pub(in crate::apply) fn erase_from_meetings(&mut self, user: UserId) -> bool {
         if !self.is_enabled(gate::HAS_MEETINGS) {
             return false;

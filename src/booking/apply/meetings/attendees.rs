@@ -79,7 +79,8 @@ impl Applier<'_> {
                 _ => person,
             };
 
-            // The addresses differ if a visitor's name turns out to be a member's, who then gets an invitation.
+            // The addresses differ if a visitor's name turns out to be a member's, who then gets an
+            // invitation.
             if let Some(old) = old
                 && old.person.email == person.email
                 && (old.state != Attendance::Removed || old.had_declined.is_some())
@@ -148,7 +149,8 @@ impl Applier<'_> {
         self.save_attendee(booking, &attendee);
     }
 
-    /// Tells everybody who is invited that a booking was approved, restored, changed, cancelled or released.
+    /// Tells everybody who is invited that a booking was approved, restored, changed, cancelled or
+    /// released.
     pub(in crate::apply) fn email_attendees(&mut self, booking: &Booking, topic: Topic) {
         if !self.is_enabled(gate::HAS_MEETINGS) {
             return;
@@ -175,9 +177,11 @@ impl Applier<'_> {
         }
     }
 
-    /// Records that an email to an attendee is due, if the limits allow it. The caller saves the attendee.
+    /// Records that an email to an attendee is due, if the limits allow it. The caller saves the
+    /// attendee.
     ///
-    /// The limits of guests apply to every address alike, but hold back only the emails to outsiders.
+    /// The limits of guests apply to every address alike, but hold back only the emails to
+    /// outsiders.
     pub(super) fn email_attendee(
         &mut self,
         booking: &Booking,
@@ -252,7 +256,8 @@ impl Applier<'_> {
         );
     }
 
-    /// Makes the invitations of a booking that is being restored count towards the limit again, where that counts emails.
+    /// Makes the invitations of a booking that is being restored count towards the limit again,
+    /// where that counts emails.
     pub(in crate::apply) fn reset_invitations(&mut self, booking: &Booking) {
         if self.is_enabled(gate::COUNTS_RECIPIENTS) {
             return;

@@ -1,6 +1,7 @@
 //! Devices: making, pairing and deleting them, and the actions at them.
 //!
-//! The system acts for a device, and the system may do what staff may. So each action checks the device's own, narrow right first.
+//! The system acts for a device, and the system may do what staff may. So each action checks the
+//! device's own, narrow right first.
 
 use std::collections::BTreeSet;
 
@@ -163,7 +164,8 @@ impl Applier<'_> {
         Outcome::Device(device.id)
     }
 
-    /// Ends the tokens and codes of a former administrator for good, so that they do not return with the role.
+    /// Ends the tokens and codes of a former administrator for good, so that they do not return
+    /// with the role.
     pub(in crate::apply) fn revoke_devices_of(&mut self, user: UserId) {
         let former = Actor::Member(user);
         for mut device in keys::DEVICE.all(self.store) {

@@ -81,8 +81,9 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether the data of people whose visit was over at this time is to be erased now. If not, the timer is set to look again, at most
-    /// a day later once the visit is over, so that a change of the setting reaches everybody.
+    /// Whether the data of people whose visit was over at this time is to be erased now. If not,
+    /// the timer is set to look again, at most a day later once the visit is over, so that a change
+    /// of the setting reaches everybody.
     fn has_expired(&mut self, over_at: Instant, timer: Timer) -> bool {
         let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
         let expires = over_at.plus_ms(u64::from(days) * DAY_MS);

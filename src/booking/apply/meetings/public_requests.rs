@@ -1,4 +1,5 @@
-//! Requests from the public. A requester is a guest without a host, whose booking always needs approval.
+//! Requests from the public. A requester is a guest without a host, whose booking always needs
+//! approval.
 
 use crate::{
     apply::{Applier, bookings::Draft},

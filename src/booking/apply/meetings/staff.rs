@@ -28,7 +28,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Records the noted requests. Staff get one email for the bookings that one entry has made for a series or a group.
+    /// Records the noted requests. Staff get one email for the bookings that one entry has made for
+    /// a series or a group.
     pub(in crate::apply) fn announce_requests(&mut self) {
         let mut announced = Vec::new();
         for id in std::mem::take(&mut self.requests) {
@@ -63,7 +64,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether staff may be emailed about one more request of this user today; if so, it is counted.
+    /// Whether staff may be emailed about one more request of this user today; if so, it is
+    /// counted.
     fn count_announcement(&mut self, user: UserId) -> bool {
         let today = self.now().day().number();
         let of_today =
@@ -96,7 +98,8 @@ impl Applier<'_> {
         staff.into_iter().map(|(_, id)| id).take(MAX_STAFF_EMAILED).collect()
     }
 
-    /// Adds an account to the staff index, if that is in use. Call this for every account that is saved.
+    /// Adds an account to the staff index, if that is in use. Call this for every account that is
+    /// saved.
     pub(in crate::apply) fn index_staff(&mut self, user: &User) {
         if user.role != Role::Member
             && self.is_enabled(gate::HAS_MEETINGS)
@@ -106,7 +109,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Fills the index when the first rules that cause requests are saved. No command is decided until that is done.
+    /// Fills the index when the first rules that cause requests are saved. No command is decided
+    /// until that is done.
     pub(in crate::apply) fn prepare_for_requests(&mut self, rules: Rules) {
         if rules.approval.or(rules.public_requests.get()).is_some()
             && keys::IS_STAFF_INDEXED.get(self.store).is_none()

@@ -103,7 +103,8 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Erases a visitor once the retention period is over. The timer of a visitor who was removed does nothing.
+    /// Erases a visitor once the retention period is over. The timer of a visitor who was removed
+    /// does nothing.
     pub(in crate::apply) fn expire_visitor(&mut self, timer: Timer) {
         if let Some(visitor) = keys::VISITOR.get(self.store, VisitorId::from_number(timer.id))
             && self.has_expired(visitor.expected_at, timer)

@@ -1,4 +1,5 @@
-//! Changes that wait for approval: reserving the approved place, and returning to it. See [`crate::meetings::approval`].
+//! Changes that wait for approval: reserving the approved place, and returning to it. See
+//! [`crate::meetings::approval`].
 
 use crate::{
     apply::Applier,
@@ -40,7 +41,8 @@ fn reserved_rows(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Stay
     (taken, stays.collect())
 }
 
-/// A guest is on none of the host's timetables, so the approved time that the host is charged for has a record of its own.
+/// A guest is on none of the host's timetables, so the approved time that the host is charged for
+/// has a record of its own.
 fn key_for_host(approved: &Booking) -> Option<(UserId, (Instant, BookingId))> {
     (approved.is_guest() && approved.user != UserId::NOBODY)
         .then(|| (approved.user, (approved.interval.ends(), approved.id)))
@@ -126,7 +128,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Cancels a booking that is in the way of staff, unless it can return to an approved place that is not. Returns whether it was cancelled.
+    /// Cancels a booking that is in the way of staff, unless it can return to an approved place
+    /// that is not. Returns whether it was cancelled.
     pub(in crate::apply) fn clear_away(
         &mut self,
         id: BookingId,

@@ -1,6 +1,7 @@
 //! Assigning desks, releasing them and taking them back.
 //!
-//! The space's event stream says only that the desk has changed. The owner is named in an audit record that belongs to no space.
+//! The space's event stream says only that the desk has changed. The owner is named in an audit
+//! record that belongs to no space.
 
 use crate::{
     accounts::identity::AccountEvent,
@@ -16,7 +17,8 @@ use crate::{
     spaces::layout::{Desk, MAX_DAYS_AHEAD},
 };
 
-/// How many days from now a booking can reach: it starts within the booking window and lasts at most a week.
+/// How many days from now a booking can reach: it starts within the booking window and lasts at
+/// most a week.
 const BOOKED_DAYS_MAX: usize = MAX_DAYS_AHEAD as usize + 10;
 
 impl Applier<'_> {
@@ -52,7 +54,8 @@ impl Applier<'_> {
         Ok(Outcome::Desks(vec![id]))
     }
 
-    /// Gives a desk another owner, or none. The releases of the old owner end, until that owner returns.
+    /// Gives a desk another owner, or none. The releases of the old owner end, until that owner
+    /// returns.
     pub(super) fn set_owner(&mut self, desk: Desk, owner: Option<UserId>) {
         if desk.owner() == owner {
             return;
@@ -84,7 +87,8 @@ impl Applier<'_> {
         self.save_assignment(desk, owner.map(|owner| Assignment { owner, releases }));
     }
 
-    /// Keeps the releases of a desk's present owner, and returns those that its next owner had, so that an Undo loses none.
+    /// Keeps the releases of a desk's present owner, and returns those that its next owner had, so
+    /// that an Undo loses none.
     fn swap_releases(&mut self, desk: &Desk, next: Option<UserId>) -> Vec<Interval> {
         if !self.is_enabled(gate::RESTORES_RELEASES) {
             return Vec::new();
@@ -188,7 +192,8 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// Saves a desk with another assignment. The hall's version stays: the floor plan editor neither shows nor changes assignments.
+    /// Saves a desk with another assignment. The hall's version stays: the floor plan editor
+    /// neither shows nor changes assignments.
     fn save_assignment(&mut self, mut desk: Desk, assignment: Option<Assignment>) {
         desk.assignment = Added(assignment);
         desk.version += 1;

@@ -1,6 +1,7 @@
 //! Keeping charges in step with bookings and terms: see [`crate::memberships::settlement`].
 //!
-//! A change only notes the months that it touches. They are settled before anything else is judged, and at the end of the command.
+//! A change only notes the months that it touches. They are settled before anything else is judged,
+//! and at the end of the command.
 
 use crate::{
     accounts::account::{User, UserStatus},
@@ -26,7 +27,8 @@ use crate::{
 
 /// How many users are read at a time in search of those whose allowances have changed.
 const USERS_PER_STEP: usize = 64;
-/// The work of settling one member's month, in the checks by which the work of a log entry is bounded.
+/// The work of settling one member's month, in the checks by which the work of a log entry is
+/// bounded.
 pub(super) const CHECKS_PER_MONTH: usize = 2;
 
 impl Applier<'_> {
@@ -69,7 +71,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether a booking is cancelled in months without charges, which spares reading its user's terms.
+    /// Whether a booking is cancelled in months without charges, which spares reading its user's
+    /// terms.
     fn has_nothing_to_refund(&self, old: &Booking, new: &Booking) -> bool {
         let is_charged = |month| keys::SETTLED_MONTH.get(self.store, (month, old.user)).is_some();
         new.cancelled_at.is_some()
@@ -77,7 +80,8 @@ impl Applier<'_> {
             && !CountedBooking::from(old).months().any(is_charged)
     }
 
-    /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent a pass, it does so on its new date.
+    /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent
+    /// a pass, it does so on its new date.
     pub(in crate::apply) fn mark_new_dates(&mut self, old: &Booking, new: &Booking) {
         let days = keys::CHARGED_DAY.all_of(self.store, (Month::of(old.local.date), old.user));
         let has_pass = days.iter().any(|day| day.date == old.local.date && day.spends_a_pass());
@@ -122,7 +126,8 @@ impl Applier<'_> {
         settlement
     }
 
-    /// Notes that a user has new terms from a month on. Returns the number of months that this touches.
+    /// Notes that a user has new terms from a month on. Returns the number of months that this
+    /// touches.
     pub(super) fn mark_new_terms(&mut self, user: UserId, from: Month) -> usize {
         if !self.is_enabled(gate::HAS_ALLOWANCES) {
             return 0;
@@ -138,7 +143,8 @@ impl Applier<'_> {
         months.len()
     }
 
-    /// Charges the users of a plan or a team anew, as many as one entry may. No command is decided until the rest are done.
+    /// Charges the users of a plan or a team anew, as many as one entry may. No command is decided
+    /// until the rest are done.
     pub(in crate::apply) fn resettle(
         &mut self,
         whose: AffectedUsers,
@@ -199,7 +205,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Call this for a booking that becomes anonymous, once it is off its user's timetables. Nothing is given back.
+    /// Call this for a booking that becomes anonymous, once it is off its user's timetables.
+    /// Nothing is given back.
     pub(in crate::apply) fn keep_anonymous(&mut self, booking: &Booking) {
         if !self.is_enabled(gate::HAS_ALLOWANCES) {
             return;
@@ -226,7 +233,8 @@ impl Applier<'_> {
         }
     }
 
-    /// In format 8, a month with an anonymous booking is not settled again, and its charges are deleted with its last booking.
+    /// In format 8, a month with an anonymous booking is not settled again, and its charges are
+    /// deleted with its last booking.
     fn freeze_charges(&mut self, booking: &Booking) {
         let user = booking.user;
         for month in CountedBooking::from(booking).months() {

@@ -56,7 +56,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Takes the plan, the team, the passes and the desks from an account whose status has become erased. The caller saves the account.
+    /// Takes the plan, the team, the passes and the desks from an account whose status has become
+    /// erased. The caller saves the account.
     pub(super) fn end_membership(&mut self, user: &mut User) {
         // This month is still to be invoiced by its terms.
         if self.is_enabled(gate::HAS_ALLOWANCES) {

@@ -63,7 +63,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Puts a user into a team or into none, now or when the command asks for. The caller saves the account.
+    /// Puts a user into a team or into none, now or when the command asks for. The caller saves the
+    /// account.
     pub(super) fn change_team(&mut self, user: &mut User, team: Option<TeamId>) {
         let mut change = MembershipChange { team: Some(team), ..MembershipChange::default() };
         self.postpone_if_asked(user.id, &mut None, &mut change);

@@ -110,7 +110,8 @@ impl Applier<'_> {
             }
 
             self.promotion.spend_checks(CHECKS_PER_MONTH, 0);
-            // The Undo of the change that freed the time also restores the days of the colleagues who take it over.
+            // The Undo of the change that freed the time also restores the days of the colleagues
+            // who take it over.
             let to_save = refund.change.filter(|(changed, _)| *changed != user).map(|change| {
                 (change, settlement::days_to_save(self.store, user, month, self.stamp))
             });

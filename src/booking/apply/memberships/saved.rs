@@ -1,4 +1,5 @@
-//! Saving charges before a change, and restoring them for its Undo: see [`crate::memberships::saved`].
+//! Saving charges before a change, and restoring them for its Undo: see
+//! [`crate::memberships::saved`].
 
 use crate::{
     apply::Applier,
@@ -20,7 +21,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// As [`Self::mark_new_terms`], for a change of this one user, before it is stored. It can be undone.
+    /// As [`Self::mark_new_terms`], for a change of this one user, before it is stored. It can be
+    /// undone.
     pub(super) fn mark_own_new_terms(&mut self, user: UserId, from: Month) {
         if self.is_enabled(gate::CHARGES_BY_DATE) {
             for month in month::booked_from(self.store, user, from) {
@@ -30,7 +32,8 @@ impl Applier<'_> {
         self.mark_new_terms(user, from);
     }
 
-    /// Call this before one booking is cancelled. While the plan includes everything, charging again gives the same charges.
+    /// Call this before one booking is cancelled. While the plan includes everything, charging
+    /// again gives the same charges.
     pub(in crate::apply) fn save_for_restoring(&mut self, booking: &Booking) {
         if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;

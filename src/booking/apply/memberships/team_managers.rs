@@ -17,7 +17,8 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Invites an address to the caller's team. The outcome does not depend on whether the address has an account, unless that account is in the team.
+    /// Invites an address to the caller's team. The outcome does not depend on whether the address
+    /// has an account, unless that account is in the team.
     pub(super) fn invite_to_team(&mut self, email: Email) -> Result<Outcome, Refusal> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
         let known = keys::USER_BY_EMAIL.get(self.store, &email);
@@ -145,7 +146,8 @@ impl Applier<'_> {
         }
     }
 
-    /// An invitation ends when its user joins or leaves the team in another way, so that it cannot undo a removal.
+    /// An invitation ends when its user joins or leaves the team in another way, so that it cannot
+    /// undo a removal.
     pub(super) fn withdraw_team_invitations_to(&mut self, user: &User, teams: [Option<TeamId>; 2]) {
         let invitations =
             user.email.as_ref().map(|email| crate::query::team_invitations_to(self.store, email));

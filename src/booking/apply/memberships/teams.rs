@@ -124,8 +124,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Puts a user into a team that exists, or into none. A user who stays in their team remains its manager, unless `is_manager` says
-    /// otherwise. The caller saves the account.
+    /// Puts a user into a team that exists, or into none. A user who stays in their team remains
+    /// its manager, unless `is_manager` says otherwise. The caller saves the account.
     pub(in crate::apply) fn set_team(
         &mut self,
         user: &mut User,
@@ -167,7 +167,8 @@ impl Applier<'_> {
         self.note(AccountEvent::TeamSet { user: user.id, team, is_manager });
     }
 
-    /// Records that a user leaves their team, joins `new`, or both. Call this before the account has the new team.
+    /// Records that a user leaves their team, joins `new`, or both. Call this before the account
+    /// has the new team.
     fn move_between_teams(&mut self, user: &User, new: Option<TeamId>, from: Month) {
         let old = user.team.get();
         let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
@@ -193,7 +194,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Keeps the list of the teams that a user has left in a month. Going back at once takes the entry off it.
+    /// Keeps the list of the teams that a user has left in a month. Going back at once takes the
+    /// entry off it.
     fn record_leaving(
         &mut self,
         user: UserId,

@@ -24,7 +24,8 @@ use crate::{
 impl Applier<'_> {
     /// The earliest month whose terms can still change.
     pub(in crate::apply) fn month(&self) -> Month {
-        // Only the proposer knows the time zones. Its month counts if that is the month within a day of now.
+        // Only the proposer knows the time zones. Its month counts if that is the month within a
+        // day of now.
         let now = self.now();
         let possible =
             Month::in_utc_at(now.minus_ms(DAY_MS))..=Month::in_utc_at(now.plus_ms(DAY_MS));
@@ -49,8 +50,8 @@ impl Applier<'_> {
         proposed.or(LocalDate::from_days(day)).expect("the cluster's time is within the calendar")
     }
 
-    /// Keeps the former terms of a plan or a team for the months to which its new ones do not apply. Returns whether a month has other
-    /// allowances than it had.
+    /// Keeps the former terms of a plan or a team for the months to which its new ones do not
+    /// apply. Returns whether a month has other allowances than it had.
     pub(super) fn keep_grant<A: KeyPart + Copy>(
         &mut self,
         history: &Table<(A, Month), Grant>,
@@ -94,7 +95,8 @@ impl Applier<'_> {
         self.retry_waits_of(user.id);
     }
 
-    /// Gives a user a plan that exists, or none. Returns whether that is a change; the caller saves the account.
+    /// Gives a user a plan that exists, or none. Returns whether that is a change; the caller saves
+    /// the account.
     pub(in crate::apply) fn set_plan(
         &mut self,
         user: &mut User,
@@ -161,7 +163,8 @@ impl Applier<'_> {
         self.change_next_terms(user, change);
     }
 
-    /// Call this once the settings have another default plan. `kept` is the one that stays for the current month.
+    /// Call this once the settings have another default plan. `kept` is the one that stays for the
+    /// current month.
     pub(in crate::apply) fn default_plan_changed(
         &mut self,
         old: Option<MembershipPlanId>,

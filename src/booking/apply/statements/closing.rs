@@ -134,7 +134,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether a month may have ended somewhere. For any other, this spares reading the closed months.
+    /// Whether a month may have ended somewhere. For any other, this spares reading the closed
+    /// months.
     fn may_be_closed(&self, month: Month) -> bool {
         self.is_enabled(gate::HAS_STATEMENTS)
             && month < Month::in_utc_at(self.now().plus_ms(DAY_MS))

@@ -51,13 +51,15 @@ impl Applier<'_> {
         id
     }
 
-    /// Whether a month's statement has stopped naming a customer. A new booking under that id would name them there again.
+    /// Whether a month's statement has stopped naming a customer. A new booking under that id would
+    /// name them there again.
     fn has_lost_name(&self, id: CustomerId) -> bool {
         let first_month = keys::CUSTOMER.get(self.store, id).map(|customer| customer.first_month);
         !is_named(self.store, id) && first_month.is_some_and(|month| !are_kept(self.view(), month))
     }
 
-    /// The outside customer of a booking. It is `None` also for the guest of a member whose booking has become anonymous.
+    /// The outside customer of a booking. It is `None` also for the guest of a member whose booking
+    /// has become anonymous.
     pub(super) fn customer_of(&self, booking: &Booking) -> Option<CustomerId> {
         if !booking.has_no_host() || !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return None;

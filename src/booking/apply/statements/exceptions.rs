@@ -31,7 +31,8 @@ fn minutes_of(interval: crate::Interval) -> u16 {
 }
 
 impl Applier<'_> {
-    /// A booking whose waiver the caller may change. An anonymous one is charged only as part of a sum.
+    /// A booking whose waiver the caller may change. An anonymous one is charged only as part of a
+    /// sum.
     fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;

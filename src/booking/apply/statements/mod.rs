@@ -1,4 +1,5 @@
-//! Commands about [statements](crate::statements), and the upkeep of the facts that they are made from.
+//! Commands about [statements](crate::statements), and the upkeep of the facts that they are made
+//! from.
 
 mod closing;
 mod customers;

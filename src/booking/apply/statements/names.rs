@@ -51,8 +51,9 @@ impl Applier<'_> {
         self.expire_names(user);
     }
 
-    /// Gives an erased account's name, if one is still kept, to the month of a correction: the first open one, or the next while that
-    /// is being closed. The daily timer takes it from the one without a line.
+    /// Gives an erased account's name, if one is still kept, to the month of a correction: the
+    /// first open one, or the next while that is being closed. The daily timer takes it from the
+    /// one without a line.
     pub(super) fn keep_name_for_correction(&mut self, user: UserId, first_open: Month) {
         if keys::USER
             .get(self.store, user)

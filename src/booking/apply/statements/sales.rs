@@ -19,12 +19,14 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Whether something from this date and time is so new that its reversal leaves no trace on a statement.
+    /// Whether something from this date and time is so new that its reversal leaves no trace on a
+    /// statement.
     fn can_take_back(&self, date: Option<LocalDate>, at: Instant) -> bool {
         date.is_some_and(|date| date >= self.today() || self.now().ms_since(at) <= UNDO_WITHIN_MS)
     }
 
-    /// Records the sale of a pass, unless it is recorded. Without a plausible local date, the one in UTC counts.
+    /// Records the sale of a pass, unless it is recorded. Without a plausible local date, the one
+    /// in UTC counts.
     pub(in crate::apply) fn record_pass(&mut self, pass: &Pass, date: Option<LocalDate>) {
         if !self.is_enabled(gate::STORES_SALES)
             || keys::SOLD_PASS.get(self.store, (pass.user, pass.id)).is_some()
@@ -137,7 +139,8 @@ impl Applier<'_> {
         self.save_assigned_desk(user, desk, recorded_on, period);
     }
 
-    /// Records that an assignment ends today. With `is_by_staff`, one that has only just begun was a mistake, and is deleted.
+    /// Records that an assignment ends today. With `is_by_staff`, one that has only just begun was
+    /// a mistake, and is deleted.
     pub(in crate::apply) fn end_assignment(
         &mut self,
         user: UserId,
@@ -180,7 +183,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Records that a team ends today. One that is deleted on its first day is on no statement, unless it has charges.
+    /// Records that a team ends today. One that is deleted on its first day is on no statement,
+    /// unless it has charges.
     pub(in crate::apply) fn end_team_period(&mut self, team: TeamId) {
         if !self.is_enabled(gate::STORES_SALES) {
             return;

@@ -82,7 +82,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Reads a user's history for the months in which teams existed, and for the teams that the user has left.
+    /// Reads a user's history for the months in which teams existed, and for the teams that the
+    /// user has left.
     fn record_teams_of(&mut self, user: &User) {
         let mut months = self.months_in_teams(user);
         months.sort_unstable();
@@ -136,7 +137,8 @@ impl Applier<'_> {
         found
     }
 
-    /// Notes that a team from before format 9 existed in these months. If it is deleted, it counts until the last one's end.
+    /// Notes that a team from before format 9 existed in these months. If it is deleted, it counts
+    /// until the last one's end.
     fn extend_team_period(&mut self, team: TeamId, first: Month, last: Month) {
         let is_deleted = keys::TEAM.get(self.store, team).is_none();
         let until = if is_deleted { last.dates().last() } else { None };

@@ -70,7 +70,8 @@ fn check_guest_quota(guests: usize, max: u16) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Checks that a desk is a room, and holds these attendees beside their organiser, who may be among them.
+/// Checks that a desk is a room, and holds these attendees beside their organiser, who may be among
+/// them.
 pub(crate) fn check_capacity<'a>(
     View { store, format, .. }: View<'_>,
     desk: DeskId,

@@ -74,7 +74,8 @@ rules! {
 }
 
 impl Rule {
-    /// The rules for imported bookings, which may be past: not rules 4 and 5, nor the schedule, which is checked once for all rows.
+    /// The rules for imported bookings, which may be past: not rules 4 and 5, nor the schedule,
+    /// which is checked once for all rows.
     pub(crate) const OF_IMPORTS: &'static [Rule] = &[
         Rule::SpaceOpen,
         Rule::DeskActive,
@@ -96,7 +97,8 @@ impl Rule {
         Rule::UserFree,
     ];
 
-    /// The rules for a visit that staff record: it has happened, so the notice, the quotas and the buffer do not apply.
+    /// The rules for a visit that staff record: it has happened, so the notice, the quotas and the
+    /// buffer do not apply.
     pub(crate) const OF_VISITS: &'static [Rule] = &[
         Rule::SpaceOpen,
         Rule::DeskActive,

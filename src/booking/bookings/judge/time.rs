@@ -54,7 +54,8 @@ impl Case<'_> {
         is_whole.then_some(grid.slots)
     }
 
-    /// The verdict of `rule`, which is [`Rule::Grid`], [`Rule::OpeningHours`] or [`Rule::Closures`].
+    /// The verdict of `rule`, which is [`Rule::Grid`], [`Rule::OpeningHours`] or
+    /// [`Rule::Closures`].
     pub(super) fn grid(&self, rule: Rule) -> Verdict {
         let (first_broken, refusal) = match self.candidate.placement.grid {
             Ok(_) if self.slots().is_some() => return Verdict::Satisfied,

@@ -1,4 +1,5 @@
-//! The ledger's hash chain: it verifies in pieces, and breaks wherever a record was altered, removed, added or moved.
+//! The ledger's hash chain: it verifies in pieces, and breaks wherever a record was altered,
+//! removed, added or moved.
 
 use mesto_booking::{
     Actor, Instant, Interval, MemoryStore, Outcome, StoreMut,
@@ -35,7 +36,8 @@ fn story() -> World {
     world
 }
 
-/// Verifies the ledger twice, through the store and through its raw entries, and returns the common result.
+/// Verifies the ledger twice, through the store and through its raw entries, and returns the common
+/// result.
 fn verdict(store: &MemoryStore) -> Result<Walked, Break> {
     let whole = query::walk(store, Walked::START, MAX_WALKED).map(|(walked, complete)| {
         assert!(complete);

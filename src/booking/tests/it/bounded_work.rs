@@ -62,7 +62,8 @@ fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range
     world.import(space, rows);
 }
 
-/// Bulk-cancels forty days of an empty hall, reading `timetables_a_day` timetables for each day, and checks where one entry stops.
+/// Bulk-cancels forty days of an empty hall, reading `timetables_a_day` timetables for each day,
+/// and checks where one entry stops.
 fn bulk_cancel_empty_hall(
     world: &mut World,
     space: SpaceId,
@@ -117,7 +118,8 @@ const MAX_FAILED: u16 = max_failed_emails(mesto_booking::format::NEWEST);
 fn newest_abandoned_emails_are_kept() {
     let mut world = World::new();
     let mut report = |number: usize| {
-        // The cursor is where the report before has put it; the emails are those of the entry before.
+        // The cursor is where the report before has put it; the emails are those of the entry
+        // before.
         let from = query::mail_outbox(&world.store).cursor;
         let index = world.index;
         let emails = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
@@ -229,7 +231,8 @@ fn waits_per_user_are_bounded() {
     assert_eq!(wait(MAX_WAITS_PER_USER), Err(Refusal::Full { max: 20 }));
 }
 
-/// Lists are read one or two hundred records at a time, and a filter's matches may come after the first batch.
+/// Lists are read one or two hundred records at a time, and a filter's matches may come after the
+/// first batch.
 #[test]
 fn filter_finds_matches_after_the_first_batch() {
     let mut world = World::new();

@@ -1,4 +1,5 @@
-//! A bulk cancel that takes several entries: each is bounded, and no booking is skipped or cancelled twice.
+//! A bulk cancel that takes several entries: each is bounded, and no booking is skipped or
+//! cancelled twice.
 
 use mesto_booking::{
     Actor, Instant, Interval, Outcome,
@@ -30,7 +31,8 @@ fn large_bulk_cancel_resumes_where_it_stopped() {
             world.import(space, desks.iter().zip(&users).map(row));
         }
     }
-    // From the middle of the first morning to the end of the last day but one: the first morning's have started.
+    // From the middle of the first morning to the end of the last day but one: the first morning's
+    // have started.
     world.now = moment(1, 620);
     let ends = moment(DAYS, 0);
     let mut starts = Some(moment(1, 0));

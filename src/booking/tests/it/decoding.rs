@@ -1,4 +1,5 @@
-//! Decoding arbitrary bytes: valid values round-trip, invalid ones are refused, and apply never panics.
+//! Decoding arbitrary bytes: valid values round-trip, invalid ones are refused, and apply never
+//! panics.
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, Outcome, Placement, Reply, Stamp,

@@ -1,4 +1,5 @@
-//! Idempotent secrets: every retry gets the draw of the attempt that was decided, until the stored reply expires.
+//! Idempotent secrets: every retry gets the draw of the attempt that was decided, until the stored
+//! reply expires.
 
 use crate::world::{World, moment};
 use mesto_booking::command::{Command, Draw};

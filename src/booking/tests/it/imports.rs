@@ -80,7 +80,8 @@ fn the_largest_batches_fit_into_a_command_and_their_refusals_into_a_reply() {
     world.must(Actor::Operator, bookings(&world, row(anna), "Mine", 1));
     let taken = bookings(&world, row(boris), &wide, MAX_BOOKING_ROWS);
     for command in [&many, &taken] {
-        // Both ids of a row are four bytes longer in a long log, and the envelope has a key and a fingerprint.
+        // Both ids of a row are four bytes longer in a long log, and the envelope has a key and a
+        // fingerprint.
         assert!(codec::encode(command).len() + 8 * MAX_BOOKING_ROWS + 64 < MAX_COMMAND_BYTES);
     }
     let Outcome::Batch(outcome) = world.must(Actor::Operator, taken) else {

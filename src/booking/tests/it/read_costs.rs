@@ -96,8 +96,8 @@ fn keys_read_by_a_decision_do_not_grow_with_history() {
     assert!(few.0 <= 32 && few.1 <= 40, "{few:?}");
 }
 
-/// Builds a hall of a hundred desks, all blocked for the second day, a user who waits for any of them in each of that day's
-/// first twenty hours, and a desk elsewhere.
+/// Builds a hall of a hundred desks, all blocked for the second day, a user who waits for any of
+/// them in each of that day's first twenty hours, and a desk elsewhere.
 fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
     let (mut world, user, space, desk) = ruled();
     let hall = world.make_hall(space, "attic");
@@ -155,8 +155,9 @@ fn skipped_wait_is_rechecked_when_its_conflict_is_cancelled() {
     assert!(query::waits_of_user(&world.store, user).is_empty());
 }
 
-/// Builds a hall with twenty zones, each with its own quota and one desk that another user has booked for the same hour. One
-/// user waits for any of those desks, has booked another desk on every day of the next half year, and was skipped.
+/// Builds a hall with twenty zones, each with its own quota and one desk that another user has
+/// booked for the same hour. One user waits for any of those desks, has booked another desk on
+/// every day of the next half year, and was skipped.
 fn waiting_in_many_zones() -> (World, UserId, BookingId) {
     let (mut world, user, space, desk) = ruled();
     let mut draft = hall_draft("attic");

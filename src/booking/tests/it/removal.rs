@@ -1,4 +1,5 @@
-//! Removals that take several entries: each is bounded, and nothing of a deleted space stays behind.
+//! Removals that take several entries: each is bounded, and nothing of a deleted space stays
+//! behind.
 
 use std::collections::BTreeSet;
 

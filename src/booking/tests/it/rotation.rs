@@ -1,4 +1,5 @@
-//! Key rotation: who may rotate, which wrapping is accepted, rewrapping, a restore without the data key, and the bytes.
+//! Key rotation: who may rotate, which wrapping is accepted, rewrapping, a restore without the data
+//! key, and the bytes.
 
 use mesto_booking::{
     Actor, Command, Refusal,
@@ -45,7 +46,8 @@ fn signing_key(secret: Wrappable<KeySecret>, revoke: bool) -> Command {
     RotationCommand::SigningKey { secret, revoke }.into()
 }
 
-/// A cluster with a key in clear at every kind of place, and two second factors. All secrets consist of the byte 77.
+/// A cluster with a key in clear at every kind of place, and two second factors. All secrets
+/// consist of the byte 77.
 fn in_clear() -> (World, UserId) {
     let mut world = World::new();
     let users = ["anna", "boris"].map(|name| world.register(name));

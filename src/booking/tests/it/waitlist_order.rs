@@ -15,7 +15,8 @@ use crate::{
 use std::collections::BTreeSet;
 
 const DESKS: usize = 60;
-/// This many entries that examine every desk without success defer the rest of the list to later log entries.
+/// This many entries that examine every desk without success defer the rest of the list to later
+/// log entries.
 const IN_VAIN: usize = 20;
 
 fn hours(from: u64, to: u64) -> Interval {
@@ -58,7 +59,8 @@ fn waitlist_order_holds_across_several_entries() {
     }
     wait(&mut world, first, Some(desks[0]), hours(9, 10));
     wait(&mut world, second, None, hours(9, 10));
-    // The second user is skipped because of a booking elsewhere, and another user gets the free desk.
+    // The second user is skipped because of a booking elsewhere, and another user gets the free
+    // desk.
     world.book(second, elsewhere, hours(9, 10));
     let (user, booking) = fifth.unwrap();
     world.must(Actor::Member(user), commands::cancel(booking));

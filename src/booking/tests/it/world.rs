@@ -1,4 +1,5 @@
-//! The test fixture: an in-memory store, a log index, a manual clock, and a proposer for spaces in UTC.
+//! The test fixture: an in-memory store, a log index, a manual clock, and a proposer for spaces in
+//! UTC.
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
@@ -209,7 +210,8 @@ impl World {
         assert!(largest <= MAX_VALUE_BYTES, "a value has {largest} bytes");
     }
 
-    /// Returns the placement that a correct proposer computes for an interval, in a space that uses UTC and is always open.
+    /// Returns the placement that a correct proposer computes for an interval, in a space that uses
+    /// UTC and is always open.
     pub(crate) fn place(&self, desk: DeskId, interval: Interval) -> Placement {
         let space = query::desk(&self.store, desk).and_then(|desk| {
             let zone = query::zone_rules(&self.store, &desk);

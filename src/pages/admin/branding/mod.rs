@@ -29,7 +29,8 @@ use crate::{
 
 /// `--brand` of the style sheet. A colour input cannot be empty, so this value means no accent.
 const DEFAULT_ACCENT: &str = "#0d6854";
-/// The `accept` attribute of an input for images. With it, an iPhone converts its HEIC photos to JPEG.
+/// The `accept` attribute of an input for images. With it, an iPhone converts its HEIC photos to
+/// JPEG.
 pub(super) const IMAGE_TYPES: &str = "image/png,image/jpeg,image/webp";
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {

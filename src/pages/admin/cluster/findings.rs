@@ -1,4 +1,5 @@
-//! The doctor's part of the cluster page: the fault tolerance, the backup's age, and the findings with their remedies.
+//! The doctor's part of the cluster page: the fault tolerance, the backup's age, and the findings
+//! with their remedies.
 
 use maud::{Markup, html};
 use mesto_booking::{Instant, text::TimeZoneName};

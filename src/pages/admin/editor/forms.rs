@@ -1,4 +1,5 @@
-//! The floor plan editor without scripts: forms that add or change one desk, and set the slot length of a zone.
+//! The floor plan editor without scripts: forms that add or change one desk, and set the slot
+//! length of a zone.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! A file in a hidden field of a form, compressed and in Base64.
 //!
-//! A browser cannot be made to send a chosen file a second time, and the next request may reach another node. So the preview carries
-//! the file, and no node keeps an upload.
+//! A browser cannot be made to send a chosen file a second time, and the next request may reach
+//! another node. So the preview carries the file, and no node keeps an upload.
 
 use std::io::{Read, Write};
 

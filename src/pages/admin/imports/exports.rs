@@ -28,7 +28,8 @@ pub(super) const fn name_of(subject: ExportKind) -> &'static str {
     }
 }
 
-/// The links that import and export a subject. `filters` narrow the export; blank ones are left out.
+/// The links that import and export a subject. `filters` narrow the export; blank ones are left
+/// out.
 pub(in crate::admin) fn file_links(
     ctx: &PageContext,
     subject: ExportKind,

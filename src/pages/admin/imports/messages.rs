@@ -80,7 +80,8 @@ mod tests {
                 let file = format!("{header};status\n1;1");
                 let table = FileTable::read(file.as_bytes(), kind, &Options::default());
                 let found = table.expect("a table").columns()[0].field;
-                // "Имя" and "Nombre" are the whole name too; beside a last name they are read as the first.
+                // "Имя" and "Nombre" are the whole name too; beside a last name they are read as
+                // the first.
                 let is_name = *field == Field::FirstName && found == Some(Field::Name);
                 assert!(found == Some(*field) || is_name, "{header}: {found:?}");
             }

@@ -1,4 +1,5 @@
-//! The membership plans that a file of members names and the cluster lacks, and creating them from the preview.
+//! The membership plans that a file of members names and the cluster lacks, and creating them from
+//! the preview.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! The preview of an import: the dry run's numbers, the assignment of columns, and the order of dates.
+//! The preview of an import: the dry run's numbers, the assignment of columns, and the order of
+//! dates.
 
 use maud::{Markup, html};
 use mesto_service::imports::{
@@ -14,7 +15,8 @@ const SAMPLES: usize = 3;
 /// How much of a header or a cell is shown.
 const SAMPLE_CHARS: usize = 40;
 
-/// The choice for a column that is neither recognised nor assigned. Unlike an ignored one, it can make a row be refused.
+/// The choice for a column that is neither recognised nor assigned. Unlike an ignored one, it can
+/// make a row be refused.
 pub(super) const UNASSIGNED: &str = "unassigned";
 
 pub(super) struct PreviewPage<'a> {

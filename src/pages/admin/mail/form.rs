@@ -1,4 +1,5 @@
-//! The form of the mail server: its fields, and the changes of the cluster's settings that they make.
+//! The form of the mail server: its fields, and the changes of the cluster's settings that they
+//! make.
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
@@ -38,7 +39,8 @@ pub(super) const NAMES: [&str; 11] = [
     "public_url",
 ];
 
-/// A digest of the stored values, by which a form detects that another user has saved first. Secrets have no value here.
+/// A digest of the stored values, by which a form detects that another user has saved first.
+/// Secrets have no value here.
 pub(super) fn version(view: &ConfigView) -> String {
     let stored = NAMES.map(|name| setting(view, name).and_then(|setting| setting.stored.as_ref()));
     blake3::hash(format!("{stored:?}").as_bytes()).to_hex()[..16].to_owned()
@@ -151,7 +153,8 @@ impl Fields<'_> {
         ];
         let modes = modes.map(|(mode, id)| (mode.to_owned(), locale.t(id)));
 
-        // A browser does not send a disabled field, so a locked one cannot take its value from `sent`.
+        // A browser does not send a disabled field, so a locked one cannot take its value from
+        // `sent`.
         let tls_is_locked = is_locked(view, "smtp_tls");
         let tls_draft = Draft::new(ctx, if tls_is_locked { None } else { sent });
 
@@ -219,7 +222,8 @@ impl Fields<'_> {
     fn secret(&self, key: &str, label: &str, hint: &str) -> Markup {
         let Self { view, provider, sent, .. } = *self;
 
-        // A refused form comes back without the secret, and must not be saved with the old one by oversight.
+        // A refused form comes back without the secret, and must not be saved with the old one by
+        // oversight.
         let was_typed = sent.is_some_and(|(form, _)| form.optional(key).is_some());
         let is_kept = is_set(view, key) && provider == MailProvider::in_use(view);
         let hint = match (was_typed, is_kept) {
@@ -256,7 +260,8 @@ fn microsoft_steps(ctx: &PageContext) -> Markup {
     }
 }
 
-/// The keys that a sent form changes. A value that it only repeats is left out, and so stays the operator's.
+/// The keys that a sent form changes. A value that it only repeats is left out, and so stays the
+/// operator's.
 pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, Vec<FieldError>> {
     let provider = MailProvider::named(&form.text("provider")).unwrap_or(MailProvider::Smtp);
     let is_oauth = provider == MailProvider::Microsoft;
@@ -318,7 +323,8 @@ pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, 
     if errors.is_empty() { Ok(changes) } else { Err(errors) }
 }
 
-/// Points the service's errors at the form's fields. A server that cannot be used is not the fault of one field.
+/// Points the service's errors at the form's fields. A server that cannot be used is not the fault
+/// of one field.
 pub(super) fn problem(mut errors: Vec<FieldError>) -> Problem {
     for error in &mut errors {
         error.pointer = match error.pointer.strip_prefix("/mail.") {

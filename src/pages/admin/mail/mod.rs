@@ -1,4 +1,5 @@
-//! The page on which an owner connects a mail server and sends a test email, and the notice that leads there.
+//! The page on which an owner connects a mail server and sends a test email, and the notice that
+//! leads there.
 
 mod form;
 mod provider;
@@ -43,7 +44,8 @@ enum Trigger<'a> {
     Test(&'a Form, &'a Result<String, Problem>),
 }
 
-/// Warns an administrator if emails are not delivered. Other users cannot fix that, so they see no warning.
+/// Warns an administrator if emails are not delivered. Other users cannot fix that, so they see no
+/// warning.
 pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
     let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
     html! {
@@ -278,7 +280,8 @@ fn test_form(ctx: &PageContext, own_address: String, trigger: Trigger<'_>) -> Ma
     }
 }
 
-/// Explains a failure in the reader's language, and quotes the English report, which has the server's reply.
+/// Explains a failure in the reader's language, and quotes the English report, which has the
+/// server's reply.
 fn alert(ctx: &PageContext, title: &str, problem: &Problem) -> Markup {
     let locale = &ctx.locale;
     let errors = problem.errors();

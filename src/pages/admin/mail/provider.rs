@@ -1,4 +1,5 @@
-//! The presets of the mail page, and the mail settings as its fields show them. A field has its key's name without `mail.`.
+//! The presets of the mail page, and the mail settings as its fields show them. A field has its
+//! key's name without `mail.`.
 
 use mesto_service::cluster_config::{ConfigView, Setting, SettingSource};
 use serde_json::Value;
@@ -101,7 +102,8 @@ pub(super) fn overriding_nodes(view: &ConfigView, name: &str) -> Option<String> 
     (!nodes.is_empty()).then(|| nodes.join(", "))
 }
 
-/// The token URL for a tenant's id or domain. A whole URL stays as it is: Microsoft's national clouds have their own.
+/// The token URL for a tenant's id or domain. A whole URL stays as it is: Microsoft's national
+/// clouds have their own.
 pub(super) fn token_url(tenant: &str) -> Option<String> {
     if tenant.contains("://") {
         return Some(tenant.to_owned());

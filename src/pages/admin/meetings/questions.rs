@@ -16,7 +16,8 @@ fn name(number: usize, part: &str) -> String {
     format!("rules/questions/{number}/{part}")
 }
 
-/// The editor, with `MAX_QUESTIONS` rows, of which the unused ones are blank. `first` goes above them.
+/// The editor, with `MAX_QUESTIONS` rows, of which the unused ones are blank. `first` goes above
+/// them.
 pub(in crate::admin) fn fields(
     ctx: &PageContext,
     questions: &[Question],

@@ -117,7 +117,8 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
     Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
 }
 
-/// The addresses of the public request forms, for the spaces in use that offer a room to the public.
+/// The addresses of the public request forms, for the spaces in use that offer a room to the
+/// public.
 async fn public_request_links(ctx: &PageContext, spaces: &[Space]) -> Vec<String> {
     let mut links = Vec::new();
     for space in spaces.iter().filter(|space| !space.is_archived()) {
@@ -172,7 +173,8 @@ fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> M
     }
 }
 
-/// Approves or declines the requests of a series. One that has changed since it was shown stays in the queue.
+/// Approves or declines the requests of a series. One that has changed since it was shown stays in
+/// the queue.
 pub(crate) async fn approve_several(
     StaffContext { ctx, staff, .. }: StaffContext,
     form: Form,
@@ -304,7 +306,8 @@ pub(crate) async fn decline(
     back_to_queue(&staff_ctx, &form, "notice-declined", declined)
 }
 
-/// Redirects to the queue with a notice, even if the request was withdrawn, changed or decided meanwhile.
+/// Redirects to the queue with a notice, even if the request was withdrawn, changed or decided
+/// meanwhile.
 fn back_to_queue(
     staff_ctx: &StaffContext,
     form: &Form,

@@ -146,7 +146,8 @@ pub(in crate::admin) fn parse(
     })
 }
 
-/// The allowances of a plan or a team; `None` for a form without these fields, which leaves them as they are.
+/// The allowances of a plan or a team; `None` for a form without these fields, which leaves them as
+/// they are.
 pub(super) fn parse_rows(
     form: &Form,
     wrong: &mut Vec<FieldError>,
@@ -159,7 +160,8 @@ pub(super) fn parse_rows(
     Some(rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong)).collect())
 }
 
-/// The choice of when changed allowances begin. `pending` are those that still hold for a month, if the form shows the next month's.
+/// The choice of when changed allowances begin. `pending` are those that still hold for a month, if
+/// the form shows the next month's.
 pub(super) fn start(
     ctx: &PageContext,
     sent: Option<(&Form, &Problem)>,

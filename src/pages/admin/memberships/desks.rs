@@ -195,7 +195,8 @@ async fn set_owner(
     Ok(Notice::new(text).undo(form.path().to_owned(), undo_fields))
 }
 
-/// A sentence about the next bookings that others keep at an assigned desk; empty if there are none.
+/// A sentence about the next bookings that others keep at an assigned desk; empty if there are
+/// none.
 async fn others_at(admin_ctx: &AdminContext, desk: &Desk) -> Result<String, Failure> {
     let mut kept = bookings::ahead(admin_ctx, desk.space, None, Some(desk.id)).await?;
     kept.retain(|listed| Some(listed.shown.details.booking.user) != desk.owner());

@@ -1,6 +1,7 @@
 //! Changes to the members that are selected in the directory.
 //!
-//! Each account is changed by a write of its own, which sets a value. So a form that is sent twice does no harm.
+//! Each account is changed by a write of its own, which sets a value. So a form that is sent twice
+//! does no harm.
 
 use std::collections::{BTreeMap, BTreeSet};
 

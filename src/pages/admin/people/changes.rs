@@ -1,4 +1,5 @@
-//! The forms of a member's page: details, plan, team, role, suspension, the second factor, the invitation link and erasure.
+//! The forms of a member's page: details, plan, team, role, suspension, the second factor, the
+//! invitation link and erasure.
 
 use axum::extract::Path;
 use maud::html;
@@ -35,8 +36,8 @@ async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> 
     Ok(read(|consistency| service.user(&admin_ctx.admin, consistency, user)).await?.indexed.value)
 }
 
-/// The change that a form asks for. A field that the form lacks is left out. So is a detail that has
-/// its old value, because a cluster that is not upgraded yet may have no place for it.
+/// The change that a form asks for. A field that the form lacks is left out. So is a detail that
+/// has its old value, because a cluster that is not upgraded yet may have no place for it.
 fn request(form: &Form, old: &User) -> UserChangeRequest {
     // `None` if the form lacks the field, and `Some(None)` if it was left empty.
     let sent = |name| form.all(name).first().map(|_| form.optional(name));
@@ -204,7 +205,8 @@ pub(crate) async fn remove_factor(
     Ok(Notice::new(text).back(ctx, &path(&found), ""))
 }
 
-/// Shows the link with which an imported member sets their password, for an administrator to pass on.
+/// Shows the link with which an imported member sets their password, for an administrator to pass
+/// on.
 pub(crate) async fn show_invitation(
     admin_ctx: AdminContext,
     Path(user): Path<String>,

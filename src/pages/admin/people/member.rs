@@ -1,6 +1,8 @@
-//! A member's page: bookings, plan, team, passes, assigned desks, details, the staff note and history.
+//! A member's page: bookings, plan, team, passes, assigned desks, details, the staff note and
+//! history.
 //!
-//! The front desk sees it without the history, with no form except the one for passes, and with only the bookings and desks of its own space.
+//! The front desk sees it without the history, with no form except the one for passes, and with
+//! only the bookings and desks of its own space.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -149,7 +151,8 @@ fn bookings_card(
     }
 }
 
-/// A member's bookings with this status, latest start first. The front desk gets only those of its space.
+/// A member's bookings with this status, latest start first. The front desk gets only those of its
+/// space.
 async fn bookings(
     staff_ctx: &StaffContext,
     user: &User,
@@ -367,7 +370,8 @@ fn access(
 
     let mut roles = vec![Role::Member, Role::Admin];
     roles.extend(spaces.iter().map(|space| Role::FrontDesk(space.id)));
-    // A space may be newer than the list of spaces, and saving the form unchanged must not remove its front desk.
+    // A space may be newer than the list of spaces, and saving the form unchanged must not remove
+    // its front desk.
     if !roles.contains(&user.role) {
         roles.push(user.role);
     }

@@ -1,4 +1,5 @@
-//! The cards of a member's page about plan, team and passes, and the forms that give and remove a pass.
+//! The cards of a member's page about plan, team and passes, and the forms that give and remove a
+//! pass.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -175,7 +176,8 @@ fn team_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> 
     }
 }
 
-/// Whether nothing would spend this pass, because the member's plan and team limit none of its kinds of desk.
+/// Whether nothing would spend this pass, because the member's plan and team limit none of its
+/// kinds of desk.
 fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
     let is_limited = |kind| {
         let monthly = member

@@ -102,7 +102,8 @@ fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
     }
 }
 
-/// Turns "forbidden" into "not found", so that these pages do not exist for a front desk that may not see members.
+/// Turns "forbidden" into "not found", so that these pages do not exist for a front desk that may
+/// not see members.
 fn hidden(failure: Failure) -> PageError {
     match failure {
         Failure::Forbidden => Failure::NotFound("page").into(),

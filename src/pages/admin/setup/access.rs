@@ -1,4 +1,5 @@
-//! The step of the setup guide that asks who may join, what those without a plan may book, and what the front desk may see.
+//! The step of the setup guide that asks who may join, what those without a plan may book, and what
+//! the front desk may see.
 
 use axum::extract::RawQuery;
 use maud::html;
@@ -137,7 +138,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
     }
 }
 
-/// The id of the plan under which nothing can be booked without a pass or a team. It is created unless one has its name.
+/// The id of the plan under which nothing can be booked without a pass or a team. It is created
+/// unless one has its name.
 async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();

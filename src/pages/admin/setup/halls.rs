@@ -56,7 +56,8 @@ async fn whole_space(admin_ctx: &AdminContext, space: &str) -> Result<WholeSpace
     Ok(read(look).await?.indexed.value)
 }
 
-/// The step for a space, or else for the newest one. It draws the hall with the id `drawn`, or else the newest one.
+/// The step for a space, or else for the newest one. It draws the hall with the id `drawn`, or else
+/// the newest one.
 async fn step_page(
     admin_ctx: &AdminContext,
     space: &str,
@@ -187,7 +188,8 @@ fn drawn_as_free(desk: &Desk) -> DrawnDesk<'_> {
     }
 }
 
-/// The first of `A-`, `B-` and so on with which no label begins, so that a file of bookings needs no column of halls.
+/// The first of `A-`, `B-` and so on with which no label begins, so that a file of bookings needs
+/// no column of halls.
 fn free_prefix(whole: &WholeSpace) -> String {
     let mut prefixes = ('A'..='Z').map(|letter| format!("{letter}-"));
     let is_free = |prefix: &String| {
@@ -250,8 +252,8 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Mar
     }
 }
 
-/// The name of the hall that a form describes, and its desks. The same form gives the same rows after it was saved, so sending it
-/// twice adds nothing.
+/// The name of the hall that a form describes, and its desks. The same form gives the same rows
+/// after it was saved, so sending it twice adds nothing.
 fn rows_of(
     ctx: &PageContext,
     form: &Form,
@@ -329,8 +331,8 @@ async fn add_hall(admin_ctx: &AdminContext, form: &Form, space: &str) -> Result<
     }
 }
 
-/// Enlarges a hall to the proportions of its picture, so that no desk stands beside the picture. With `spread`, the desks move
-/// apart to fill it.
+/// Enlarges a hall to the proportions of its picture, so that no desk stands beside the picture.
+/// With `spread`, the desks move apart to fill it.
 async fn fit_to_picture(
     admin_ctx: &AdminContext,
     (space, hall): (&str, &str),

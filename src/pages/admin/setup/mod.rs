@@ -1,6 +1,7 @@
 //! The setup guide (first-run wizard): its overview, and the frame of its steps.
 //!
-//! A step is done when the state shows its result, so every step can be skipped, repeated, or done on another page.
+//! A step is done when the state shows its result, so every step can be skipped, repeated, or done
+//! on another page.
 
 pub(crate) mod access;
 pub(crate) mod brand;
@@ -119,7 +120,8 @@ impl SetupProgress {
         }
     }
 
-    /// The step to suggest: the one after the last that is done, since those before it were skipped.
+    /// The step to suggest: the one after the last that is done, since those before it were
+    /// skipped.
     fn next(&self) -> Option<SetupStep> {
         let after_last_done =
             SetupStep::ALL.into_iter().rev().take_while(|step| !self.is_done(*step)).last();

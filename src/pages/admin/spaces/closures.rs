@@ -35,8 +35,9 @@ pub(super) fn show(closures: &[ClosureBody]) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// The closures of a form. A line whose reason looks like a part of its time is noted in `wrong`, since it would close more or
-/// less than was meant; one that the form was shown with is left alone.
+/// The closures of a form. A line whose reason looks like a part of its time is noted in `wrong`,
+/// since it would close more or less than was meant; one that the form was shown with is left
+/// alone.
 pub(super) fn read(form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody> {
     let text = form.text("closures");
     let shown = form.text("first/closures");
@@ -53,7 +54,8 @@ pub(super) fn read(form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody>
     closures
 }
 
-/// Errors name a closure by its place in the list. This makes them name its line, since blank lines may come between.
+/// Errors name a closure by its place in the list. This makes them name its line, since blank lines
+/// may come between.
 pub(super) fn by_line(mut failure: Failure, form: &Form) -> Failure {
     if let Failure::Fields(errors) = &mut failure {
         let text = form.text("closures");
@@ -116,7 +118,8 @@ fn misread(reason: &str) -> Option<(&'static str, &'static str)> {
     }
 }
 
-/// Whether the shape of a reason has a range mark and then a day with its month, as in `– Jan 3` or `until 3rd January`.
+/// Whether the shape of a reason has a range mark and then a day with its month, as in `– Jan 3` or
+/// `until 3rd January`.
 fn ends_on_named_date(shape: &str) -> bool {
     let spaced = shape.replace('-', " - ");
     let filler = ["the", "of", "st", "nd", "rd", "th"];

@@ -34,7 +34,8 @@ const CLOSES: &str = "20:00";
 const WORKING_DAYS: usize = 5;
 const SLOT_MINUTES: [u16; 5] = [15, 30, 60, 120, 240];
 
-/// The time zones to suggest. The database's other names (`EST5EDT`, `Etc/GMT+3`, `US/Pacific`) can still be typed.
+/// The time zones to suggest. The database's other names (`EST5EDT`, `Etc/GMT+3`, `US/Pacific`) can
+/// still be typed.
 static TIME_ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let regions =
         ["Africa", "America", "Asia", "Atlantic", "Australia", "Europe", "Indian", "Pacific"];
@@ -210,7 +211,8 @@ pub(in crate::admin) async fn create(
     require_valid(wrong)?;
 
     let slug = form.optional("slug").map(|slug| slug.trim().to_owned());
-    // A cluster that is not upgraded yet has neither private spaces nor bookings of the running slot.
+    // A cluster that is not upgraded yet has neither private spaces nor bookings of the running
+    // slot.
     let is_upgraded = service.is_enabled(gate::HAS_PRIVATE_SPACES);
     let document = SpaceDocument {
         slug: slug.unwrap_or_else(|| suggest_slug(&form.text("name"))),

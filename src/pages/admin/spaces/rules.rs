@@ -1,6 +1,8 @@
-//! The booking rules as people say them: choices in hours and minutes, and sentences that say what the stored rules mean.
+//! The booking rules as people say them: choices in hours and minutes, and sentences that say what
+//! the stored rules mean.
 //!
-//! A field sends the number that the rule stores, such as a count of slots; only its words are in hours.
+//! A field sends the number that the rule stores, such as a count of slots; only its words are in
+//! hours.
 
 use std::collections::BTreeSet;
 
@@ -284,7 +286,8 @@ pub(super) fn of_space(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
     const OPENS: &str = "rules/check_in/opens_minutes_before";
     const RELEASE: &str = "rules/check_in/release_minutes_after";
 
-    // Clearing the release time turns check-in off. If there never was one, the other field would be lost.
+    // Clearing the release time turns check-in off. If there never was one, the other field would
+    // be lost.
     let is_blank = |name: &str| form.optional(name).is_none();
     if !is_blank(OPENS) && is_blank(RELEASE) && is_blank(&first(RELEASE)) {
         let why = "check-in needs a release time too";

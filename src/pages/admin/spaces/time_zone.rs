@@ -18,8 +18,8 @@ const EXAMPLES_MAX: usize = 100;
 /// The field that names the zone of which its sender has been warned.
 const CONFIRMED: &str = "confirmed_time_zone";
 
-/// Returns the warning to show before saving a form that changes the time zone of a space with bookings, unless the form has
-/// already shown it.
+/// Returns the warning to show before saving a form that changes the time zone of a space with
+/// bookings, unless the form has already shown it.
 pub(super) async fn warning(
     admin_ctx: &AdminContext,
     space: &str,

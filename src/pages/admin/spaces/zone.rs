@@ -46,7 +46,8 @@ const OWN_HOURS: &str = "own_hours";
 /// The space, hall and zone in the path.
 type ZonePath = (String, String, String);
 
-/// A zone's own value of the rule with this name: `None` if it has none, and `Some(None)` if it lifts the limit.
+/// A zone's own value of the rule with this name: `None` if it has none, and `Some(None)` if it
+/// lifts the limit.
 fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
     let wide = |value: Option<u16>| value.map(u32::from);
     match name {
@@ -293,7 +294,8 @@ impl ZoneFields<'_> {
     }
 }
 
-/// Sets the rules of a form. The floor plan editor's form has only the slot length, and leaves the others as they are.
+/// Sets the rules of a form. The floor plan editor's form has only the slot length, and leaves the
+/// others as they are.
 fn apply(
     form: &Form,
     rules: &mut ZoneRules,
@@ -369,7 +371,8 @@ fn parse_check_in(
     let opens = parse_limit(form, "check_in/opens_minutes_before", wrong).flatten();
     let mut release = parse_limit(form, "check_in/release_minutes_after", wrong);
 
-    // A zone has both times of a check-in or neither, so one that is left blank is copied from the space.
+    // A zone has both times of a check-in or neither, so one that is left blank is copied from the
+    // space.
     if opens.is_some() && release.is_none() {
         release = of_space.map(|times| Some(times.release_minutes_after));
     }

@@ -36,7 +36,8 @@ use crate::{
 /// How many empty rows follow the mappings.
 const EMPTY_ROWS: usize = 3;
 
-/// The values of a `select` with their labels, or the values of a claim with the `select` values that they map to.
+/// The values of a `select` with their labels, or the values of a claim with the `select` values
+/// that they map to.
 type Pairs = Vec<(String, String)>;
 
 /// Renders the fields of a provider, or of a new one with this `number`.
@@ -124,7 +125,8 @@ impl ProviderFields<'_> {
             label: locale.t("sso-client-secret"),
             kind: "password",
             value: String::new(),
-            // A refused form comes back without the secret, and must not be saved without it by oversight.
+            // A refused form comes back without the secret, and must not be saved without it by
+            // oversight.
             required: was_typed,
             hint: Some(locale.t(if has_secret && !was_typed {
                 "sso-client-secret-kept"
@@ -135,7 +137,8 @@ impl ProviderFields<'_> {
         secret.show(ctx, self.problem())
     }
 
-    /// Whose addresses the provider may sign in, whether accounts are created, and for how long sessions and tokens last.
+    /// Whose addresses the provider may sign in, whether accounts are created, and for how long
+    /// sessions and tokens last.
     fn accounts(&self) -> Markup {
         let locale = &self.ctx.locale;
         let settings = self.settings();
@@ -147,7 +150,8 @@ impl ProviderFields<'_> {
         let hours = settings.map_or(DEFAULT_SESSION_HOURS, ProviderSettings::session_hours);
         let tokens_lapse = settings.is_some_and(ProviderSettings::tokens_lapse);
 
-        // A provider without domains needs a confirmation. A refused form may name another issuer, so it asks again.
+        // A provider without domains needs a confirmation. A refused form may name another issuer,
+        // so it asks again.
         let is_confirmed =
             self.sent.is_none() && settings.is_some_and(|settings| settings.domains.is_empty());
 

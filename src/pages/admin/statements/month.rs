@@ -244,7 +244,8 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
     }
 }
 
-/// Renders the offer to keep names for invoices, in an upgraded cluster whose owner has not chosen yet.
+/// Renders the offer to keep names for invoices, in an upgraded cluster whose owner has not chosen
+/// yet.
 fn names_offer(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let days = [("days", USUAL_INVOICE_NAMES_DAYS.into())];
@@ -274,8 +275,8 @@ fn payer(locale: &Locale, month: Month, entry: &PayerStatement) -> Markup {
     }
 }
 
-/// The rows are all members, or all teams. A team's overage counts in its own row and on its own page, which leaves
-/// out what other teams pay.
+/// The rows are all members, or all teams. A team's overage counts in its own row and on its own
+/// page, which leaves out what other teams pay.
 fn table(
     locale: &Locale,
     title: &str,

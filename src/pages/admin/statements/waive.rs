@@ -26,7 +26,8 @@ use crate::{
     spaces::booking_id,
 };
 
-/// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot be waived.
+/// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot
+/// be waived.
 pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> Markup {
     let booking = &details.booking;
     let word = ctx.locale.t("waive");

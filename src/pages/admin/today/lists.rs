@@ -1,4 +1,5 @@
-//! The lists of the Today page: who is late, due, here and gone, and the members whom a search finds besides.
+//! The lists of the Today page: who is late, due, here and gone, and the members whom a search
+//! finds besides.
 
 use maud::{Markup, html};
 use mesto_service::bookings::{
@@ -25,7 +26,8 @@ pub(in crate::admin) enum Group {
     Of(Arrival),
 }
 
-/// The lists, in order, each with its id in the page, which is also the id of its heading's message.
+/// The lists, in order, each with its id in the page, which is also the id of its heading's
+/// message.
 const LISTS: [(Group, &str); 7] = [
     (Group::Late, "today-late"),
     (Group::Of(Arrival::Expected), "today-expected"),

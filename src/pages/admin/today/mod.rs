@@ -1,6 +1,8 @@
-//! Today, the front desk's live screen: who is late and who is due, the plan with names, the rooms and the walk-in form.
+//! Today, the front desk's live screen: who is late and who is due, the plan with names, the rooms
+//! and the walk-in form.
 //!
-//! The page shows one hall and the start of each list, so that its size does not grow with the space.
+//! The page shows one hall and the start of each list, so that its size does not grow with the
+//! space.
 
 mod lists;
 mod plan;

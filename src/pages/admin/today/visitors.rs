@@ -1,4 +1,5 @@
-//! The list of the Today page with the people who have no desk: visitors, and the outsiders who attend a meeting.
+//! The list of the Today page with the people who have no desk: visitors, and the outsiders who
+//! attend a meeting.
 
 use axum::extract::Path;
 use maud::{Markup, html};

@@ -31,7 +31,8 @@ use crate::{
 /// The most desks that the form offers; the best come first.
 const DESKS_MAX: usize = 200;
 
-/// The browser submits this form without a script, so a refusal is a separate page, whose script keeps it live.
+/// The browser submits this form without a script, so a refusal is a separate page, whose script
+/// keeps it live.
 pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
     let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
@@ -59,7 +60,8 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> M
     }
 }
 
-/// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end of its free time.
+/// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end
+/// of its free time.
 pub(super) fn places(screen: &TodayView<'_>, value: &dyn Fn(&str) -> String) -> Markup {
     let locale = &screen.ctx.locale;
     let zone = &screen.today.space.details.time_zone;

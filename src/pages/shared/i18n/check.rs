@@ -1,4 +1,5 @@
-//! Compares a translation with English, for the tests: messages, variables, syntax and plural forms.
+//! Compares a translation with English, for the tests: messages, variables, syntax and plural
+//! forms.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -87,7 +88,8 @@ fn variables(source: &str) -> impl Iterator<Item = (&str, bool)> {
     })
 }
 
-/// The words in square brackets that scripts fill in, such as `[label]`. A variant's key begins its line.
+/// The words in square brackets that scripts fill in, such as `[label]`. A variant's key begins its
+/// line.
 fn placeholders(source: &str) -> BTreeSet<&str> {
     let lines = source.lines().enumerate();
     let parts = lines.flat_map(|(number, line)| {
@@ -134,7 +136,8 @@ fn variant(line: &str) -> Option<(&str, &str)> {
     line.strip_prefix('[')?.split_once(']')
 }
 
-/// The variants of each select expression. Fluent puts every variant, and the closing brace, at the start of a line.
+/// The variants of each select expression. Fluent puts every variant, and the closing brace, at the
+/// start of a line.
 fn selects(source: &str) -> Vec<BTreeMap<&str, &str>> {
     let mut open = Vec::<BTreeMap<_, _>>::new();
     let mut closed = Vec::new();

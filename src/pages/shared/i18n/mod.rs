@@ -1,6 +1,7 @@
 //! i18n: the languages of the pages. Every `<tag>/*.ftl` of this folder is compiled in.
 //!
-//! Plural forms, date formats and all other differences between languages belong in the messages: no code names a language.
+//! Plural forms, date formats and all other differences between languages belong in the messages:
+//! no code names a language.
 
 use std::sync::LazyLock;
 
@@ -12,7 +13,8 @@ use super::locale::Locale;
 
 include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
-/// Each language's own name. Every page lists them all, so they are read without parsing the languages.
+/// Each language's own name. Every page lists them all, so they are read without parsing the
+/// languages.
 static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
     let name = |texts: &&Texts| {
         let mut lines = texts.files.iter().flat_map(|(_, source)| source.lines());
@@ -84,7 +86,8 @@ pub fn translate(language: Language, id: &str, with: &[(&str, FluentValue<'_>)])
     language.texts().format(id, args)
 }
 
-/// Translates a message of a family with derived names (codes, features), or returns `None` if it does not exist.
+/// Translates a message of a family with derived names (codes, features), or returns `None` if it
+/// does not exist.
 #[must_use]
 pub fn translate_if_known(language: Language, id: &str) -> Option<String> {
     has_message(language, id).then(|| language.texts().get(id))
@@ -117,7 +120,8 @@ impl Locale {
         translate(self.language, id, with)
     }
 
-    /// The separator of CSV files for spreadsheets: Excel splits lines at the list separator of the system's language.
+    /// The separator of CSV files for spreadsheets: Excel splits lines at the list separator of the
+    /// system's language.
     #[must_use]
     pub fn csv_separator(&self) -> char {
         self.t("csv-separator").chars().next().unwrap_or(',')

@@ -86,7 +86,8 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-/// The English messages that the sources in a folder, relative to this package, do not name in quotes.
+/// The English messages that the sources in a folder, relative to this package, do not name in
+/// quotes.
 fn unused(english: &Texts, folder: &str) -> Vec<&'static str> {
     let mut quoted = BTreeSet::new();
     for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)) {

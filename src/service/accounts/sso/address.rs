@@ -40,7 +40,8 @@ impl IdentityClaims {
         (!is_trusted && verification(&self.id_token).is_none()).then_some(VERIFIED)
     }
 
-    /// The address, if the set of claims that holds it calls it verified, or the provider is trusted without that.
+    /// The address, if the set of claims that holds it calls it verified, or the provider is
+    /// trusted without that.
     pub(super) fn address(&self, issuer: &str, is_trusted: bool) -> Result<Email, NoAddress> {
         // The ID token comes first, unless only the userinfo says whether its address is verified.
         let (typed, flag) = [&self.id_token, &self.userinfo]
@@ -50,8 +51,9 @@ impl IdentityClaims {
             .ok_or(NoAddress::Missing(EMAIL))?;
         let email = parse(typed).ok_or(NoAddress::Malformed)?;
 
-        // Trust overrides neither of the next two checks, since there the address is known to be outside the provider's control.
-        // Google has verified other addresses only once, and they may have changed hands since.
+        // Trust overrides neither of the next two checks, since there the address is known to be
+        // outside the provider's control. Google has verified other addresses only once, and they
+        // may have changed hands since.
         if issuer == GOOGLE && self.claim("hd").is_none() && !email.as_str().ends_with("@gmail.com")
         {
             return Err(NoAddress::Missing("hd"));
@@ -76,7 +78,8 @@ fn verification(claims: &Value) -> Option<(&'static str, bool)> {
     Some((name, is_true(&claims[name])))
 }
 
-/// Parses an address strictly. The leniency of `text::parse` could turn the verified address into another person's.
+/// Parses an address strictly. The leniency of `text::parse` could turn the verified address into
+/// another person's.
 fn parse(typed: &str) -> Option<Email> {
     let (local, domain) = typed.split_once('@')?;
     format!("{local}@{}", text::ascii_host(domain)?).parse().ok()

@@ -38,8 +38,9 @@ impl IdentityClaims {
         self.lacks_for_address(settings.trusts_unverified_emails()).or(absent.map(String::as_str))
     }
 
-    /// Whether the provider has this claim and did not send it, so that its absence says nothing. `_claim_names` lists such claims
-    /// (OpenID Connect Core, 5.6.2), and Microsoft Entra also has `hasgroups`.
+    /// Whether the provider has this claim and did not send it, so that its absence says nothing.
+    /// `_claim_names` lists such claims (OpenID Connect Core, 5.6.2), and Microsoft Entra also has
+    /// `hasgroups`.
     fn is_withheld(&self, path: &str) -> bool {
         let is_within = |name: &String| {
             let rest = path.strip_prefix(name.as_str());
@@ -56,7 +57,8 @@ impl IdentityClaims {
 
     /// Maps the claims to an address, a name, a role and a plan.
     ///
-    /// A withheld claim matches only `*` here, which suits a new account. See [`Self::keep_withheld`] for an existing one.
+    /// A withheld claim matches only `*` here, which suits a new account. See
+    /// [`Self::keep_withheld`] for an existing one.
     pub(super) fn assertion(&self, provider: &Provider, signed_in_as: Option<UserId>) -> Assertion {
         let settings = &provider.settings;
         let role = settings.role_claim.as_ref().and_then(|path| {
@@ -108,8 +110,9 @@ impl IdentityClaims {
         lookup(&self.id_token, path).or_else(|| lookup(&self.userinfo, path))
     }
 
-    /// The team that the claim names, as a change of the user's team. The user's own wins among several. A value that names no team takes
-    /// the user out of theirs, and a claim that is missing changes nothing.
+    /// The team that the claim names, as a change of the user's team. The user's own wins among
+    /// several. A value that names no team takes the user out of theirs, and a claim that is
+    /// missing changes nothing.
     pub(super) fn team(
         &self,
         path: &str,
@@ -144,8 +147,9 @@ impl IdentityClaims {
     }
 }
 
-/// The texts that mappings are compared with. Zitadel sends each role as a key, whose value is an object of organizations.
-/// Any other value than an object or `true` may mean "no", so its key does not count.
+/// The texts that mappings are compared with. Zitadel sends each role as a key, whose value is an
+/// object of organizations. Any other value than an object or `true` may mean "no", so its key does
+/// not count.
 fn texts_of(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => vec![text.clone()],

@@ -102,8 +102,8 @@ fn is_secure(url: &Url) -> bool {
     url.scheme() == "https" || (url.scheme() == "http" && is_loopback(url))
 }
 
-/// The issuer in a pasted URL, which may be that of the discovery document. Its spelling stays, since tokens must match it exactly;
-/// discovery adds a final slash if the provider has one.
+/// The issuer in a pasted URL, which may be that of the discovery document. Its spelling stays,
+/// since tokens must match it exactly; discovery adds a final slash if the provider has one.
 pub fn check_issuer(typed: &str) -> Result<String, FieldError> {
     let text = crate::text::clean(typed);
     let issuer = text.trim_end_matches("/.well-known/openid-configuration");

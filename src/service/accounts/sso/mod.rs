@@ -25,7 +25,8 @@ pub fn sign_in_path(number: u8) -> String {
     format!("/sign-in/providers/{number}")
 }
 
-/// The path of the redirect URI. Each provider has its own, so that no provider is sent another one's code (RFC 9700, 4.4).
+/// The path of the redirect URI. Each provider has its own, so that no provider is sent another
+/// one's code (RFC 9700, 4.4).
 #[must_use]
 pub fn callback_path(number: u8) -> String {
     format!("{}/callback", sign_in_path(number))

@@ -1,4 +1,5 @@
-//! The OpenID Connect protocol: discovery, the authorization request, the code exchange and the check of the ID token.
+//! The OpenID Connect protocol: discovery, the authorization request, the code exchange and the
+//! check of the ID token.
 
 use std::sync::{Arc, OnceLock};
 
@@ -102,7 +103,8 @@ impl AdditionalClaims for OtherClaims {}
 impl ProviderClient {
     fn http(&self, issuer: &str) -> Http {
         let client = self.client.get_or_init(|| {
-            // Sign-ins are rare, and a code must not be lost on a connection that the provider has just closed.
+            // Sign-ins are rare, and a code must not be lost on a connection that the provider has
+            // just closed.
             let builder = http_client::builder(http_client::tls()).pool_max_idle_per_host(0);
             builder.build().expect("reqwest uses the same version of rustls")
         });
@@ -114,8 +116,9 @@ impl ProviderClient {
         permit.map_err(|_| ProviderError::new("too many sign-ins are waiting for providers"))
     }
 
-    /// Checks discovery, and returns the issuer as the provider spells it. A discovery URL does not show whether its issuer ends in
-    /// a slash (OpenID Connect Discovery, 4.1), so a missing one is added.
+    /// Checks discovery, and returns the issuer as the provider spells it. A discovery URL does not
+    /// show whether its issuer ends in a slash (OpenID Connect Discovery, 4.1), so a missing one is
+    /// added.
     pub(super) async fn find_issuer(
         &self,
         typed: &str,
@@ -330,8 +333,8 @@ fn verify(
 
     let claims = token.claims(&verifier, &Nonce::new(started.nonce()))?;
 
-    // The library has found this client among the audiences. Others may be there only if the token was issued to this client
-    // (OpenID Connect Core, 3.1.3.7).
+    // The library has found this client among the audiences. Others may be there only if the token
+    // was issued to this client (OpenID Connect Core, 3.1.3.7).
     let is_ours = |id: &str| id == settings.client_id;
     let is_issued_to_us = match claims.authorized_party() {
         Some(party) => is_ours(party),

@@ -1,4 +1,5 @@
-//! Administration of single sign-on: identity providers, turning passwords off, and unlinking identities.
+//! Administration of single sign-on: identity providers, turning passwords off, and unlinking
+//! identities.
 
 use mesto_booking::{
     accounts::{
@@ -31,7 +32,8 @@ pub struct ProviderRequest {
     pub scopes: Option<Vec<String>>,
     pub create_accounts: Option<bool>,
     pub domains: Option<Vec<MailDomain>>,
-    /// Refuses a request that newly admits all users of an issuer. The page sets it until the administrator confirms.
+    /// Refuses a request that newly admits all users of an issuer. The page sets it until the
+    /// administrator confirms.
     pub requires_domains: bool,
     pub trust_unverified_emails: Option<bool>,
     pub role_claim: Option<Option<String>>,
@@ -241,7 +243,8 @@ impl Service {
         Ok(Indexed { value: allowed, index: proposed.index })
     }
 
-    /// Removes the identities of a user, by id or email, so that the next sign-in links the account again.
+    /// Removes the identities of a user, by id or email, so that the next sign-in links the account
+    /// again.
     #[crate::boxed]
     pub async fn unlink_identities(
         &self,

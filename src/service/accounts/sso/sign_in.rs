@@ -1,4 +1,5 @@
-//! Sign-in through an identity provider. Nothing is proposed before the person is authenticated and has an account to sign in to.
+//! Sign-in through an identity provider. Nothing is proposed before the person is authenticated and
+//! has an account to sign in to.
 
 use std::net::IpAddr;
 
@@ -145,7 +146,8 @@ impl Service {
         found.ok_or(Stopped::Failed(Failure::NotFound("identity provider")))
     }
 
-    /// Begins a sign-in, and returns it with the provider's URL. `origin` is where the browser reaches the pages.
+    /// Begins a sign-in, and returns it with the provider's URL. `origin` is where the browser
+    /// reaches the pages.
     #[crate::boxed]
     pub async fn begin_provider_sign_in(
         &self,
@@ -227,7 +229,8 @@ impl Service {
         let account =
             self.read_local(|view| query::sso_account(view.store, view.now, &assertion))?.value;
 
-        // Only the claims can tell why there is no address. Other denials are reported when the sign-in is finished.
+        // Only the claims can tell why there is no address. Other denials are reported when the
+        // sign-in is finished.
         if account == Err(Denial::EmailUnverified) {
             claims
                 .address(&settings.issuer, settings.trusts_unverified_emails())
@@ -254,7 +257,8 @@ impl Service {
         Ok(assertion)
     }
 
-    /// Opens the session of a verified sign-in. The outer error is one that a retry with the same `attempt` may overcome.
+    /// Opens the session of a verified sign-in. The outer error is one that a retry with the same
+    /// `attempt` may overcome.
     #[crate::boxed]
     pub async fn finish_provider_sign_in(
         &self,
@@ -277,7 +281,8 @@ impl Service {
         let assertion = started.assertion.as_ref().ok_or(Stopped::Expired)?;
         let signing_key = self.newest_key(context).await?;
 
-        // The key belongs to the sign-in and the fingerprint to the attempt, so a replayed cookie opens no second session.
+        // The key belongs to the sign-in and the fingerprint to the attempt, so a replayed cookie
+        // opens no second session.
         let dedup = DedupKey::for_anonymous("sign-in through a provider", &started.state());
         let fingerprint = Fingerprint::of(&[&attempt.refresh_token.hash()]);
         let stored = self.stored_reply(dedup, fingerprint).await?;
@@ -308,7 +313,8 @@ impl Service {
         Ok(self.signed_in(access_token, attempt.refresh_token.clone(), user))
     }
 
-    /// Builds the sign-in to propose. It reads this node's state, which the caller has just brought up to date.
+    /// Builds the sign-in to propose. It reads this node's state, which the caller has just brought
+    /// up to date.
     async fn prepare_sign_in(
         &self,
         assertion: &Assertion,
@@ -357,7 +363,8 @@ impl Service {
         let limit_key = format!("code of {}", user.id);
         self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
 
-        // A code that was used is refused here, since a refusal by `apply` would use the sign-in up.
+        // A code that was used is refused here, since a refusal by `apply` would use the sign-in
+        // up.
         let is_used = |proof: &FactorProof| match proof {
             FactorProof::Code { step, .. } => *step <= factor.last_step,
             FactorProof::Recovery(_) => false,

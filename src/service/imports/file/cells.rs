@@ -7,7 +7,8 @@ use crate::text;
 
 /// The header is among this many rows that are not empty.
 pub(super) const HEAD_ROWS: usize = 50;
-/// Bounds the text before it is cleaned. A small file can repeat a long text through shared strings or recurrence.
+/// Bounds the text before it is cleaned. A small file can repeat a long text through shared strings
+/// or recurrence.
 const MAX_TEXT_BYTES: usize = 48 << 20;
 const SEPARATOR: char = '\u{1f}';
 

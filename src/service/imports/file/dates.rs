@@ -13,7 +13,8 @@ const UNKNOWN: &str = "is not a date or time that can be read; write it like 202
 const SERIAL: &str = "is a number, not a date; format the column as dates and save the file again";
 const SHORT_YEAR: &str = "could begin or end with the year; write the year with four digits";
 
-/// In English, Russian, German, Spanish and French. A word of three letters or more may be the start of one.
+/// In English, Russian, German, Spanish and French. A word of three letters or more may be the
+/// start of one.
 const MONTHS: [&str; 12] = [
     "january январь января januar jänner enero janvier",
     "february февраль февраля februar febrero février fevrier",
@@ -265,7 +266,8 @@ fn time(tokens: &[DateToken]) -> Option<(i64, &[DateToken])> {
     is_valid.then_some((seconds, rest))
 }
 
-/// Reads all of `tokens` as an offset. Returns `Some(None)` if there are none, and `None` if they are no offset.
+/// Reads all of `tokens` as an offset. Returns `Some(None)` if there are none, and `None` if they
+/// are no offset.
 fn offset(tokens: &[DateToken]) -> Option<Option<Offset>> {
     let (sign, amount) = match tokens {
         [] => return Some(None),
@@ -291,7 +293,8 @@ fn offset(tokens: &[DateToken]) -> Option<Option<Offset>> {
     Offset::from_seconds(seconds.try_into().ok()?).ok().map(Some)
 }
 
-/// Folds a cell to lower case, and rewrites the phrases that span several words: `p. m.` and the Spanish `a las`.
+/// Folds a cell to lower case, and rewrites the phrases that span several words: `p. m.` and the
+/// Spanish `a las`.
 fn normalize(cell: &str) -> String {
     let mut text = if cell.is_ascii() { cell.to_ascii_lowercase() } else { text::fold(cell) };
     if text.contains("m.") || text.contains(".m") {

@@ -1,4 +1,5 @@
-//! Reading CSV and TSV: finding the separator, checking the quotes, and numbering rows as a spreadsheet does.
+//! Reading CSV and TSV: finding the separator, checking the quotes, and numbering rows as a
+//! spreadsheet does.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -95,8 +96,9 @@ enum ParserState {
 
 /// The rows that are not empty, and their numbers.
 ///
-/// The `csv` library skips empty lines without counting them, lets an unclosed quote swallow the following rows, and takes a
-/// quote after a space for text. This pass settles those three, and refuses a file past the limits before any cell is made.
+/// The `csv` library skips empty lines without counting them, lets an unclosed quote swallow the
+/// following rows, and takes a quote after a space for text. This pass settles those three, and
+/// refuses a file past the limits before any cell is made.
 fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
     use ParserState::{AfterQuote, CellStart, Plain, Quoted};
 

@@ -13,7 +13,8 @@ use crate::text;
 
 const MAX_HEADER_CHARS: usize = 100;
 const SECRET: &str = "password passwd passwort kennwort pwd парол contrasena motdepasse";
-/// Added to the rank of a header with an unclear remark, so that any other header of its field wins.
+/// Added to the rank of a header with an unclear remark, so that any other header of its field
+/// wins.
 const UNCLEAR_RANK: usize = 1_000;
 
 /// How many fields a row would name if it were the header.
@@ -44,7 +45,8 @@ pub(super) fn find(kind: FileKind, cells: &Cells) -> (Option<usize>, usize) {
         let mut row = cells.row(*row);
         row.any(|cell| cell.contains('@') || cell.starts_with(|c: char| c.is_ascii_digit()))
     };
-    // Without a header, no row is taken for a title: a row that is refused is better than one that is lost.
+    // Without a header, no row is taken for a title: a row that is refused is better than one that
+    // is lost.
     if is_data(&fullest) { (None, 0) } else { (Some(fullest), fullest + 1) }
 }
 
@@ -71,7 +73,8 @@ pub(super) fn missing(kind: FileKind, columns: &[Column], options: &Options) -> 
     needed.iter().filter(|(_, is_present)| !is_present).map(|(field, _)| *field).collect()
 }
 
-/// The columns that the administrator has assigned, by index. A name is a header or, failing that, a column's letter.
+/// The columns that the administrator has assigned, by index. A name is a header or, failing that,
+/// a column's letter.
 fn assignments(
     headers: &[&str],
     options: &Options,
@@ -94,8 +97,8 @@ fn assignments(
 
 /// Returns the columns under a header, and their remarks.
 ///
-/// Two columns may get the same field, and a remark may be unclear; reading the rows then fails. A column with an unclear remark has
-/// no field.
+/// Two columns may get the same field, and a remark may be unclear; reading the rows then fails. A
+/// column with an unclear remark has no field.
 pub(super) fn columns(
     kind: FileKind,
     cells: &Cells,
@@ -153,8 +156,8 @@ pub(super) fn columns(
     Ok((columns, remarks))
 }
 
-/// Gives each column the field that it proposes in `ranks`, unless a better header has that field, or the column is a copy of an earlier
-/// one. `first` is the first row of data.
+/// Gives each column the field that it proposes in `ranks`, unless a better header has that field,
+/// or the column is a copy of an earlier one. `first` is the first row of data.
 fn choose_fields(
     cells: &Cells,
     first: usize,
@@ -179,7 +182,8 @@ fn choose_fields(
         let is_copy = |earlier: usize| {
             (first..cells.len()).all(|row| cells.cell(row, earlier) == cells.cell(row, index))
         };
-        // Only the first repetition is compared, so that the time does not grow with the square of the width.
+        // Only the first repetition is compared, so that the time does not grow with the square of
+        // the width.
         let repeats = ranks[..index].iter().filter(|other| *other == meaning).count();
         if field.may_repeat() || !(is_outranked || (repeats == 1 && earlier.is_some_and(is_copy))) {
             columns[index].field = Some(field);

@@ -1,7 +1,8 @@
 //! Reading import files: CSV, TSV, XLSX and iCalendar, as people save them.
 //!
-//! Everything here is pure and synchronous, and knows nothing of the stored data. A large file takes seconds, so call it off
-//! the async threads. [`FileTable::read`] finds the header, which is enough for a preview; [`FileTable::rows`] gives the typed rows.
+//! Everything here is pure and synchronous, and knows nothing of the stored data. A large file
+//! takes seconds, so call it off the async threads. [`FileTable::read`] finds the header, which is
+//! enough for a preview; [`FileTable::rows`] gives the typed rows.
 
 mod calendar;
 mod cells;
@@ -207,7 +208,8 @@ impl DateOrder {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Options {
     pub date_order: Option<DateOrder>,
-    /// Columns by index from 0, each with its field or with `None` to ignore it. The other columns go by their headers.
+    /// Columns by index from 0, each with its field or with `None` to ignore it. The other columns
+    /// go by their headers.
     pub columns: Vec<(usize, Option<Field>)>,
     /// The same by header or by letter, for callers who have no preview.
     pub named_columns: Vec<(String, Option<Field>)>,
@@ -239,13 +241,15 @@ pub struct PreviewRow {
 /// A row below the header that is not empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileRow {
-    /// As a spreadsheet shows it, from 1. In a calendar, events and their repetitions are counted from 1.
+    /// As a spreadsheet shows it, from 1. In a calendar, events and their repetitions are counted
+    /// from 1.
     pub number: u32,
     pub record: Result<RowValues, RowProblem>,
 }
 
-/// The values of a row. Texts are cleaned ([`crate::text::clean`]) and never empty, but not checked against the domain's
-/// types. `None` is an empty cell or a missing column; [`FileTable::header_of`] tells which.
+/// The values of a row. Texts are cleaned ([`crate::text::clean`]) and never empty, but not checked
+/// against the domain's types. `None` is an empty cell or a missing column;
+/// [`FileTable::header_of`] tells which.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RowValues {
     Member(MemberValues),
@@ -280,7 +284,8 @@ pub struct DeskRow {
     pub at: Option<(u16, u16)>,
     /// Whether the desk is in service.
     pub is_active: Option<bool>,
-    /// The slug of the row's space. Only exports of several spaces have it; a row of another space must not be imported.
+    /// The slug of the row's space. Only exports of several spaces have it; a row of another space
+    /// must not be imported.
     pub space: Option<String>,
 }
 

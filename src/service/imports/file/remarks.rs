@@ -1,4 +1,5 @@
-//! The remark of a header, as in `Start (UTC)`: a time zone, a date format, words that change nothing, or something unclear.
+//! The remark of a header, as in `Start (UTC)`: a time zone, a date format, words that change
+//! nothing, or something unclear.
 
 use jiff::tz::TimeZone;
 
@@ -66,7 +67,8 @@ fn split(header: &str) -> (String, &str) {
     }
 }
 
-/// The field and the rank of a header, and the part of it that is left as a remark. `Name (last)` is one name.
+/// The field and the rank of a header, and the part of it that is left as a remark. `Name (last)`
+/// is one name.
 pub(super) fn recognise(
     kind: FileKind,
     header: &str,
@@ -110,7 +112,8 @@ impl Remark {
         remark
     }
 
-    /// Reads the words of a group without spaces, such as `dd.mm.yyyy`. A word that is not known makes the remark unclear.
+    /// Reads the words of a group without spaces, such as `dd.mm.yyyy`. A word that is not known
+    /// makes the remark unclear.
     fn take_words(&mut self, kind: FileKind, field: Field, group: &str) {
         let words = group.split(|character: char| !character.is_alphanumeric() && character != '_');
         let words: Vec<String> = words.map(key).filter(|word| !word.is_empty()).collect();

@@ -38,7 +38,8 @@ const KINDS: [(DeskKind, &str); 3] = [
 ];
 /// The words that begin a spreadsheet's line of totals.
 const TOTALS: &str = "total totals grandtotal subtotal totaldesks totalseats sum summe gesamt gesamtsumme gesamtergebnis insgesamt zwischensumme totalgeneral totaux somme suma итого итог всего общийитог";
-/// Yes and no in the column of guests. The lists for statuses are not used, because they contain names such as Nan.
+/// Yes and no in the column of guests. The lists for statuses are not used, because they contain
+/// names such as Nan.
 const IS_GUEST: &str = "yes true 1 x ✓ да ja sí oui";
 const IS_NO_GUEST: &str = "no false 0 - – — none null n/a нет nein non";
 /// The error values that a failed formula leaves in its cell.
@@ -304,7 +305,8 @@ impl Values<'_> {
         })
     }
 
-    /// Returns the entries of the features' cell, which are separated by commas, semicolons or line breaks.
+    /// Returns the entries of the features' cell, which are separated by commas, semicolons or line
+    /// breaks.
     fn features(&self) -> Vec<String> {
         let Some(column) = self.contents.index_of(Field::Features) else {
             return Vec::new();
@@ -378,7 +380,8 @@ impl Values<'_> {
         Ok(is_guest.then_some(GuestCells { name, email }))
     }
 
-    /// Returns the full name. Beside a last name, the column "Name" often holds the first name only.
+    /// Returns the full name. Beside a last name, the column "Name" often holds the first name
+    /// only.
     fn name(&self) -> Option<String> {
         let [name, first, last] =
             [Field::Name, Field::FirstName, Field::LastName].map(|field| self.get(field));

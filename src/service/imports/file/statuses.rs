@@ -71,7 +71,8 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, RowProblem>
         let is_date = || dates::parse(cell).is_ok_and(|written| written.day.is_some());
 
         let (said, expected) = match (column.field, kind) {
-            // No account is made for a member whose status is unknown, and one that exists keeps its own.
+            // No account is made for a member whose status is unknown, and one that exists keeps
+            // its own.
             (Some(Field::Status), FileKind::Members) => (word().or(Some(false)), ""),
             (Some(Field::Status), FileKind::Desks) => (word(), "active or inactive"),
             (Some(Field::Status), FileKind::Bookings) => (word(), "confirmed or cancelled"),

@@ -1,4 +1,5 @@
-//! A file whose format is recognised and whose header is found: its columns, its preview and its refused rows.
+//! A file whose format is recognised and whose header is found: its columns, its preview and its
+//! refused rows.
 
 use std::{borrow::Cow, collections::BTreeMap, sync::Arc};
 
@@ -29,7 +30,8 @@ const OTHER_FORMATS: [(&[u8], &str); 7] = [
     (b"SQLite format", "SQLite"),
 ];
 
-/// The cells of a file, with its header found. It owns them, in about as much memory as their text takes; clones share them.
+/// The cells of a file, with its header found. It owns them, in about as much memory as their text
+/// takes; clones share them.
 #[derive(Debug, Clone)]
 pub struct FileTable(pub(super) Arc<Contents>);
 
@@ -55,7 +57,8 @@ pub(super) struct Contents {
 }
 
 impl FileTable {
-    /// Reads a file, whose format is recognised from its bytes. It succeeds even if columns are missing or dates are ambiguous.
+    /// Reads a file, whose format is recognised from its bytes. It succeeds even if columns are
+    /// missing or dates are ambiguous.
     pub fn read(bytes: &[u8], kind: FileKind, options: &Options) -> Result<Self, FileError> {
         if bytes.len() > MAX_FILE_BYTES {
             return Err(FileError::TooLarge);
@@ -174,14 +177,14 @@ impl FileTable {
         self.0.data.iter().take(rows).map(show).collect()
     }
 
-    /// The rows in the file's order. Fails if columns are missing or doubled, or if the order of day and month is unclear.
-    /// The iterator shares the cells with the table and borrows nothing.
+    /// The rows in the file's order. Fails if columns are missing or doubled, or if the order of
+    /// day and month is unclear. The iterator shares the cells with the table and borrows nothing.
     pub fn rows(&self) -> Result<Rows, FileError> {
         Rows::new(Arc::clone(&self.0))
     }
 
-    /// A CSV file of the header and the rows with these numbers, each with its reason in a last column. It can be corrected
-    /// and imported. Password columns are left out.
+    /// A CSV file of the header and the rows with these numbers, each with its reason in a last
+    /// column. It can be corrected and imported. Password columns are left out.
     #[must_use]
     pub fn refused_csv(&self, refused: impl IntoIterator<Item = (u32, String)>) -> Vec<u8> {
         let mut reasons = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! The start and the end of a booking from its date and time columns, and the order of day and month in a file.
+//! The start and the end of a booking from its date and time columns, and the order of day and
+//! month in a file.
 
 use jiff::{
     SignedDuration,
@@ -27,7 +28,8 @@ pub(super) const FIELDS: [Field; 7] = [
     Field::Time,
 ];
 
-/// Infers the order of day and month from all dates in the file. If no date depends on it, either order is returned.
+/// Infers the order of day and month from all dates in the file. If no date depends on it, either
+/// order is returned.
 fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     let columns: Vec<usize> = FIELDS
         .iter()
@@ -74,7 +76,8 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     }
 }
 
-/// Whether the file writes its dates with `00:00`, as pandas does. Then the end is the last day, and not the midnight after it.
+/// Whether the file writes its dates with `00:00`, as pandas does. Then the end is the last day,
+/// and not the midnight after it.
 fn has_dates_at_midnight(contents: &Contents) -> bool {
     let columns = FIELDS.map(|field| contents.index_of(field));
     let [start, end, date, None, _, None, None] = columns else {
@@ -104,7 +107,8 @@ fn has_dates_at_midnight(contents: &Contents) -> bool {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Spelling {
     order: DateOrder,
-    /// Whether ends have their time in the same cell. An end without one may then be a midnight whose `00:00` was dropped.
+    /// Whether ends have their time in the same cell. An end without one may then be a midnight
+    /// whose `00:00` was dropped.
     ends_have_times: bool,
     has_dates_at_midnight: bool,
 }
@@ -283,7 +287,8 @@ fn apply_time_column(
     }
 }
 
-/// Drops the times of a row that is marked as lasting all day. An end at midnight is then that of the day before.
+/// Drops the times of a row that is marked as lasting all day. An end at midnight is then that of
+/// the day before.
 fn apply_all_day(
     values: &Values<'_>,
     start: &mut TimeColumns,
@@ -355,8 +360,8 @@ fn apply_zone(
     Ok(())
 }
 
-/// The start and the exclusive end. Days without times last from one local midnight to another. Also returns the offset of one of
-/// them if the other names no zone.
+/// The start and the exclusive end. Days without times last from one local midnight to another.
+/// Also returns the offset of one of them if the other names no zone.
 pub(super) fn interval(
     values: &Values<'_>,
     spelling: Spelling,
@@ -404,7 +409,8 @@ pub(super) fn interval(
     ))
 }
 
-/// Returns the exclusive end of a booking that starts on the day `first`, in seconds after the beginning of its last day.
+/// Returns the exclusive end of a booking that starts on the day `first`, in seconds after the
+/// beginning of its last day.
 fn end_seconds(
     values: &Values<'_>,
     spelling: Spelling,
@@ -433,13 +439,15 @@ fn end_seconds(
         // One date, written twice with its midnight.
         (Some(0), Some(0)) if last == first && !values.contents.is_calendar => DAY_SECONDS,
         (_, Some(0)) if end.date.is_none() => DAY_SECONDS,
-        // Other systems write the last minute of a day, or the last second, where Mesto has the moment after it.
+        // Other systems write the last minute of a day, or the last second, where Mesto has the
+        // moment after it.
         (_, Some(seconds)) if seconds >= DAY_SECONDS - 60 => DAY_SECONDS,
         (_, Some(seconds)) => seconds + i64::from(seconds % 60 == 59),
     })
 }
 
-/// Combines a date and a time with the offset or zone of `parts`. The error is a code and its detail.
+/// Combines a date and a time with the offset or zone of `parts`. The error is a code and its
+/// detail.
 fn moment(
     date: Date,
     seconds: i64,

@@ -1,4 +1,5 @@
-//! Refusing a row whose result could depend on a column that is not read, unless the administrator has chosen to ignore it.
+//! Refusing a row whose result could depend on a column that is not read, unless the administrator
+//! has chosen to ignore it.
 
 use jiff::civil::Date;
 

@@ -14,8 +14,8 @@ const LOGIN: &str = "userprincipalname upn username login \
     логин имяпользователя имяучастникапользователя benutzerprinzipalname benutzername \
     nombreprincipaldeusuario nombredeusuario nomdutilisateurprincipal nomdutilisateur";
 
-/// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that count, in this order,
-/// only if the file has none of the first.
+/// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that
+/// count, in this order, only if the file has none of the first.
 fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
     match field {
         Field::Email => (
@@ -164,7 +164,8 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
     }
 }
 
-/// The letters and digits of a header or keyword in lower case, without accents and without a remark in brackets.
+/// The letters and digits of a header or keyword in lower case, without accents and without a
+/// remark in brackets.
 pub(super) fn key(cell: &str) -> String {
     if cell.len() > MAX_KEY_BYTES {
         return String::new();

@@ -1,4 +1,5 @@
-//! The time zones that files name: those of IANA, also behind a vendor's prefix, and those of Windows.
+//! The time zones that files name: those of IANA, also behind a vendor's prefix, and those of
+//! Windows.
 
 use jiff::tz::TimeZone;
 use windows_timezones::WindowsTimezone;
@@ -20,7 +21,8 @@ pub(super) fn named(name: &str) -> Option<TimeZone> {
     std::iter::once(name).chain(tails).find_map(|tail| TimeZone::get(tail).ok())
 }
 
-/// The zone in a header or a cell: an offset or a full name. Abbreviations such as `EST` are used for several, and in summer too.
+/// The zone in a header or a cell: an offset or a full name. Abbreviations such as `EST` are used
+/// for several, and in summer too.
 pub(super) fn stated(text: &str) -> Option<TimeZone> {
     let text = text.trim();
     match super::dates::parse_offset(text) {

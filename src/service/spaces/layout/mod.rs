@@ -59,7 +59,8 @@ impl LayoutWeight {
     }
 }
 
-// The largest space fits, with room for others: one that did not would be read again for every request.
+// The largest space fits, with room for others: one that did not would be read again for every
+// request.
 const _: () = assert!(
     LayoutWeight::of(MAX_HALLS_PER_SPACE, MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL)
         <= LAYOUT_CACHE_BYTES / 4 * 3
@@ -73,7 +74,8 @@ impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for LayoutWeight {
 }
 
 impl WholeSpace {
-    /// The space with its halls and desks in natural order. Zones stay in theirs, which decides their colours.
+    /// The space with its halls and desks in natural order. Zones stay in theirs, which decides
+    /// their colours.
     #[must_use]
     pub fn sorted_by_name(mut self) -> Self {
         sort_by_name(&mut self.halls, |(hall, _)| hall.name.as_str());
@@ -114,8 +116,8 @@ impl Service {
             .await
     }
 
-    /// Whether the spaces on this node differ in their local time. Pages check this for every time that they show, so the
-    /// result is cached like a layout.
+    /// Whether the spaces on this node differ in their local time. Pages check this for every time
+    /// that they show, so the result is cached like a layout.
     pub fn has_time_zones(&self, is_stranger: bool) -> Result<bool, Failure> {
         let indexed = self.read_local(|view| {
             let changed = query::layouts_changed_at(view.store);
@@ -166,7 +168,8 @@ impl Service {
             .await
     }
 
-    /// A space with its halls and desks, from this view. It is cached, since a layout is read far more often than it changes.
+    /// A space with its halls and desks, from this view. It is cached, since a layout is read far
+    /// more often than it changes.
     pub(crate) fn whole_space(&self, view: &ReadView<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
         let changed = query::layouts_changed_at(view.store);
         if let Some((cached, index)) = self.layouts.spaces.lock().get(&id)
@@ -180,7 +183,8 @@ impl Service {
         let space = query::space(view.store, id).filter(|space| !space.is_archived())?;
         let whole = Arc::new(whole(view.store, space));
 
-        // Not every store reports when layouts changed, and without that the cache could not be invalidated.
+        // Not every store reports when layouts changed, and without that the cache could not be
+        // invalidated.
         if changed.is_some() {
             let cached = (Arc::clone(&whole), view.index);
             self.layouts.spaces.lock().insert(id, cached);

@@ -1,6 +1,8 @@
-//! The checks of a space's document before its first command, so that a limit does not leave half a space.
+//! The checks of a space's document before its first command, so that a limit does not leave half a
+//! space.
 //!
-//! The checks repeat the state machine's checks of each step, so only a concurrent change can still make a step fail.
+//! The checks repeat the state machine's checks of each step, so only a concurrent change can still
+//! make a step fail.
 
 use mesto_booking::{
     Command, Refusal,
@@ -26,7 +28,8 @@ pub(crate) fn hall_too_large(pointer: &str) -> Failure {
     Failure::field(pointer, "out_of_range", why)
 }
 
-/// Refuses a document of which some step would fail. `stored` is the space with its archived halls and desks, as read at `index`.
+/// Refuses a document of which some step would fail. `stored` is the space with its archived halls
+/// and desks, as read at `index`.
 pub(super) fn check(
     halls: &[HallPlan],
     stored: Option<&WholeSpace>,

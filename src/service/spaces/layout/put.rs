@@ -1,13 +1,15 @@
 //! Creating or updating a whole space from a document.
 //!
-//! A whole space is put in several commands: the space, each hall, and the desks page by page. Each step moves towards the
-//! document and none undoes another, so putting an interrupted document again completes it. Steps that would change nothing are
-//! not proposed. If a later step would be refused, the document is refused before the first.
+//! A whole space is put in several commands: the space, each hall, and the desks page by page. Each
+//! step moves towards the document and none undoes another, so putting an interrupted document
+//! again completes it. Steps that would change nothing are not proposed. If a later step would be
+//! refused, the document is refused before the first.
 //!
-//! The state machine enforces unique names, because the state read here may be stale when a step is decided. A step that would
-//! duplicate a concurrently created item is refused; the item is then looked up and the step repeated. With a client's key,
-//! each step gets a key derived from that key, the step and the attempt, so that a retry gets each step's first reply. A step
-//! that had nothing to do is not stored.
+//! The state machine enforces unique names, because the state read here may be stale when a step is
+//! decided. A step that would duplicate a concurrently created item is refused; the item is then
+//! looked up and the step repeated. With a client's key, each step gets a key derived from that
+//! key, the step and the attempt, so that a retry gets each step's first reply. A step that had
+//! nothing to do is not stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -113,7 +115,8 @@ pub struct ZonePlan {
     pub rules: ZoneRules,
 }
 
-/// A desk as it should be. It has no id, because it is matched by its label; its zone is matched by name.
+/// A desk as it should be. It has no id, because it is matched by its label; its zone is matched by
+/// name.
 pub type DeskPlan = DeskDraft<Name>;
 
 impl SpacePlan {
@@ -137,7 +140,8 @@ impl HallPlan {
         self.desks.iter().try_for_each(|desk| desk.validate(&self.plan))
     }
 
-    /// Builds the draft to propose from the existing hall. Zones that the plan omits stay, with their rules.
+    /// Builds the draft to propose from the existing hall. Zones that the plan omits stay, with
+    /// their rules.
     pub(super) fn draft(
         &self,
         hall: Option<&Hall>,
@@ -182,8 +186,9 @@ impl Service {
     /// Creates or updates a space to match the plan, and returns whether the space is new.
     ///
     /// # Errors
-    /// Returns the failure of the first step that was refused or has an unknown outcome, in [`Failure::After`] if an earlier
-    /// step succeeded. Putting the same plan again resumes from there.
+    /// Returns the failure of the first step that was refused or has an unknown outcome, in
+    /// [`Failure::After`] if an earlier step succeeded. Putting the same plan again resumes from
+    /// there.
     #[crate::boxed]
     pub async fn put_space(
         &self,
@@ -211,7 +216,8 @@ impl Service {
         put.await.map_err(|failure| work.failed(failure))
     }
 
-    /// Creates a space. The state machine checks that the slug is free, so only one of several concurrent requests succeeds.
+    /// Creates a space. The state machine checks that the slug is free, so only one of several
+    /// concurrent requests succeeds.
     ///
     /// # Errors
     /// As [`Self::put_space`], and [`Refusal::SlugTaken`].
@@ -263,8 +269,9 @@ impl<'a> LayoutUpdate<'a> {
         }
     }
 
-    /// Puts the space itself, and returns whether it is new. With a client's key the command is always proposed, which binds
-    /// the key to the whole request and gives a retry the first attempt's reply.
+    /// Puts the space itself, and returns whether it is new. With a client's key the command is
+    /// always proposed, which binds the key to the whole request and gives a retry the first
+    /// attempt's reply.
     async fn put_details(&mut self, plan: &SpacePlan) -> Result<(SpaceId, bool), Failure> {
         let slug = plan.details.slug.as_str();
         let mut attempt = 0_u8;
@@ -363,7 +370,8 @@ impl<'a> LayoutUpdate<'a> {
             Some(hall) if is_as_drafted(hall, whole, &draft) => hall.id,
             _ => {
                 let (id, zone_ids) = self.send_hall(whole, hall, draft, attempt).await?;
-                // The planned zones come first in every draft, so this holds for the reply to an earlier attempt too.
+                // The planned zones come first in every draft, so this holds for the reply to an
+                // earlier attempt too.
                 let names = planned.zones.iter().map(|zone| zone.name.clone());
                 zones.extend(names.zip(zone_ids));
                 id
@@ -405,7 +413,8 @@ impl<'a> LayoutUpdate<'a> {
         Ok(outcome!(proposed, Hall { id, zones, .. } => (id, zones))?.value)
     }
 
-    /// Puts the desks page by page. The pages are those of the plan, so that a retry cuts them in the same places.
+    /// Puts the desks page by page. The pages are those of the plan, so that a retry cuts them in
+    /// the same places.
     async fn put_desks(
         &mut self,
         hall: HallId,
@@ -441,7 +450,8 @@ impl<'a> LayoutUpdate<'a> {
         Ok(())
     }
 
-    /// Proposes one step, under a key derived from the request's key and `step`. An empty `step` uses the request's key itself.
+    /// Proposes one step, under a key derived from the request's key and `step`. An empty `step`
+    /// uses the request's key itself.
     async fn step(&mut self, step: &[&[u8]], command: Command) -> Result<Proposed, Failure> {
         let service = self.service;
         let actor = self.admin.actor();
@@ -478,7 +488,8 @@ fn changed_desks(
     Ok(changed)
 }
 
-/// Whether the item was created concurrently, in which case a new read finds it and it can be updated.
+/// Whether the item was created concurrently, in which case a new read finds it and it can be
+/// updated.
 fn was_made_meanwhile(failure: &Failure) -> bool {
     matches!(
         failure,
@@ -489,7 +500,8 @@ fn was_made_meanwhile(failure: &Failure) -> bool {
     )
 }
 
-/// Returns the space that was put, and whether this proposal created it. An id contains the index of the entry that created it.
+/// Returns the space that was put, and whether this proposal created it. An id contains the index
+/// of the entry that created it.
 fn space_of(proposed: &Proposed) -> Result<(SpaceId, bool), Failure> {
     let id = outcome!(proposed, Space { id, .. } => id)?.value;
     Ok((id, id == SpaceId::assigned(proposed.index, 0)))

@@ -128,12 +128,14 @@ impl Schedule<'_> {
             .filter_map(move |opening| Some((*opening, self.opening_interval(date, *opening)?)));
 
         openings.flat_map(move |(opening, open)| {
-            // An opening's real length differs from its length on the clock if the clocks change in it.
+            // An opening's real length differs from its length on the clock if the clocks change in
+            // it.
             let by_clock_ms =
                 u64::from(closes_minute(opening) - opening.opens_minute()) * MINUTE_MS;
             let clock_change_ms = open.length_ms().abs_diff(by_clock_ms);
 
-            // Slots are either all even or all listed. Even ones, the usual case, need no allocation.
+            // Slots are either all even or all listed. Even ones, the usual case, need no
+            // allocation.
             let (even_count, listed) = if self.is_one_slot(opening) {
                 (0, vec![open])
             } else if clock_change_ms.is_multiple_of(slot_ms) {
@@ -156,8 +158,8 @@ impl Schedule<'_> {
             && closes_minute(opening) - opening.opens_minute() < DAY_MINUTES
     }
 
-    /// Returns the slots of an opening in which the clocks change by part of a slot. Their edges are
-    /// at the usual local times, and a slot that would be too short joins its neighbour.
+    /// Returns the slots of an opening in which the clocks change by part of a slot. Their edges
+    /// are at the usual local times, and a slot that would be too short joins its neighbour.
     fn uneven_slots(&self, date: LocalDate, opening: Opening) -> Vec<Interval> {
         let step = usize::from(self.space.details.slot_minutes.max(1));
         let edge_minutes = (opening.opens_minute()..=closes_minute(opening)).step_by(step);

@@ -184,7 +184,8 @@ fn local_time_is_kept_on_another_date() {
         ("Europe/Moscow", "2026-03-02T06:30:00Z", "2026-11-02", Some("2026-11-02T06:30:00Z")),
         ("Europe/Berlin", "2026-03-02T08:30:00Z", "2026-03-30", Some("2026-03-30T07:30:00Z")),
         ("Europe/Berlin", "2026-10-01T07:30:00Z", "2026-10-26", Some("2026-10-26T08:30:00Z")),
-        // Half past two does not exist, half past two is there twice, and the second of the two is itself.
+        // Half past two does not exist, half past two is there twice, and the second of the two is
+        // itself.
         ("Europe/Berlin", "2026-03-02T01:30:00Z", "2026-03-29", Some("2026-03-29T01:00:00Z")),
         ("Europe/Berlin", "2026-10-01T00:30:00Z", "2026-10-25", Some("2026-10-25T00:30:00Z")),
         ("Europe/Berlin", "2026-10-25T01:30:00Z", "2026-10-25", Some("2026-10-25T01:30:00Z")),

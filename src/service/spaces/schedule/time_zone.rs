@@ -98,9 +98,9 @@ impl Schedule<'_> {
         if self.date_of(same_time)? == date { Some(same_time) } else { None }
     }
 
-    /// Returns the end of a copy of `span` that starts at `starts_at`, on another date: the same local
-    /// time, after as many midnights. If that does not exist or is not after the start, the copy is
-    /// as long as `span`.
+    /// Returns the end of a copy of `span` that starts at `starts_at`, on another date: the same
+    /// local time, after as many midnights. If that does not exist or is not after the start, the
+    /// copy is as long as `span`.
     #[must_use]
     pub fn same_end(&self, span: Interval, starts_at: Instant) -> Instant {
         let by_clock = || {
@@ -116,9 +116,9 @@ impl Schedule<'_> {
         }
     }
 
-    /// Adds to an interval's local start the first change of the clocks that moves a midnight within
-    /// the interval, if `format` can store one. The state machine has no time-zone data, and finds
-    /// the local midnights from this.
+    /// Adds to an interval's local start the first change of the clocks that moves a midnight
+    /// within the interval, if `format` can store one. The state machine has no time-zone data, and
+    /// finds the local midnights from this.
     #[must_use]
     pub fn with_clock_change(
         &self,
@@ -130,7 +130,8 @@ impl Schedule<'_> {
             return local;
         }
 
-        // Midnights are numbered from 1. A change may move one from just after the end to before it.
+        // Midnights are numbered from 1. A change may move one from just after the end to before
+        // it.
         let expected_midnight = |number: u8| local.midnight(interval.starts(), number.into());
         let is_near =
             |number: &u8| expected_midnight(*number) < interval.ends().plus_ms(CLOCK_CHANGE_MS_MAX);

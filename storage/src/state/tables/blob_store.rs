@@ -1,4 +1,5 @@
-//! The blob store: tables and manifests in the engine, as immutable blobs of any length under an id.
+//! The blob store: tables and manifests in the engine, as immutable blobs of any length under an
+//! id.
 //!
 //! ```text
 //! key    0        1
@@ -12,9 +13,10 @@
 //! LZ4 decompresses a block in about a microsecond, so reads hardly notice it.
 //!
 //! # Invariant
-//! The blobs under an id are kept as long as its [`Lease`] lives, and are *leftovers* after that. The live state holds the
-//! leases of all ids that the stored head refers to, and releases them only after another head was written. The engine
-//! preserves the order of writes, so no crash leaves a head that refers to a removed blob.
+//! The blobs under an id are kept as long as its [`Lease`] lives, and are *leftovers* after that.
+//! The live state holds the leases of all ids that the stored head refers to, and releases them
+//! only after another head was written. The engine preserves the order of writes, so no crash
+//! leaves a head that refers to a removed blob.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -72,7 +74,8 @@ pub(in crate::state) struct BlobStore {
 }
 
 impl BlobStore {
-    /// Finds the ids that the engine has. All are leftovers until they are [claimed](BlobStore::claim).
+    /// Finds the ids that the engine has. All are leftovers until they are
+    /// [claimed](BlobStore::claim).
     pub(in crate::state) fn open(
         engine: Arc<dyn Engine>,
         cache_bytes: usize,
@@ -124,8 +127,9 @@ impl BlobStore {
         self.write_pieces(lease, number, bytes, LAST)
     }
 
-    /// Writes a block of entries, compressed where that is enabled and pays. Nothing else is compressed: version 0.1.0 reads the
-    /// manifest before it looks at the disk's format, and would call the disk damaged instead of too new.
+    /// Writes a block of entries, compressed where that is enabled and pays. Nothing else is
+    /// compressed: version 0.1.0 reads the manifest before it looks at the disk's format, and would
+    /// call the disk damaged instead of too new.
     pub(super) fn write_block(
         &self,
         lease: &Lease,
@@ -166,7 +170,8 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Reads a blob and decodes it with `decode`. A missing, damaged or undecodable blob is `Corruption`.
+    /// Reads a blob and decodes it with `decode`. A missing, damaged or undecodable blob is
+    /// `Corruption`.
     pub(super) fn read<T>(
         &self,
         lease: &Lease,
@@ -228,7 +233,8 @@ impl BlobStore {
         !self.leftovers.lock().is_empty()
     }
 
-    /// Removes some leftover pieces. It aims at twice as many as were written since the last call, so that they do not pile up.
+    /// Removes some leftover pieces. It aims at twice as many as were written since the last call,
+    /// so that they do not pile up.
     pub(in crate::state) fn remove_leftovers(&self) -> Result<(), StorageError> {
         let written = self.written.swap(0, Ordering::Relaxed);
         let mut budget = (2 * written).clamp(*REMOVED_PIECES.start(), *REMOVED_PIECES.end());

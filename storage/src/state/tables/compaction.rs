@@ -1,11 +1,13 @@
-//! Compaction of sorted tables: merges a flushed memtable into them, partition by partition, a few entries a step.
+//! Compaction of sorted tables: merges a flushed memtable into them, partition by partition, a few
+//! entries a step.
 //!
-//! The memtable's changes to a partition are merged with the partition's newest tables into one new table. The number
-//! of tables to merge affects only cost ([`depth`]): few tables make reads fast, and few merges make writes cheap. When
-//! all tables are merged, tombstones have nothing left to hide and are dropped, and a partition that has grown too
-//! large is split.
+//! The memtable's changes to a partition are merged with the partition's newest tables into one new
+//! table. The number of tables to merge affects only cost ([`depth`]): few tables make reads fast,
+//! and few merges make writes cheap. When all tables are merged, tombstones have nothing left to
+//! hide and are dropped, and a partition that has grown too large is split.
 //!
-//! The new tables have no effect until a head names them, so a compaction can be abandoned at any moment.
+//! The new tables have no effect until a head names them, so a compaction can be abandoned at any
+//! moment.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -20,25 +22,29 @@ use crate::state::merge::{self, KeyChange, Range};
 
 /// The most tables in a partition, and so the most that a read looks into.
 const MAX_TABLES: usize = 12;
-/// The most tombstones that a partition keeps. A caller that takes keys off the front of a queue reads past all of them
-/// each time.
+/// The most tombstones that a partition keeps. A caller that takes keys off the front of a queue
+/// reads past all of them each time.
 const MAX_TOMBSTONES: usize = 256;
 /// The number of similarly sized tables that is worth a merge.
 const TIER_TABLES: usize = 3;
 /// A merge is always worth it if its result is no larger than a partition's size divided by this.
 const SMALL_PART: usize = 64;
-/// For each kind of key, a memtable flush does optional merges of this many partitions' worth of data. Partitions that
-/// grow alike are all due at once, which would stall commits; the others are merged with later memtables.
+/// For each kind of key, a memtable flush does optional merges of this many partitions' worth of
+/// data. Partitions that grow alike are all due at once, which would stall commits; the others are
+/// merged with later memtables.
 const BUDGET_PARTITIONS: usize = 2;
 
-/// The flush of one memtable. It goes through the partitions in key order, and merges the memtable into those that it touches.
+/// The flush of one memtable. It goes through the partitions in key order, and merges the memtable
+/// into those that it touches.
 pub(in crate::state) struct Compaction {
     options: StateOptions,
-    /// The partitions of the result so far: new ones, and old ones that the memtable does not touch.
+    /// The partitions of the result so far: new ones, and old ones that the memtable does not
+    /// touch.
     finished: Vec<Partition>,
     /// The old partitions that have not been reached yet.
     remaining: VecDeque<Partition>,
-    /// The key from which the next merge is planned, or `None` if the last merge had no upper bound.
+    /// The key from which the next merge is planned, or `None` if the last merge had no upper
+    /// bound.
     next_key: Option<Vec<u8>>,
     /// The merge that the last step has left unfinished.
     merge: Option<Merge>,
@@ -73,7 +79,8 @@ impl Compaction {
         }
     }
 
-    /// Merges up to [`StateOptions::step_entries`] entries. After the last, returns all partitions of the new state.
+    /// Merges up to [`StateOptions::step_entries`] entries. After the last, returns all partitions
+    /// of the new state.
     ///
     /// Every call must pass the same memtable.
     pub(in crate::state) fn step(
@@ -118,7 +125,8 @@ impl Compaction {
         }
         let has_budget = self.rewritten_bytes < BUDGET_PARTITIONS * max_bytes;
 
-        // Take the tables to merge off the top of the partition. They may begin before the memtable's key.
+        // Take the tables to merge off the top of the partition. They may begin before the
+        // memtable's key.
         let mut from = key.to_vec();
         let mut merged = Vec::new();
         if let Some(partition) = &mut partition {
@@ -130,8 +138,8 @@ impl Compaction {
         self.rewritten_bytes += bytes(&merged);
         let kept = partition.filter(|partition| !partition.tables.is_empty());
 
-        // On top of older tables, the result must be one table. Otherwise it is split evenly, into as few partitions as
-        // their maximum size allows.
+        // On top of older tables, the result must be one table. Otherwise it is split evenly, into
+        // as few partitions as their maximum size allows.
         let total_bytes = incoming.bytes + bytes(&merged);
         let table_bytes = match kept {
             Some(_) => usize::MAX,
@@ -145,10 +153,12 @@ impl Compaction {
         Some(Merge { from, to, merged, kept, output })
     }
 
-    /// Takes the partition that `key` belongs to, or returns `None` for it if `key` begins a new one. Also returns the key
-    /// before which the partition's range ends, which is empty if it has no end.
+    /// Takes the partition that `key` belongs to, or returns `None` for it if `key` begins a new
+    /// one. Also returns the key before which the partition's range ends, which is empty if it has
+    /// no end.
     fn partition_for(&mut self, key: &[u8]) -> (Option<Partition>, Vec<u8>) {
-        // Pass the partitions of earlier kinds, and those that are followed by one that begins no later than `key`.
+        // Pass the partitions of earlier kinds, and those that are followed by one that begins no
+        // later than `key`.
         while self.remaining.front().is_some_and(|partition| kind(&partition.first) < kind(key))
             || self.remaining.get(1).is_some_and(|next| *next.first <= *key)
         {
@@ -170,8 +180,8 @@ impl Compaction {
             return (Some(partition), next.first.to_vec());
         }
 
-        // The last partition of a kind takes later keys only while it is small. Keys that are only appended then go to a new
-        // partition, and the old ones are not written again.
+        // The last partition of a kind takes later keys only while it is small. Keys that are only
+        // appended then go to a new partition, and the old ones are not written again.
         if bytes(&partition.tables) < partition_bytes(&self.options) / 2 {
             (Some(partition), end_of_kind)
         } else if *key <= *partition.last {
@@ -185,7 +195,8 @@ impl Compaction {
 }
 
 impl Merge {
-    /// Merges at most `entries_left` entries, and subtracts them from it. Returns `true` once there are no more.
+    /// Merges at most `entries_left` entries, and subtracts them from it. Returns `true` once there
+    /// are no more.
     fn advance(
         &mut self,
         blobs: &BlobStore,
@@ -230,7 +241,8 @@ impl Merge {
     }
 }
 
-/// Returns how many of a partition's `tables`, from the newest on, are merged with the `incoming` changes.
+/// Returns how many of a partition's `tables`, from the newest on, are merged with the `incoming`
+/// changes.
 fn depth(incoming: TableSize, tables: &[TableSize], small_bytes: usize, has_budget: bool) -> usize {
     // Only a merge of all tables gets rid of tombstones.
     let total = tables.iter().copied().fold(incoming, TableSize::plus);
@@ -238,8 +250,8 @@ fn depth(incoming: TableSize, tables: &[TableSize], small_bytes: usize, has_budg
         return tables.len();
     }
 
-    // The tier is the newest tables of similar size: each is at most twice as large as everything newer. A full partition
-    // must lose tables, so its tier has a minimum.
+    // The tier is the newest tables of similar size: each is at most twice as large as everything
+    // newer. A full partition must lose tables, so its tier has a minimum.
     let is_full = tables.len() >= MAX_TABLES;
     let min_tier = if is_full { MAX_TABLES / 2 } else { 0 };
     let mut merged_bytes = incoming.bytes;
@@ -256,7 +268,8 @@ fn depth(incoming: TableSize, tables: &[TableSize], small_bytes: usize, has_budg
         }
     }
 
-    // Merge the whole tier if that is necessary, or pays and is affordable. Otherwise merge only as much of it as is cheap.
+    // Merge the whole tier if that is necessary, or pays and is affordable. Otherwise merge only as
+    // much of it as is cheap.
     if is_full || (tier >= TIER_TABLES && has_budget) { tier } else { small }
 }
 

@@ -8,16 +8,19 @@
 //!   │                │ table (oldest)       │           │
 //! ```
 //!
-//! The engine costs much for each value and little for each byte, so it is given blocks of many entries, under ascending keys. A
-//! flush puts one table on top of each partition that the memtable touches, and merges some of the tables below into it
-//! (`compaction.rs`); all other partitions stay as they are. This is a log-structured merge tree with one level of tiered
-//! partitions: no merge is larger than a partition, and history that nobody changes is never written again.
+//! The engine costs much for each value and little for each byte, so it is given blocks of many
+//! entries, under ascending keys. A flush puts one table on top of each partition that the memtable
+//! touches, and merges some of the tables below into it (`compaction.rs`); all other partitions
+//! stay as they are. This is a log-structured merge tree with one level of tiered partitions: no
+//! merge is larger than a partition, and history that nobody changes is never written again.
 //!
 //! # Invariants
-//! - Partitions do not overlap, and all keys of one begin with the same byte, their *kind*. Callers tell kinds of records apart
-//!   by it, and kinds change at different rates.
-//! - The newest table that holds a key has its current value. The oldest table of a partition holds no tombstone.
-//! - [`Tables`] never change, and stay readable for as long as they are held, however the state changes.
+//! - Partitions do not overlap, and all keys of one begin with the same byte, their *kind*. Callers
+//!   tell kinds of records apart by it, and kinds change at different rates.
+//! - The newest table that holds a key has its current value. The oldest table of a partition holds
+//!   no tombstone.
+//! - [`Tables`] never change, and stay readable for as long as they are held, however the state
+//!   changes.
 //!
 //! # Not here
 //! Joining partitions that have shrunk. Only an empty one is dropped.
@@ -117,8 +120,8 @@ impl Tables {
         Ok(None)
     }
 
-    /// Passes the entries in `range` to `visit` while it returns `true`. The changes `in_memory` (newest first) override
-    /// the tables.
+    /// Passes the entries in `range` to `visit` while it returns `true`. The changes `in_memory`
+    /// (newest first) override the tables.
     pub(super) fn visit(
         &self,
         blobs: &BlobStore,
@@ -238,8 +241,8 @@ impl PartitionWriter {
     }
 }
 
-/// Returns the maximum size of a new partition. It is derived from the memtable size, so that the writer finishes a few
-/// partitions before the next memtable is full.
+/// Returns the maximum size of a new partition. It is derived from the memtable size, so that the
+/// writer finishes a few partitions before the next memtable is full.
 fn partition_bytes(options: &StateOptions) -> usize {
     (options.max_memtable_bytes / 4).max(1024)
 }

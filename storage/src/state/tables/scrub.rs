@@ -1,8 +1,9 @@
-//! Scrubbing: every table is read once, so that damage is found before the data is needed, and while other nodes still
-//! have their copies.
+//! Scrubbing: every table is read once, so that damage is found before the data is needed, and
+//! while other nodes still have their copies.
 //!
-//! A scrub also checks that a lookup would find each key, through the bounds of its partition, the filter and the index. It
-//! bypasses the caches of the blob store, and keeps no table alive: one that is replaced meanwhile is skipped.
+//! A scrub also checks that a lookup would find each key, through the bounds of its partition, the
+//! filter and the index. It bypasses the caches of the blob store, and keeps no table alive: one
+//! that is replaced meanwhile is skipped.
 
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Weak};
@@ -17,7 +18,8 @@ use crate::state::merge::KeyChange;
 
 /// One pass over the tables of one commit, a block at a time.
 pub(in crate::state) struct Scrub {
-    /// The tables that are left, each with the bounds of its partition. They are checked from the last to the first.
+    /// The tables that are left, each with the bounds of its partition. They are checked from the
+    /// last to the first.
     tables: Vec<(Weak<Table>, RangeInclusive<Key>)>,
     /// The progress in the last of `tables`.
     progress: Option<TableProgress>,

@@ -98,7 +98,8 @@ pub(in crate::state) struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// Returns a cursor at the first change in `range`, in the range's order, or `None` if the table has none there.
+    /// Returns a cursor at the first change in `range`, in the range's order, or `None` if the
+    /// table has none there.
     pub(in crate::state) fn seek(
         blobs: &'a BlobStore,
         table: &'a Table,
@@ -111,7 +112,8 @@ impl<'a> Cursor<'a> {
             return Ok(None);
         }
 
-        // The index has the last key of each block, so the same search finds the block, and then the position in it.
+        // The index has the last key of each block, so the same search finds the block, and then
+        // the position in it.
         let search = |block: &Block| match range.order {
             Order::Ascending => block.before(range.from),
             Order::Descending if range.to.is_empty() => block.len(),
@@ -135,7 +137,8 @@ impl<'a> Cursor<'a> {
         self.block.at(self.position)
     }
 
-    /// Moves to the next change. Returns `false` if the range has no more, and the cursor must not be used after that.
+    /// Moves to the next change. Returns `false` if the range has no more, and the cursor must not
+    /// be used after that.
     pub(in crate::state) fn advance(&mut self) -> Result<bool, StorageError> {
         match self.range.order {
             Order::Ascending if self.position + 1 < self.block.len() => self.position += 1,
@@ -203,8 +206,8 @@ impl TableWriter {
         Ok(())
     }
 
-    /// Writes the last block, the index and the filter. Returns the table and its last key. At least one change must have been
-    /// added.
+    /// Writes the last block, the index and the filter. Returns the table and its last key. At
+    /// least one change must have been added.
     pub(super) fn finish(mut self, blobs: &BlobStore) -> Result<(Table, Key), StorageError> {
         self.end_block(blobs)?;
 

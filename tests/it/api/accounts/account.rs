@@ -87,7 +87,8 @@ async fn a_session_is_refreshed_once_a_token_and_ends_when_told() {
     let second = app.send(refresh(&session["refresh_token"]).key("r-1")).await;
     assert_eq!(second.status, StatusCode::CREATED, "{second:?}");
     assert_ne!(second.body["refresh_token"], session["refresh_token"]);
-    // The answer was lost on the way: the same key gets the same token, and nobody is suspected of theft.
+    // The answer was lost on the way: the same key gets the same token, and nobody is suspected of
+    // theft.
     let retried = app.send(refresh(&session["refresh_token"]).key("r-1")).await;
     assert_eq!(retried.status, StatusCode::CREATED, "{retried:?}");
     assert_eq!(retried.body["refresh_token"], second.body["refresh_token"]);
@@ -150,8 +151,8 @@ async fn a_password_is_changed_with_a_retry_and_closes_other_sessions() {
     assert_eq!(app.send(post("/api/v1/sessions").json(&new)).await.status, StatusCode::CREATED);
 }
 
-/// A holder of an access token gets no more password guesses by sending them concurrently than by sending them in
-/// sequence.
+/// A holder of an access token gets no more password guesses by sending them concurrently than by
+/// sending them in sequence.
 #[tokio::test]
 async fn guesses_of_a_password_that_wait_together_are_counted() {
     let limits = Limits { failed_sign_ins_per_account: 3, password_hashes: 1, ..Limits::default() };
@@ -332,7 +333,8 @@ async fn a_hundred_people_behind_one_address_register_and_sign_in_at_once() {
     assert_eq!(tokens.len(), 100);
 }
 
-/// The one test with passwords of full cost: whether there is an account must not show in the time that it takes.
+/// The one test with passwords of full cost: whether there is an account must not show in the time
+/// that it takes.
 #[tokio::test]
 async fn an_unknown_e_mail_takes_as_long_as_a_wrong_password() {
     let app = Fixture::build(

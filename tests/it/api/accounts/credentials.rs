@@ -29,7 +29,8 @@ pub(crate) fn code(app: &Fixture, secret: &str) -> String {
     code_at(app.clock.now_ms(), secret)
 }
 
-/// Computes the code that an authenticator app shows, independently of the product: base 32, then RFC 4226.
+/// Computes the code that an authenticator app shows, independently of the product: base 32, then
+/// RFC 4226.
 pub(crate) fn code_at(now_ms: u64, secret: &str) -> String {
     let mut bits = String::new();
     for symbol in secret.bytes() {

@@ -54,7 +54,8 @@ async fn forgotten_password_is_reset_by_the_emailed_link() {
     assert_eq!(session.body["user"]["email_verified"], true, "the email came there");
 }
 
-/// Somebody else may have registered the address, and kept its owner out with a factor of their own.
+/// Somebody else may have registered the address, and kept its owner out with a factor of their
+/// own.
 #[tokio::test]
 async fn first_proof_of_an_address_drops_an_earlier_second_factor() {
     let app = Fixture::new();

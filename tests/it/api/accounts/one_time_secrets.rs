@@ -1,7 +1,8 @@
 //! Tests of secrets that are shown only once, under retries and races.
 //!
-//! Each call that tells a secret is asked the same three questions: is a retry told the same, wherever it asks; do tries that
-//! race agree; and does a key that is used again days later bring something new.
+//! Each call that tells a secret is asked the same three questions: is a retry told the same,
+//! wherever it asks; do tries that race agree; and does a key that is used again days later bring
+//! something new.
 
 use axum::http::StatusCode;
 use mesto_booking::{instant::DAY_MS, query};
@@ -19,7 +20,8 @@ const ANNA: &str = "anna@example.com";
 /// Responses are remembered for at most two days.
 const KEY_EXPIRED_MS: u64 = 2 * DAY_MS + 1;
 
-/// The calls whose responses contain a secret, each with the secret's JSON pointer. All of them can be repeated.
+/// The calls whose responses contain a secret, each with the secret's JSON pointer. All of them can
+/// be repeated.
 const SECRET_CALLS: [(&str, &str); 5] = [
     ("/api/v1/me/tokens", "/token"),
     ("/api/v1/me/calendar-token", "/token"),
@@ -180,11 +182,12 @@ async fn a_retried_email_request_has_the_same_token_until_its_key_expires() {
     app.send(reset(&first)).await.is_problem(422, "token_invalid");
 }
 
-/// The node's clock and the leader's are on opposite sides of the midnight at which responses are forgotten, in both
-/// directions.
+/// The node's clock and the leader's are on opposite sides of the midnight at which responses are
+/// forgotten, in both directions.
 #[tokio::test]
 async fn a_sign_in_retried_while_its_key_expires_ends_with_a_valid_session() {
-    // The midnight that ends the day after the one of the start: until then, and no longer, the answer is remembered.
+    // The midnight that ends the day after the one of the start: until then, and no longer, the
+    // answer is remembered.
     let forgotten_at = (START_MS / DAY_MS + 2) * DAY_MS;
     for (leader_ms, node_ms) in [(0, 0), (-1, 1), (1, -1), (-1, -1), (1, 1)] {
         let leader = ManualClock::new(START_MS);
@@ -202,7 +205,8 @@ async fn a_sign_in_retried_while_its_key_expires_ends_with_a_valid_session() {
         assert_eq!(told == first, leader_ms < 0, "{leader_ms} {node_ms}");
         assert!(applied(&app) - before <= 2, "tries are bounded");
 
-        // The session goes on, so the next one who signs in under the key gets a session of their own.
+        // The session goes on, so the next one who signs in under the key gets a session of their
+        // own.
         let refresh =
             |token: &str| post("/api/v1/sessions/refresh").json(&json!({"refresh_token": token}));
         assert_eq!(app.send(refresh(&told)).await.status, StatusCode::CREATED);

@@ -213,7 +213,8 @@ async fn the_front_desk_manages_its_space_and_no_other() {
     }
 }
 
-/// A front desk sees who has a booking in its space, address included, and cannot find out who else has an account.
+/// A front desk sees who has a booking in its space, address included, and cannot find out who else
+/// has an account.
 #[tokio::test]
 async fn the_front_desk_sees_its_guests_and_no_other_account() {
     let app = Fixture::with_space().await;
@@ -243,7 +244,8 @@ async fn the_front_desk_sees_its_guests_and_no_other_account() {
     }
 }
 
-/// A key of days ago, whose answer is forgotten, is as good as new: whatever is asked under it is another invitation.
+/// A key of days ago, whose answer is forgotten, is as good as new: whatever is asked under it is
+/// another invitation.
 #[tokio::test]
 async fn an_expired_idempotency_key_makes_another_invitation() {
     let app = Fixture::with_space().await;

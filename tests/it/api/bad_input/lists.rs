@@ -2,8 +2,8 @@
 
 use super::*;
 
-/// A list is refused in place of an object, although serde can read a struct from one: `[null, null]` would be a whole
-/// invitation.
+/// A list is refused in place of an object, although serde can read a struct from one: `[null,
+/// null]` would be a whole invitation.
 #[tokio::test]
 async fn no_call_takes_a_list_for_its_object() {
     let setup = Setup::new().await;

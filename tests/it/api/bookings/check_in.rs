@@ -55,8 +55,8 @@ async fn a_node_whose_clock_is_ahead_of_the_leader_s_proposes_little() {
     assert_eq!(released.body["no_show"], true, "{released:?}");
 }
 
-/// Turns the clock to `minutes` minutes after noon of tomorrow in Moscow, where it is 09:30 when the fixture starts.
-/// Sessions last, access tokens do not.
+/// Turns the clock to `minutes` minutes after noon of tomorrow in Moscow, where it is 09:30 when
+/// the fixture starts. Sessions last, access tokens do not.
 async fn noon(app: &Fixture, minutes: i64, email: &str) -> String {
     let noon_ms = START_MS + (24 * 60 + 150) * MINUTE_MS;
     let by_ms = minutes * MINUTE_MS as i64;
@@ -171,7 +171,8 @@ async fn command_waits_for_all_due_timers() {
     let imported = app.send(call.json(&body)).await;
     assert_eq!(imported.body["accepted"], 40, "{imported:?}");
 
-    // Nobody proposes empty commands here: the command that comes next has to see to it that all 40 are released first.
+    // Nobody proposes empty commands here: the command that comes next has to see to it that all 40
+    // are released first.
     let noon_ms = START_MS + (24 * 60 + 150) * MINUTE_MS;
     app.clock.set_ms(noon_ms + 10 * MINUTE_MS);
     let before = *app.replica.applied().borrow();

@@ -133,7 +133,8 @@ async fn refused_group_lists_every_conflict_and_books_nothing() {
         (&json!(at("10:00")), &json!(at("12:00")))
     );
     assert_eq!(listed[0]["taken"]["starts_at"], "2026-03-03T07:00:00Z");
-    // A desk that the group already requests is not an alternative, so only A-4 of the four is left.
+    // A desk that the group already requests is not an alternative, so only A-4 of the four is
+    // left.
     assert_eq!(listed[0]["alternatives"], json!([{"desk": desks[3], "label": "A-4"}]));
     // The response does not identify another user's bookings.
     assert!(listed[1].get("booking").is_none(), "{refused:?}");
@@ -155,7 +156,8 @@ async fn refused_group_lists_every_conflict_and_books_nothing() {
         seats("12:00", "13:00", &[(&desks[3], None), (&desks[1], Some("boris@example.com"))]);
     let made = app.send(group(&anna, &body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
-    // Nobody sits at two desks, whichever they are; of two people who are to have one, the other may have another.
+    // Nobody sits at two desks, whichever they are; of two people who are to have one, the other
+    // may have another.
     let body = seats(
         "16:00",
         "17:00",

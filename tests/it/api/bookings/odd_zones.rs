@@ -52,7 +52,8 @@ fn wall(zone: &TimeZone, at: Instant) -> jiff::civil::DateTime {
     zone.to_datetime(Timestamp::from_millisecond(ms).expect("a past moment"))
 }
 
-/// The first moment at which the clock shows this minute of a date, or a later time. Found by watching the clock.
+/// The first moment at which the clock shows this minute of a date, or a later time. Found by
+/// watching the clock.
 fn reached(zone: &TimeZone, date: Date, minute: u64) -> Instant {
     let wanted = date.at(0, 0, 0, 0) + i64::try_from(minute).expect("small").minutes();
     let as_utc = (u64::from(local(date).days_since_epoch()) * 1_440 + minute) * MINUTE_MS;

@@ -8,7 +8,8 @@ use crate::api::fixture::{
 
 const SPACE: &str = "/api/v1/admin/spaces/nevsky";
 
-/// The usual space. Its main hall also has two rooms by the quarter hour and a parking space by the day.
+/// The usual space. Its main hall also has two rooms by the quarter hour and a parking space by the
+/// day.
 pub(crate) fn with_rooms() -> Value {
     let mut space = nevsky();
     let hall = &mut space["halls"][0];
@@ -157,7 +158,8 @@ async fn each_zone_has_its_own_slots() {
     assert_eq!(rooms["slots"][1]["local"], "08:15");
     assert_eq!(rooms["slots"].as_array().map(Vec::len), Some(14 * 4));
 
-    // One slot is a quarter of an hour here, and the opening hours of the day there, also on a short Saturday.
+    // One slot is a quarter of an hour here, and the opening hours of the day there, also on a
+    // short Saturday.
     let saturday = |time: &str| format!("2026-03-07T{time}:00+03:00");
     for (desk, from, to) in [
         (&neva, at("10:15"), at("10:30")),
@@ -186,7 +188,8 @@ async fn nobody_is_offered_another_kind() {
     let suggest = post("/api/v1/bookings/suggest").token(&anna).json(&seats);
     assert_eq!(ok(app.send(suggest).await)["free"], 5);
 
-    // Free desks do not serve an entry for a room of the hall, and the member's own desk is no obstacle.
+    // Free desks do not serve an entry for a room of the hall, and the member's own desk is no
+    // obstacle.
     ok(app.book(&boris, &moika, "10:00", "11:00").await);
     ok(app.book(&vera, &a1, "10:00", "11:00").await);
     let wish = json!({"hall": in_neva["hall"], "kind": "room", "starts_at": at("10:00"),

@@ -173,7 +173,8 @@ async fn a_zone_s_rules_take_the_place_of_its_space_s_and_are_shown() {
     );
     assert_eq!(free_locals(&app, &desks[0]).await, ["12:30"]);
 
-    // A document that does not speak of the zone leaves its rules alone; one that names it without rules takes them away.
+    // A document that does not speak of the zone leaves its rules alone; one that names it without
+    // rules takes them away.
     let mut silent = nevsky();
     silent["halls"][0]["zones"] = json!([]);
     silent["halls"][0]["desks"] = json!([]);

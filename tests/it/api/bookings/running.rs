@@ -1,4 +1,5 @@
-//! Tests of booking the running slot, and of changing running bookings. The fixture starts on Monday at 09:30.
+//! Tests of booking the running slot, and of changing running bookings. The fixture starts on
+//! Monday at 09:30.
 
 use serde_json::{Value, json};
 
@@ -158,7 +159,8 @@ async fn a_day_with_two_desks_is_recorded_as_it_was_used() {
         assert_eq!(report["desks"][row]["desk"], desks[row]);
         assert_eq!(report["desks"][row]["minutes"], minutes);
     }
-    // Anna is told of her booking and its three changes, and not of what she left at the first desk.
+    // Anna is told of her booking and its three changes, and not of what she left at the first
+    // desk.
     let told = app.look(|store| {
         let records = mesto_booking::query::ledger(store, (0, 0), 100);
         let emails = records.iter().filter_map(|record| {

@@ -57,7 +57,8 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
     assert_eq!((&first["desk"], &first["x"]), (&json!(desks[2]), &json!(300)));
     assert_eq!((app.state(), app.replica.digest()), (state, digest), "it is a read");
 
-    // Desks that are taken, blocked or switched off are not suggested, nor are more desks than a hall has.
+    // Desks that are taken, blocked or switched off are not suggested, nor are more desks than a
+    // hall has.
     app.book(&boris, &desks[3], "11:00", "12:00").await;
     let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[0], ["A-1", "A-2"]);

@@ -1,4 +1,5 @@
-//! Tests of time zones: daylight saving changes of an hour or half an hour, a skipped day, and spaces in several zones.
+//! Tests of time zones: daylight saving changes of an hour or half an hour, a skipped day, and
+//! spaces in several zones.
 
 use axum::http::StatusCode;
 use jiff::Timestamp;
@@ -56,7 +57,8 @@ fn verdict(space: &Space, from: &str, to: &str) -> Result<u16, GridRefusal> {
     placement.grid.map(|grid| grid.slots)
 }
 
-/// Zone, date, minutes of the slots, how many of them an always open space has, how long the local day is in minutes.
+/// Zone, date, minutes of the slots, how many of them an always open space has, how long the local
+/// day is in minutes.
 const DAYS: [(&str, &str, u16, usize, u64); 17] = [
     ("Europe/Moscow", "2026-03-29", 60, 24, 1_440),
     ("Europe/Moscow", "2026-10-25", 60, 24, 1_440),
@@ -154,8 +156,9 @@ fn slots_of_a_repeated_hour_have_one_name_and_two_instants() {
 
 #[test]
 fn opening_hours_within_a_daylight_saving_change() {
-    // Open from half past two to half past three, on the night when clocks go back from three to two: the first half past
-    // two opens, the half past three that there is closes, two hours later.
+    // Open from half past two to half past three, on the night when clocks go back from three to
+    // two: the first half past two opens, the half past three that there is closes, two hours
+    // later.
     let berlin = space("Europe/Berlin", (150, 210), 60);
     let starts: Vec<Instant> =
         slots(&berlin, "2026-10-25").iter().map(|slot| slot.interval.starts()).collect();

@@ -147,7 +147,8 @@ async fn a_waitlist_entry_names_exactly_one_valid_target() {
     app.send(nobody).await.is_problem(401, "unauthenticated");
 }
 
-/// A desk, a zone and a hall are each in one space, so it need not be named; if it is, it must be that one.
+/// A desk, a zone and a hall are each in one space, so it need not be named; if it is, it must be
+/// that one.
 #[tokio::test]
 async fn waitlist_target_determines_the_space() {
     let app = Fixture::with_space().await;
@@ -223,7 +224,8 @@ async fn nobody_waits_for_a_time_at_which_the_space_is_closed_now() {
     assert_eq!(active(&app, &anna).await.len(), 1, "what is booked stands");
 }
 
-/// A list of a space whose time zone this node does not know, as where another release leads by now.
+/// A list of a space whose time zone this node does not know, as where another release leads by
+/// now.
 #[tokio::test]
 async fn entry_that_this_node_cannot_resolve_keeps_waiting() {
     let app = Fixture::with_space().await;

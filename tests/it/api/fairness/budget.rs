@@ -1,4 +1,5 @@
-//! The write budget. Each call signs in anew, so the tests also show that an account's sessions share it.
+//! The write budget. Each call signs in anew, so the tests also show that an account's sessions
+//! share it.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +23,8 @@ fn description(chars: usize) -> Value {
     json!({"description": "x".repeat(chars)})
 }
 
-/// Overdraws Anna's budget with a series of 64 units, and returns the units that she had spent before.
+/// Overdraws Anna's budget with a series of 64 units, and returns the units that she had spent
+/// before.
 async fn exhaust(club: &Club) -> u64 {
     let call = series(club, 20, 4, description(1_500));
     let path = created(&club.call("anna", call.clone()).await);

@@ -16,7 +16,8 @@ pub(crate) async fn send(app: &Fixture, token: &str, what: &str, file: &[u8]) ->
     app.send(call.bare_body(file)).await
 }
 
-/// Imports a file, after a dry run that must change nothing and report the same. Then repeats the import, which must write nothing.
+/// Imports a file, after a dry run that must change nothing and report the same. Then repeats the
+/// import, which must write nothing.
 async fn import_as(app: &Fixture, token: &str, what: &str, file: impl AsRef<[u8]>) -> Value {
     let file = file.as_ref();
     let before = app.send(get("/livez")).await.index();

@@ -13,7 +13,8 @@ const MEMBERS: &str = "email,name\nanna@example.com,Anna\n";
 const DESKS: &str = "hall,label,zone,kind,capacity,features\n\
     Loft,01,Quiet,desk,,\"monitor, window\"\nLoft,1.10,Quiet,,,\nLoft,''02,,,,\n\
     =Cellar,Orion,2-3,room,6,\n=Cellar,P-1,,parking,,\n";
-/// Anna and three guests at once. The name of one is not known, and another has a name that looks like a no.
+/// Anna and three guests at once. The name of one is not known, and another has a name that looks
+/// like a no.
 const BOOKINGS: &str = "email,desk,start,end,title,guest,guest_email\n\
     anna@example.com,1.10,2026-03-03 09:00,2026-03-03 11:00,@all,Gleb,gleb@example.org\n\
     anna@example.com,01,2026-03-03 09:00,2026-03-03 11:00,1-2,,\n\
@@ -42,8 +43,8 @@ async fn export(app: &Fixture, subject: ExportKind, format: ExportFormat) -> Vec
     export.await.expect("an export").value.bytes
 }
 
-/// Builds the workbook that a spreadsheet program saves after opening a tab-separated file: the apostrophes stay in the
-/// cells.
+/// Builds the workbook that a spreadsheet program saves after opening a tab-separated file: the
+/// apostrophes stay in the cells.
 fn saved_as_workbook(csv: &[u8]) -> Vec<u8> {
     let text = str::from_utf8(csv).expect("UTF-8").trim_start_matches('\u{feff}');
     let mut workbook = rust_xlsxwriter::Workbook::new();

@@ -1,4 +1,5 @@
-//! A calendar program: it takes emails by the rules of iTIP (RFC 5546), and expands recurring events with the `rrule` library.
+//! A calendar program: it takes emails by the rules of iTIP (RFC 5546), and expands recurring
+//! events with the `rrule` library.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,5 @@
-//! Replays members' emails into a calendar by the rules of iTIP (RFC 5546), and compares it with their bookings.
+//! Replays members' emails into a calendar by the rules of iTIP (RFC 5546), and compares it with
+//! their bookings.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -21,7 +22,8 @@ const NAMES: [&str; 3] = ["anna", "boris", "vera"];
 /// A start, an end and a summary.
 type Entry = (String, String, String);
 
-/// The calendar of a program that gets these emails. If `in_order`, a cancellation must find its event.
+/// The calendar of a program that gets these emails. If `in_order`, a cancellation must find its
+/// event.
 pub(crate) fn replay<'a>(
     emails: impl Iterator<Item = &'a Email>,
     in_order: bool,

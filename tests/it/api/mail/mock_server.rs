@@ -30,7 +30,8 @@ pub(crate) fn closed_port() -> (TcpSocket, u16) {
     (socket, port)
 }
 
-/// From the step (`GREETING`, a command or `DOT`) and the recipient to a reply; `None` for the usual one.
+/// From the step (`GREETING`, a command or `DOT`) and the recipient to a reply; `None` for the
+/// usual one.
 type Script = Box<dyn Fn(&str, &str) -> Option<String> + Send>;
 
 pub(crate) struct MockServer {

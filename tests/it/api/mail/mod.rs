@@ -129,7 +129,8 @@ async fn outbox(app: &Fixture) -> Value {
     response.body
 }
 
-/// Waits until the mail has been processed, and the outbox has `waiting` waiting and `dead` failed emails.
+/// Waits until the mail has been processed, and the outbox has `waiting` waiting and `dead` failed
+/// emails.
 pub(crate) async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
     for _ in 0..1_000 {
         let state = outbox(app).await;
@@ -223,7 +224,8 @@ async fn each_booking_event_has_its_own_email() {
     let cancel = post(&format!("{uri}/cancel")).token(&anna);
     assert_eq!(app.send(cancel).await.status, StatusCode::OK);
     until("the emails about who has it now", || count() == 4).await;
-    // Boris takes longer than a quarter of an hour, so it is Vera's. At ten past noon of the next day she has not come.
+    // Boris takes longer than a quarter of an hour, so it is Vera's. At ten past noon of the next
+    // day she has not come.
     for (minutes, emails) in [(15, 6), (24 * 60 + 150 + 10, 7)] {
         app.clock.set_ms(START_MS + minutes * 60_000);
         app.service.fire_due_timers().await;
@@ -236,7 +238,8 @@ async fn each_booking_event_has_its_own_email() {
         .iter()
         .map(|mail| (mail.to.as_str(), mail.subject.split(':').next().expect("a part")))
         .collect();
-    // One step emails both the member who lost a desk and the member who got it, in no guaranteed order.
+    // One step emails both the member who lost a desk and the member who got it, in no guaranteed
+    // order.
     said[2..4].sort_unstable();
     said[4..6].sort_unstable();
     assert_eq!(
@@ -271,7 +274,8 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
         until("an email on its way", || transport.taken.lock().len() == death_after).await;
         leader.die().await;
     }
-    // A leader whose proposals are lost cannot know their outcome, and continues from the state that it sees.
+    // A leader whose proposals are lost cannot know their outcome, and continues from the state
+    // that it sees.
     *transport.hang_after.lock() = None;
     app.fail(Some(Fault::CommandLost));
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);

@@ -1,4 +1,5 @@
-//! XOAUTH2 with client credentials, against a token endpoint and a mail server that answer as Microsoft documents.
+//! XOAUTH2 with client credentials, against a token endpoint and a mail server that answer as
+//! Microsoft documents.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -26,7 +27,8 @@ const SCOPE: &str = "https://outlook.office365.com/.default";
 const REJECTED: &str =
     "535 5.7.3 Authentication unsuccessful [SN2PR00CA0018.namprd00.prod.outlook.com]";
 
-/// Issues `access-token-1`, `access-token-2` and so on, each for an hour, unless it has a fixed response.
+/// Issues `access-token-1`, `access-token-2` and so on, each for an hour, unless it has a fixed
+/// response.
 #[derive(Default)]
 struct Endpoint {
     requests: Mutex<Vec<BTreeMap<String, String>>>,
@@ -124,7 +126,8 @@ async fn refused_token_is_replaced() {
     server.always("AUTH", REJECTED);
     let report = transport.check().await.expect_err("a refusal").to_string();
     assert!(report.contains(REJECTED) && report.contains("SMTP.SendAsApp"), "{report}");
-    // The error as a challenge, which an empty line ends. With a token, 5.7.139 says nothing about passwords.
+    // The error as a challenge, which an empty line ends. With a token, 5.7.139 says nothing about
+    // passwords.
     server.script(|step, _| match step {
         "AUTH" => Some("334 eyJzdGF0dXMiOiI0MDEifQ==".to_owned()),
         "" => Some("535 5.7.139 SmtpClientAuthentication is disabled".to_owned()),

@@ -1,4 +1,5 @@
-//! Tests of the SMTP transport against a mock server: the data that it sends, and how it handles each reply.
+//! Tests of the SMTP transport against a mock server: the data that it sends, and how it handles
+//! each reply.
 
 use std::{sync::Arc, time::Duration};
 
@@ -191,7 +192,8 @@ fn the_helo_name_comes_from_the_public_url_or_the_sender() {
     }
 }
 
-/// The subject as a mail program shows it (RFC 2047): encoded words are decoded, and the spaces between two are dropped.
+/// The subject as a mail program shows it (RFC 2047): encoded words are decoded, and the spaces
+/// between two are dropped.
 pub(super) fn shown_subject(message: &str) -> String {
     let unfolded = message.replace("\n ", " ");
     let raw = unfolded.lines().find_map(|line| line.strip_prefix("Subject: "));

@@ -1,4 +1,5 @@
-//! Tests of the mail settings that a person waits for: their reports, their time limit and the address guard.
+//! Tests of the mail settings that a person waits for: their reports, their time limit and the
+//! address guard.
 
 use std::time::Duration;
 

@@ -14,7 +14,8 @@ fn attendees(names: &[&str]) -> Value {
     json!({"attendees": Vec::from_iter(names.iter().map(|it| json!({"email": email(it)})))})
 }
 
-/// Anna's address is verified, so that she can invite outsiders, and Boris's, so that he is told titles.
+/// Anna's address is verified, so that she can invite outsiders, and Boris's, so that he is told
+/// titles.
 async fn club() -> Club {
     let club = Club::new(&["anna", "boris", "vera"]).await;
     club.app.front_desk("desk@example.com", "berlin").await;

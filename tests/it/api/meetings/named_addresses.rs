@@ -1,4 +1,5 @@
-//! An address that is named as an attendee's, a guest's or a visitor's, when its account changes or is erased.
+//! An address that is named as an attendee's, a guest's or a visitor's, when its account changes or
+//! is erased.
 
 use serde_json::{Value, json};
 

@@ -31,7 +31,8 @@ impl Club {
         self.call("anna", patch(&series_path(series, "")).json(&body)).await
     }
 
-    /// Sends the emails that are due, a minute after the last ones, and returns how many there were.
+    /// Sends the emails that are due, a minute after the last ones, and returns how many there
+    /// were.
     pub(super) async fn deliver(&self, inbox: &mut Vec<Email>) -> usize {
         self.app.clock.advance_ms(61_000);
         let new = self.emails().await;

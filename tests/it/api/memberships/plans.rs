@@ -147,7 +147,8 @@ async fn a_series_and_a_group_count_against_the_allowance() {
     let app = Fixture::with_space().await;
     let anna = member_with_hours(&app, 2).await;
     let (desk, _) = berlin(&app).await;
-    // The first hour of October is still September in UTC, and the clocks go back before the last occurrence.
+    // The first hour of October is still September in UTC, and the clocks go back before the last
+    // occurrence.
     let series = |rule: &str| {
         let body = json!({"desk": desk, "starts_at": "2026-10-01T00:00:00+02:00", "ends_at": "2026-10-01T01:00:00+02:00", "rrule": rule});
         post("/api/v1/bookings/series").token(&anna).json(&body)

@@ -1,7 +1,8 @@
-//! Strangers against a private space: every API route and every page answers as it does for a space that does not exist.
+//! Strangers against a private space: every API route and every page answers as it does for a space
+//! that does not exist.
 //!
-//! The API routes come from the table and the pages from their source, so a new route is covered without being listed. A path
-//! parameter that is not known here fails the test.
+//! The API routes come from the table and the pages from their source, so a new route is covered
+//! without being listed. A path parameter that is not known here fails the test.
 
 use std::{collections::BTreeSet, fs, path::Path, time::Duration};
 
@@ -227,8 +228,8 @@ async fn send(app: &Fixture, call: Call) -> Option<Response> {
     }
 }
 
-/// Returns the status, headers and body, without the names from the request and the values that differ between any two
-/// responses.
+/// Returns the status, headers and body, without the names from the request and the values that
+/// differ between any two responses.
 fn comparable(response: Option<&Response>, names: &Names) -> String {
     let Some(response) = response else {
         return "a stream".to_owned();

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 use crate::api::fixture::{Fixture, OPERATOR, Response, delete, get, patch, post};
 
 const ANALYTICS: &str = "/api/v1/admin/spaces/nevsky/analytics";
-/// The open time of one desk in March 2026: 21 working days of 14 hours, because the 6th is closed, and 4 Saturdays of
-/// 10 hours.
+/// The open time of one desk in March 2026: 21 working days of 14 hours, because the 6th is closed,
+/// and 4 Saturdays of 10 hours.
 const OPEN_MINUTES: u64 = 21 * 840 + 4 * 600;
 
 async fn ask(app: &Fixture, query: &str) -> Response {
@@ -23,7 +23,8 @@ fn row<'a>(body: &'a Value, table: &str, member: &str, value: &Value) -> &'a Val
     found.unwrap_or_else(|| panic!("no row {value} in {rows:?}"))
 }
 
-/// A space in which some was booked, moved and cancelled. It is Monday half past nine; all that is booked is on Tuesday.
+/// A space in which some was booked, moved and cancelled. It is Monday half past nine; all that is
+/// booked is on Tuesday.
 async fn used() -> (Fixture, Vec<String>, String) {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;

@@ -1,4 +1,5 @@
-//! Edits of desks and opening hours that affect bookings, and availability that agrees with the rules.
+//! Edits of desks and opening hours that affect bookings, and availability that agrees with the
+//! rules.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,5 @@
-//! A space's document that is over a limit: the refusal names the limit, and no part of the document is stored.
+//! A space's document that is over a limit: the refusal names the limit, and no part of the
+//! document is stored.
 
 use serde_json::{Value, json};
 

@@ -15,7 +15,8 @@ use super::{
 };
 
 impl Club {
-    /// A month's lines as `who item included used+overage from..until note corrects`, without the parts that are empty.
+    /// A month's lines as `who item included used+overage from..until note corrects`, without the
+    /// parts that are empty.
     pub(crate) async fn lines(&self, month: &str) -> Vec<String> {
         let show = |line: &Value| {
             let text = |name: &str| {

@@ -1,4 +1,5 @@
-//! Tests of the webhook client's connections: checked addresses, redirects, broken responses and `Retry-After`.
+//! Tests of the webhook client's connections: checked addresses, redirects, broken responses and
+//! `Retry-After`.
 
 use super::*;
 
@@ -63,7 +64,8 @@ async fn only_checked_addresses_are_called() {
             assert_eq!(response, Err(DeliveryFailure::Forbidden.into()), "{scheme}://{host}");
         }
     }
-    // Hosts other than the test's receiver go to the check alone, so that a broken client cannot call them.
+    // Hosts other than the test's receiver go to the check alone, so that a broken client cannot
+    // call them.
     let passes = |url: &str| could_ever_call(&[], &url.parse().expect("a URL"));
     for host in ["[::1]", "[::]", "169.254.169.254", "10.0.0.1", "[fd00:ec2::254]"] {
         assert!(
@@ -72,7 +74,8 @@ async fn only_checked_addresses_are_called() {
         );
     }
     assert!(!passes("http://1.1.1.1/"), "plain HTTP to a public address");
-    // A host name is judged by the addresses that it resolves to at the time of the call, and is resolved only once.
+    // A host name is judged by the addresses that it resolves to at the time of the call, and is
+    // resolved only once.
     let rebinding = ScriptedResolver::new(&[&["127.0.0.1", "::ffff:127.0.0.1"], &["127.0.0.1"]]);
     let only_one = client(&["127.0.0.2"], Arc::clone(&rebinding) as _);
     let url = format!("http://rebind.example:{port}/");
@@ -82,8 +85,8 @@ async fn only_checked_addresses_are_called() {
     let unknown = only_one.deliver(&to(&url)).await;
     assert_eq!(unknown, Err(DeliveryFailure::Unresolved.into()));
     assert!(receiver.taken.lock().is_empty());
-    // Of several addresses, only an allowed one is called. This forbidden one would accept the connection and never
-    // respond.
+    // Of several addresses, only an allowed one is called. This forbidden one would accept the
+    // connection and never respond.
     let _forbidden = TcpListener::bind(format!("127.0.0.2:{port}")).await.expect("the same port");
     let several = ScriptedResolver::new(&[&["127.0.0.2", "127.0.0.1"]]);
     let loopback = client(&["127.0.0.1"], several);
@@ -134,7 +137,8 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
     assert_eq!(client.deliver(&to(&receiver.url)).await, Ok(()));
 }
 
-/// Answers the first request of each connection with `response`, and closes the connection when more arrives. Returns its address.
+/// Answers the first request of each connection with `response`, and closes the connection when
+/// more arrives. Returns its address.
 async fn raw_receiver(response: Vec<u8>) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("an address");

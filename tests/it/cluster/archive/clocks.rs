@@ -13,7 +13,8 @@ use crate::cluster::processes::{Cluster, OPERATOR};
 const SIXTY_DAYS: SignedDuration = SignedDuration::from_hours(60 * 24);
 
 impl Cluster {
-    /// Writes until `condition` holds, so that bases are due. While clocks step, a write may be refused.
+    /// Writes until `condition` holds, so that bases are due. While clocks step, a write may be
+    /// refused.
     async fn write_until(&self, what: &str, condition: impl Fn() -> bool) {
         static NEXT: AtomicU64 = AtomicU64::new(0);
         let writing = || async {

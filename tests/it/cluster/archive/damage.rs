@@ -19,7 +19,8 @@ pub(super) fn identity_file(cluster: &Cluster, name: &str, key: &Identity) -> St
     text(&path).to_owned()
 }
 
-/// Ships a base and three segments or more, then destroys the disk and damages the archive in every way.
+/// Ships a base and three segments or more, then destroys the disk and damages the archive in every
+/// way.
 async fn damage_is_refused(mut cluster: Cluster, flags: &[&str]) -> Cluster {
     cluster.shipped().await;
     cluster.space("house", 1).await;

@@ -1,4 +1,5 @@
-//! Files of the newest chain that are lost or truncated under a cluster: an alarm, a new base, and a whole restore.
+//! Files of the newest chain that are lost or truncated under a cluster: an alarm, a new base, and
+//! a whole restore.
 
 use std::fs;
 use std::path::Path;

@@ -13,7 +13,8 @@ pub(super) struct Bucket {
     pub(super) objects: BTreeMap<String, Bytes>,
     /// `LIST`, or the method, of each request.
     pub(super) requests: Vec<String>,
-    /// `Some(true)` refuses a PUT without a checksum, as Object Lock does; `Some(false)` refuses one with it.
+    /// `Some(true)` refuses a PUT without a checksum, as Object Lock does; `Some(false)` refuses
+    /// one with it.
     pub(super) wants_checksum: Option<bool>,
     pub(super) refuses_puts: bool,
     /// The only access key that works, if not all do.

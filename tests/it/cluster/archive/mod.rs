@@ -19,7 +19,8 @@ use mesto_testing::folders::files;
 
 use super::processes::Cluster;
 
-/// Settings to follow those of `[raft]`. Without mail, nothing is written that a test has not asked for.
+/// Settings to follow those of `[raft]`. Without mail, nothing is written that a test has not asked
+/// for.
 const TO_DIRECTORY: &str = "[mail]\ntransport = \"off\"\n[backup]\nto = \"archive\"\n";
 
 /// Settings of `[raft]` for a test in which the leader must stay, even on a busy machine.

@@ -1,4 +1,5 @@
-//! The requests that a cluster sends to S3: how many, with which credentials, and with or without checksums.
+//! The requests that a cluster sends to S3: how many, with which credentials, and with or without
+//! checksums.
 
 use std::fs;
 use std::sync::Arc;
@@ -40,7 +41,8 @@ impl Cluster {
     }
 }
 
-/// Two a minute, for the time since `began`. That includes one minute of [`Cluster::pass`], which skips nine tenths of it if it can.
+/// Two a minute, for the time since `began`. That includes one minute of [`Cluster::pass`], which
+/// skips nine tenths of it if it can.
 fn allowed_since(began: Instant) -> usize {
     let skips = cfg!(debug_assertions) && std::env::var_os("MESTO_TEST_REAL_TIME").is_none();
     let passed = began.elapsed() + MINUTE * 9 / 10 * u32::from(skips);

@@ -1,4 +1,5 @@
-//! Shipping: what survives the loss of all disks, changes of the leader, an archive that is away, and pruning.
+//! Shipping: what survives the loss of all disks, changes of the leader, an archive that is away,
+//! and pruning.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -105,7 +106,8 @@ async fn an_archive_that_is_away_raises_the_alarm_and_misses_nothing_when_it_is_
     for day in [1, 2] {
         assert_eq!(cluster.book_day(1, &people, day).await, 72);
     }
-    // Neither a new leader nor a restart begins an archive below the mount point, or compacts what is not shipped.
+    // Neither a new leader nor a restart begins an archive below the mount point, or compacts what
+    // is not shipped.
     let leader = cluster.leader().await;
     cluster.terminate(leader);
     cluster.spawn(leader);

@@ -1,4 +1,5 @@
-//! Restores and bootstraps that would put a second cluster at the addresses of machines made by `init` and `join`.
+//! Restores and bootstraps that would put a second cluster at the addresses of machines made by
+//! `init` and `join`.
 
 use std::fs;
 
@@ -127,7 +128,8 @@ fn a_paused_majority_goes_on_and_the_node_that_init_made_meanwhile_stops() {
     });
 }
 
-/// Starts a cluster of one while the other two machines are paused, and checks that it gives way to them afterwards.
+/// Starts a cluster of one while the other two machines are paused, and checks that it gives way to
+/// them afterwards.
 fn meet_after_a_pause(others: &[Machine], start: impl FnOnce() -> Machine) {
     until("two have a leader", || others.iter().all(Machine::is_ready));
     std::thread::sleep(std::time::Duration::from_secs(2));

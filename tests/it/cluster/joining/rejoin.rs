@@ -37,13 +37,15 @@ fn flip_a_byte(data: &Path) {
     file.write_all_at(&[byte[0] ^ 1], 300).expect("it is writable");
 }
 
-/// Flips one byte in the first block of the state's newest table. The store still opens, and the running node's scrub finds it.
+/// Flips one byte in the first block of the state's newest table. The store still opens, and the
+/// running node's scrub finds it.
 fn flip_a_byte_of_a_table(data: &Path) {
     let store = DataDir::open(data, &DataDirOptions::default()).expect("the node is stopped");
     let engine = store.engine();
     let entries = engine.scan(Tree::State, &[], &[], Order::Ascending, usize::MAX);
     let entries = entries.expect("it is sound");
-    // A key holds the table's id, the number of a blob, and that of a piece. The blob with the highest number is a table's filter.
+    // A key holds the table's id, the number of a blob, and that of a piece. The blob with the
+    // highest number is a table's filter.
     let is_filter = |key: &[u8]| key.len() == 17 && key[9..13] == [0xff; 4];
     let (filter, _) = entries.iter().rfind(|(key, _)| is_filter(key)).expect("a table");
     let key = [&filter[..9], &[0_u8; 8][..]].concat();

@@ -10,8 +10,8 @@ use super::processes::{Cluster, OPERATOR};
 /// One for each pair of nodes that two rivals can ask.
 const ROUNDS: usize = 9;
 
-/// Gives the space slots of a day, in a time zone where it is about noon, so that no slot ends during the test. Returns the
-/// midnights from today's on.
+/// Gives the space slots of a day, in a time zone where it is about noon, so that no slot ends
+/// during the test. Returns the midnights from today's on.
 pub(super) async fn slots_of_a_day(cluster: &Cluster) -> [String; 3] {
     let now = Timestamp::now();
     let zone = format!("Etc/GMT{:+}", now.to_zoned_datetime(TimeZone::UTC).hour() - 12);
@@ -69,7 +69,8 @@ async fn extending_and_leaving_early_have_one_winner() {
             assert_eq!((extended.status.as_u16(), taken.code()), (200, "slot_taken"));
         }
 
-        // The slot is never free between the owner and the waitlist, so the rival gets it on no node.
+        // The slot is never free between the owner and the waitlist, so the rival gets it on no
+        // node.
         let waits = cluster.post(other, "/waitlist", waiter, &wish).await;
         assert_eq!(waits.status, 201, "{waits:?}");
         let grabs = nodes.iter().map(|node| cluster.post(*node, "/bookings", rival, &next));

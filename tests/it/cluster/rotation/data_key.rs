@@ -1,4 +1,5 @@
-//! The data key on machines with their own files: what disks and backups hold, members that lack it, and restores without it.
+//! The data key on machines with their own files: what disks and backups hold, members that lack
+//! it, and restores without it.
 
 use std::collections::BTreeSet;
 use std::fs;

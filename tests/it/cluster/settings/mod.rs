@@ -1,4 +1,5 @@
-//! Settings that the cluster stores, the doctor and its alerts, with real nodes and a mock mail server.
+//! Settings that the cluster stores, the doctor and its alerts, with real nodes and a mock mail
+//! server.
 
 mod changes;
 mod doctor;
@@ -61,7 +62,8 @@ impl Cluster {
         self.finding_where(kind, |_| true).await
     }
 
-    /// The same for one that `is_wanted`. After a restart, the doctor goes by a node's earlier report for a moment.
+    /// The same for one that `is_wanted`. After a restart, the doctor goes by a node's earlier
+    /// report for a moment.
     async fn finding_where(&self, kind: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
         let found = OnceLock::new();
         let is_found = || async {

@@ -4,7 +4,8 @@ use std::fs;
 
 use super::{Cluster, MockServer, count, mail_to};
 
-/// A cluster of one with mail and backup, a member, and a shipped booking. Also returns the archive.
+/// A cluster of one with mail and backup, a member, and a shipped booking. Also returns the
+/// archive.
 async fn production(server: &MockServer) -> (Cluster, crate::cluster::api::Person, String) {
     let cluster = Cluster::prepare(1, "").begin().await;
     let anna = cluster.with_member().await;

@@ -223,7 +223,8 @@ impl Owner {
         }
     }
 
-    /// Whether a line's payer has deleted their account, or is an outside customer, whose name goes by itself.
+    /// Whether a line's payer has deleted their account, or is an outside customer, whose name goes
+    /// by itself.
     fn is_erased(&self, line: &Value) -> bool {
         !self.members.iter().any(|it| line["payer"] == *it)
     }

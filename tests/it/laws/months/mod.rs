@@ -1,11 +1,13 @@
 //! Law 11, from the owner's side: a month stays as it was invoiced.
 //!
 //! 1. A closed month never changes, but for names that are erased.
-//! 2. Each pass and each used hour is on exactly one line of its month, net of corrections. No date is charged twice.
+//! 2. Each pass and each used hour is on exactly one line of its month, net of corrections. No date
+//!    is charged twice.
 //! 3. An action that is followed by its Undo changes no statement.
 //!
-//! The owner keeps a book of what was sold, and reads only the API. Accounts are deleted, bookings become anonymous, members leave
-//! teams, history is imported, and the spaces lie 21 hours apart, until one gets another time zone.
+//! The owner keeps a book of what was sold, and reads only the API. Accounts are deleted, bookings
+//! become anonymous, members leave teams, history is imported, and the spaces lie 21 hours apart,
+//! until one gets another time zone.
 
 mod actions;
 mod book;

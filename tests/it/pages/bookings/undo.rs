@@ -9,7 +9,8 @@ fn id(body: &Value) -> &str {
     body["id"].as_str().expect("an id")
 }
 
-/// Cancels a booking with a reason and presses Undo twice. Returns the booking that the browser is led to.
+/// Cancels a booking with a reason and presses Undo twice. Returns the booking that the browser is
+/// led to.
 async fn cancel_and_undo(app: &Fixture, token: &str, booking: &str) -> Value {
     let cancel = post(&format!("/api/v1/bookings/{booking}/cancel")).token(token);
     app.succeeds(cancel.json(&json!({"reason": "Ill"}))).await;

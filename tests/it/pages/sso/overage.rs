@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::{ANNA, OPERATOR, Setup, anna_with, person, post};
 
-/// A provider whose `groups` set role and plan, with the ids of the plans Fixed and Flex. Flex is the default.
+/// A provider whose `groups` set role and plan, with the ids of the plans Fixed and Flex. Flex is
+/// the default.
 async fn mapping_groups() -> (Setup, Vec<Value>) {
     let setup = Setup::new().await;
     setup.app.admin("root@example.com").await;

@@ -30,7 +30,8 @@ pub(super) struct Mock {
     /// The seeds of the key that it publishes, and of the one that it signs with.
     pub(super) keys: (u8, u8),
     pub(super) userinfo: Value,
-    /// By code: the authorization request and the claims. A code stays valid, so that Mesto must notice a replay itself.
+    /// By code: the authorization request and the claims. A code stays valid, so that Mesto must
+    /// notice a replay itself.
     grants: Vec<(Query, Value)>,
 }
 
@@ -74,7 +75,8 @@ impl Provider {
         Self { issuer, mock, server }
     }
 
-    /// Grants an authorization request, and returns the path to which the browser goes back. `claims` replace the right ones.
+    /// Grants an authorization request, and returns the path to which the browser goes back.
+    /// `claims` replace the right ones.
     pub(super) fn grant(&self, request: &str, claims: &Value) -> String {
         let origin = self.issuer.trim_end_matches('/');
         let request = request.strip_prefix(&format!("{origin}/authorize?"));

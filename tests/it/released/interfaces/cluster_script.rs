@@ -11,7 +11,8 @@ fn script() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/cluster")
 }
 
-/// Whether the script understands these arguments. With no binary and no data it starts and stops nothing.
+/// Whether the script understands these arguments. With no binary and no data it starts and stops
+/// nothing.
 fn understands(release: Release, script: &Path, arguments: &str) -> bool {
     let data = tempfile::tempdir().expect("a temporary directory");
     let config = release.read("cluster.toml");

@@ -1,6 +1,7 @@
 //! Commands, flags, positional arguments and environment variables of `mesto`.
 //!
-//! A release is read from its recorded help. Today's side is read from clap, so that a hidden alias keeps an old name.
+//! A release is read from its recorded help. Today's side is read from clap, so that a hidden alias
+//! keeps an old name.
 
 use clap::{Arg, ArgAction, ArgGroup, Command, CommandFactory as _};
 use mesto::cli::CommandLine;

@@ -5,7 +5,8 @@ use super::{assert_compatible_with_all, assert_reported};
 use crate::cluster::processes::Cluster;
 use crate::released::{FORMAT_6, Release};
 
-/// Labels whose values depend on the requests that a node has seen, on the choice of buckets, or on the build.
+/// Labels whose values depend on the requests that a node has seen, on the choice of buckets, or on
+/// the build.
 const OPEN_LABELS: [&str; 8] =
     ["method", "route", "status", "le", "version", "commit", "highest_format", "opt_level"];
 

@@ -1,4 +1,5 @@
-//! The OpenAPI document: operations, parameters, bodies, statuses, headers, enumerations and schema names.
+//! The OpenAPI document: operations, parameters, bodies, statuses, headers, enumerations and schema
+//! names.
 
 use serde_json::{Value, json};
 

@@ -6,7 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) struct Surface {
     /// The features that users can rely on. None may be removed.
     offers: BTreeSet<String>,
-    /// The requirements on users of an offer, each with its strictness. None may be added or tightened on an old offer.
+    /// The requirements on users of an offer, each with its strictness. None may be added or
+    /// tightened on an old offer.
     demands: BTreeMap<(String, String), i64>,
 }
 

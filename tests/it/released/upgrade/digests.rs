@@ -48,7 +48,8 @@ impl Digests {
         Self { samples, samplers }
     }
 
-    /// Asserts that no two nodes have differed so far. Returns the number of indexes at which all nodes were seen.
+    /// Asserts that no two nodes have differed so far. Returns the number of indexes at which all
+    /// nodes were seen.
     pub(super) fn compare(&self) -> usize {
         let samples = self.samples.lock();
         for (index, nodes) in samples.iter() {

@@ -1,4 +1,5 @@
-//! Open-loop load: bookings start on schedule, and each is retried on the next node under its `Idempotency-Key`.
+//! Open-loop load: bookings start on schedule, and each is retried on the next node under its
+//! `Idempotency-Key`.
 
 use std::time::Duration;
 
@@ -31,7 +32,8 @@ pub(super) struct Load {
 }
 
 impl Load {
-    /// Each person books one desk of the space hour after hour, so no booking conflicts with another.
+    /// Each person books one desk of the space hour after hour, so no booking conflicts with
+    /// another.
     pub(super) async fn start(cluster: &Cluster, space: &str, people: &[Person]) -> Self {
         let cells = cluster.cells(space, 0, &people[0].token).await;
         let first_hour: Timestamp = cells[0].starts_at.parse().expect("a timestamp");

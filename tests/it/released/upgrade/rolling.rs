@@ -1,4 +1,5 @@
-//! Three released nodes under load go to the new binary one by one, back, and forward again. Then the format rises.
+//! Three released nodes under load go to the new binary one by one, back, and forward again. Then
+//! the format rises.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -88,7 +89,8 @@ impl Upgrade {
         self.assert_format(released_format());
     }
 
-    /// Asserts that a binary can restore the archive, to which both builds have shipped, as far as the cluster has come.
+    /// Asserts that a binary can restore the archive, to which both builds have shipped, as far as
+    /// the cluster has come.
     async fn assert_archive_sound(&mut self, binary: &Path) {
         if released_format() < ARCHIVE_FORMAT {
             return;
@@ -146,7 +148,8 @@ async fn released_nodes_are_upgraded_under_load() {
     let began = Instant::now();
     let mut upgrade = Upgrade { cluster, digests, began };
 
-    // Each binary leads the other, and each is stopped both as leader and as follower, and killed as leader.
+    // Each binary leads the other, and each is stopped both as leader and as follower, and killed
+    // as leader.
     upgrade.lead(2).await;
     upgrade.roll(1, &new).await;
     upgrade.kill_leader(2, &old).await;
@@ -184,7 +187,8 @@ async fn released_nodes_are_upgraded_under_load() {
     upgrade.cluster.done(&["cluster", "upgrade"]);
     upgrade.settle("the format is raised").await;
 
-    // The state on disk lags by seconds, so this node has entries of the new format that are only in its log.
+    // The state on disk lags by seconds, so this node has entries of the new format that are only
+    // in its log.
     upgrade.cluster.kill(2);
     upgrade.assert_disk_refused(2).await;
     upgrade.start(2, &new).await;

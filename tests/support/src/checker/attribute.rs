@@ -1,16 +1,18 @@
 //! Attributes each booking that was never acknowledged to one create with an unknown outcome.
 //!
-//! An answered create names its booking. An unanswered one may have made a booking that clients meet later, in a list,
-//! say. Each such booking is matched with an unknown create of the same user that was called before anyone met the
-//! booking, and, where it was seen unchanged since it was made, for that desk and those slots. Two bookings with one
-//! create, or one with none, is a violation: nobody asked for it. A booking was seen as it was made if it was seen at
-//! version 1, or if no client ever asked to move it.
+//! An answered create names its booking. An unanswered one may have made a booking that clients
+//! meet later, in a list, say. Each such booking is matched with an unknown create of the same user
+//! that was called before anyone met the booking, and, where it was seen unchanged since it was
+//! made, for that desk and those slots. Two bookings with one create, or one with none, is a
+//! violation: nobody asked for it. A booking was seen as it was made if it was seen at version 1,
+//! or if no client ever asked to move it.
 //!
-//! Where several matches are possible, they concern one user, one desk and the same slots, and the bookings get the
-//! creates in the order of their calls. That is never too strict: if another match explains the history then so does
-//! this one, since of two such bookings one is gone before the other is made, and its end names it, so it was met
-//! before. All that needs clients to name only bookings that they were shown before, in this history: then nothing is
-//! moved that nobody has seen unmoved.
+//! Where several matches are possible, they concern one user, one desk and the same slots, and the
+//! bookings get the creates in the order of their calls. That is never too strict: if another match
+//! explains the history then so does this one, since of two such bookings one is gone before the
+//! other is made, and its end names it, so it was met before. All that needs clients to name only
+//! bookings that they were shown before, in this history: then nothing is moved that nobody has
+//! seen unmoved.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -142,7 +144,8 @@ fn candidates(stranger: &Stranger, operations: &[Operation]) -> Vec<usize> {
     numbers.filter(|(_, operation)| may(operation)).map(|(number, _)| number).collect()
 }
 
-/// Finds a create for a booking, moving others to other creates where that is needed (Kuhn's algorithm).
+/// Finds a create for a booking, moving others to other creates where that is needed (Kuhn's
+/// algorithm).
 fn augment(
     stranger: usize,
     candidates: &[Vec<usize>],

@@ -1,15 +1,16 @@
 //! Histories: the requests that clients sent, and the responses that they saw.
 //!
-//! A history is whole for its desks and users: whatever anybody does to their bookings is in it. Clients name only
-//! bookings that they were shown before, by an answer in it.
+//! A history is whole for its desks and users: whatever anybody does to their bookings is in it.
+//! Clients name only bookings that they were shown before, by an answer in it.
 //!
-//! Times are ticks of any clock that all clients of a history share, real or simulated, the finer the better: an answer
-//! and a call at the same tick count as concurrent, which weakens the check. A counter that grows with each event is the
-//! best of all.
+//! Times are ticks of any clock that all clients of a history share, real or simulated, the finer
+//! the better: an answer and a call at the same tick count as concurrent, which weakens the check.
+//! A counter that grows with each event is the best of all.
 
 use std::sync::Arc;
 
-/// The name of a user, a desk, a booking or an idempotency key: visible characters but none of `, ; : =`, and no spaces.
+/// The name of a user, a desk, a booking or an idempotency key: visible characters but none of `, ;
+/// : =`, and no spaces.
 pub type Id = Arc<str>;
 
 /// All that clients saw in one run.
@@ -19,8 +20,8 @@ pub struct History {
     pub records: Vec<Record>,
 }
 
-/// One request of one client. Each try under an idempotency key may be a record of its own, or all of them one record
-/// from the first call to the first answer that settled it.
+/// One request of one client. Each try under an idempotency key may be a record of its own, or all
+/// of them one record from the first call to the first answer that settled it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
     /// Which client; for people who read the history.
@@ -30,8 +31,8 @@ pub struct Record {
     /// `Mesto-Min-Index`, if it sent one.
     pub min_index: Option<u64>,
     pub action: Action,
-    /// The response. `None` means that the outcome is unknown: a time-out, a broken connection, a problem with
-    /// `outcome: unknown`. The action may take effect at any later time, or never.
+    /// The response. `None` means that the outcome is unknown: a time-out, a broken connection, a
+    /// problem with `outcome: unknown`. The action may take effect at any later time, or never.
     pub answer: Option<Answer>,
 }
 
@@ -68,7 +69,8 @@ pub enum Action {
         slots: Vec<u64>,
         key: Option<Id>,
     },
-    /// Which of these desks are free in which of these slots? Slots that had started are left out by who records.
+    /// Which of these desks are free in which of these slots? Slots that had started are left out
+    /// by who records.
     Availability {
         /// Whether any state would do (`consistency=local`).
         local: bool,
@@ -121,7 +123,8 @@ pub struct BookingView {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// `slot_taken`: of the wanted slots, those that the booking in the way covers, as far as the answer tells.
+    /// `slot_taken`: of the wanted slots, those that the booking in the way covers, as far as the
+    /// answer tells.
     SlotTaken(Vec<u64>),
     /// `user_already_booked`.
     UserBooked,
@@ -131,7 +134,8 @@ pub enum Refusal {
     NotFound,
     /// Another decision of the booking rules: nothing happened, and the key, if any, is used up.
     Other,
-    /// A promise that this try did nothing and is not remembered (`outcome: not_applied` of a node in trouble).
+    /// A promise that this try did nothing and is not remembered (`outcome: not_applied` of a node
+    /// in trouble).
     NotApplied,
 }
 

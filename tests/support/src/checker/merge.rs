@@ -1,16 +1,18 @@
 //! From records to operations: tries under one idempotency key are one operation.
 //!
-//! The operation lasts from the first try to the first answer that settles it: whatever is answered has been done by
-//! then. All answers that settle it must be the same one, or the promise of idempotency is broken. A try with the
-//! promise that it did nothing ([`Refusal::NotApplied`]) is no part of the operation, so the promise itself is put to
-//! the test: if such a booking is there after all, nobody asked for it.
+//! The operation lasts from the first try to the first answer that settles it: whatever is answered
+//! has been done by then. All answers that settle it must be the same one, or the promise of
+//! idempotency is broken. A try with the promise that it did nothing ([`Refusal::NotApplied`]) is
+//! no part of the operation, so the promise itself is put to the test: if such a booking is there
+//! after all, nobody asked for it.
 
 use std::collections::BTreeMap;
 
 use super::history::{Action, Answer, History, Id, Outcome, Record, Refusal};
 use super::verdict::Violation;
 
-/// An operation that took effect at one moment, was refused at one moment, or has an unknown outcome.
+/// An operation that took effect at one moment, was refused at one moment, or has an unknown
+/// outcome.
 #[derive(Clone, Debug)]
 pub struct Operation {
     /// The first of its records.

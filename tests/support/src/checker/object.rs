@@ -1,11 +1,12 @@
 //! The objects that a history is about, and what each operation says about each.
 //!
-//! - A **slot of a desk** is free or held by a booking; so is a **slot of a user**. Making a booking takes it, moving
-//!   enters and leaves, cancelling leaves.
-//! - A **booking** is absent, active at a place, or cancelled, and has a version that every change raises by one.
+//! - A **slot of a desk** is free or held by a booking; so is a **slot of a user**. Making a
+//!   booking takes it, moving enters and leaves, cancelling leaves.
+//! - A **booking** is absent, active at a place, or cancelled, and has a version that every change
+//!   raises by one.
 //!
-//! An answer that does not belong to its question (another desk was booked than was asked for, a "free" desk that nobody
-//! asked about) is a violation by itself.
+//! An answer that does not belong to its question (another desk was booked than was asked for, a
+//! "free" desk that nobody asked about) is a violation by itself.
 
 mod derive;
 pub mod steps;

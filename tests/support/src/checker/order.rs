@@ -1,13 +1,14 @@
 //! Checks that log indexes agree with real time.
 //!
-//! A request sent after a response with index *i* must be served from a state that includes *i*: a linearizable read
-//! with index *i* or more, a write with more than *i*, since it is an entry of its own, decided later. That holds
-//! across all clients, and contains "read your writes" and "reads never go back". A read with `Mesto-Min-Index` is
-//! answered with that index at least, a local one too. No two writes have one index, except those of a single request
-//! (a group or a series): they are decided in one entry, and are recognised by their equal call time.
+//! A request sent after a response with index *i* must be served from a state that includes *i*: a
+//! linearizable read with index *i* or more, a write with more than *i*, since it is an entry of
+//! its own, decided later. That holds across all clients, and contains "read your writes" and
+//! "reads never go back". A read with `Mesto-Min-Index` is answered with that index at least, a
+//! local one too. No two writes have one index, except those of a single request (a group or a
+//! series): they are decided in one entry, and are recognised by their equal call time.
 //!
-//! Only refusals that the log order decides are checked. Others may be decided by the receiving node, and imply no
-//! index.
+//! Only refusals that the log order decides are checked. Others may be decided by the receiving
+//! node, and imply no index.
 
 use std::collections::BTreeMap;
 
@@ -82,8 +83,9 @@ fn check_distinct(operations: &[Operation]) -> Result<(), Violation> {
     Ok(())
 }
 
-/// Whether the two are parts of one request: a client asks one thing after the other, and at one moment only what it asks
-/// together. Single writes of one client are therefore never taken for one request.
+/// Whether the two are parts of one request: a client asks one thing after the other, and at one
+/// moment only what it asks together. Single writes of one client are therefore never taken for one
+/// request.
 fn is_one_request(one: &Operation, other: &Operation) -> bool {
     (one.record.client, one.record.call) == (other.record.client, other.record.call)
 }

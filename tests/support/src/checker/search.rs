@@ -1,18 +1,21 @@
-//! The search for a linearization of one object's operations: Wing and Gong's algorithm with Lowe's memoization.
+//! The search for a linearization of one object's operations: Wing and Gong's algorithm with Lowe's
+//! memoization.
 //!
-//! Calls and returns stand in a linked list by time. The search takes an operation whose call comes before the first
-//! return in the list, if it is possible in the present state, lifts it off the list and goes on from the new state. If
-//! it comes to a return it cannot pass without taking that operation, it puts the last one back and tries the
-//! next. A configuration, that is which operations were taken and in which state that has ended, is never tried twice.
+//! Calls and returns stand in a linked list by time. The search takes an operation whose call comes
+//! before the first return in the list, if it is possible in the present state, lifts it off the
+//! list and goes on from the new state. If it comes to a return it cannot pass without taking that
+//! operation, it puts the last one back and tries the next. A configuration, that is which
+//! operations were taken and in which state that has ended, is never tried twice.
 //!
 //! Three things keep it fast:
-//! - A read that is possible is taken at once and never reconsidered: it changes nothing, so whatever can
-//!   follow without it can follow with it.
-//! - What must happen is tried before what only may have happened (unknown operations, which have no return, and stand in
-//!   a list of their own). Of these, only those that change something are tried.
-//! - A configuration is remembered as 128 bits, the sum of one random number for each operation taken. If
-//!   two configurations collided, a history might be refused that is fine; the chance, for the billion
-//!   configurations of a budget, is below 10⁻²⁰.
+//! - A read that is possible is taken at once and never reconsidered: it changes nothing, so
+//!   whatever can follow without it can follow with it.
+//! - What must happen is tried before what only may have happened (unknown operations, which have
+//!   no return, and stand in a list of their own). Of these, only those that change something are
+//!   tried.
+//! - A configuration is remembered as 128 bits, the sum of one random number for each operation
+//!   taken. If two configurations collided, a history might be refused that is fine; the chance,
+//!   for the billion configurations of a budget, is below 10⁻²⁰.
 
 use std::collections::HashSet;
 use std::hash::Hash;
@@ -35,7 +38,8 @@ pub struct Item<S> {
     pub operation: usize,
     /// From when.
     pub call: u64,
-    /// Until when; `None` if it may also never happen. Equal to another's call, they are concurrent.
+    /// Until when; `None` if it may also never happen. Equal to another's call, they are
+    /// concurrent.
     pub answer: Option<u64>,
     pub step: S,
 }
@@ -202,7 +206,8 @@ impl<'a, S: Step> Run<'a, S> {
         }
     }
 
-    /// Undoes the last step and the reads that followed from it. If there is no step to undo, no order exists.
+    /// Undoes the last step and the reads that followed from it. If there is no step to undo, no
+    /// order exists.
     fn go_back(&mut self) -> Option<Stuck<S::State>> {
         loop {
             let Some(last) = self.taken.pop() else {
@@ -221,9 +226,9 @@ impl<'a, S: Step> Run<'a, S> {
     }
 }
 
-/// Two circular lists, both ordered by time: the calls and returns of operations that must happen, and the calls of
-/// those that may. Operations already taken are unlinked. Node 0 heads the first list and node 1 the second; the others
-/// are numbered by time.
+/// Two circular lists, both ordered by time: the calls and returns of operations that must happen,
+/// and the calls of those that may. Operations already taken are unlinked. Node 0 heads the first
+/// list and node 1 the second; the others are numbered by time.
 struct List {
     nodes: Vec<Node>,
     call_of: Vec<usize>,

@@ -1,4 +1,5 @@
-//! The commands and refusals about settings, invitations and identity, for the golden bytes: see [`crate::golden`].
+//! The commands and refusals about settings, invitations and identity, for the golden bytes: see
+//! [`crate::golden`].
 
 use mesto_booking::{
     Actor, Refusal,

@@ -12,7 +12,8 @@ use mesto_booking::{
 
 use crate::world::{hall_draft, local_of, moment};
 
-/// Carried out after those of earlier builds, in the store as it was when it held something of every kind.
+/// Carried out after those of earlier builds, in the store as it was when it held something of
+/// every kind.
 pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
     let space = SpaceId::from_number(0x3_0000);
     let desk = DeskId::from_number(0x5_0000);

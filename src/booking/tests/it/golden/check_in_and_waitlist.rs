@@ -16,8 +16,8 @@ use mesto_booking::{
 use crate::world::{local_of, moment, space_details};
 use std::collections::BTreeSet;
 
-/// Commands for both ways of checking in, and a booking without a check-in yet. `first` is the index at which the first command
-/// is applied.
+/// Commands for both ways of checking in, and a booking without a check-in yet. `first` is the
+/// index at which the first command is applied.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let user = UserId::from_number(0x2_0000);
     let desk = DeskId::from_number(0x5_0000);

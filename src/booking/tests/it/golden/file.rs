@@ -1,9 +1,10 @@
 //! Golden files: `tests/golden/NAME.txt` pins encodings, one `name hex` line each.
 //!
-//! A test opens its own file and pins values by name. It fails if the bytes differ from the line of that name, if that line is
-//! missing, or if the file has a line that the test does not pin.
+//! A test opens its own file and pins values by name. It fails if the bytes differ from the line of
+//! that name, if that line is missing, or if the file has a line that the test does not pin.
 //!
-//! `MESTO_GOLDEN=write cargo test -p mesto-booking` appends the missing lines. It never changes or removes a line.
+//! `MESTO_GOLDEN=write cargo test -p mesto-booking` appends the missing lines. It never changes or
+//! removes a line.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;

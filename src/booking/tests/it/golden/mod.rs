@@ -1,9 +1,11 @@
 //! Golden bytes of commands, replies and stored values.
 //!
-//! A build that writes other bytes, or cannot read these, is incompatible with its own log. [`Golden`] pins them.
+//! A build that writes other bytes, or cannot read these, is incompatible with its own log.
+//! [`Golden`] pins them.
 //!
-//! This module pins one history with every command and refusal of the first release. A further command would change the
-//! records at its end, so each later feature has a test and a golden file of its own.
+//! This module pins one history with every command and refusal of the first release. A further
+//! command would change the records at its end, so each later feature has a test and a golden file
+//! of its own.
 
 mod access;
 mod admin;
@@ -208,7 +210,8 @@ fn layout_commands(
     ]
 }
 
-/// Commands of later builds: carried out after the others, in the store as it was when it held something of every kind.
+/// Commands of later builds: carried out after the others, in the store as it was when it held
+/// something of every kind.
 fn late_commands() -> Vec<(&'static str, Actor, Command)> {
     let user = UserId::from_number(0x2_0000);
     let space = SpaceId::from_number(0x3_0000);
@@ -534,8 +537,8 @@ fn all_refusals() -> impl Iterator<Item = Refusal> {
         .chain([Refusal::AlreadyWaiting { wait: WaitId::from_number(0x6_0000) }])
 }
 
-/// Applies every command in turn. Returns the replies by name, and a store with records of every kind, in which the sessions
-/// are still open and the account is not erased.
+/// Applies every command in turn. Returns the replies by name, and a store with records of every
+/// kind, in which the sessions are still open and the account is not erased.
 fn history() -> (MemoryStore, Vec<(String, Vec<u8>)>) {
     let mut store = MemoryStore::new();
     let mut replies = Vec::new();

@@ -1,4 +1,5 @@
-//! Golden bytes of what format 8 adds for the details of accounts, changes of address and the front desk's Undo.
+//! Golden bytes of what format 8 adds for the details of accounts, changes of address and the front
+//! desk's Undo.
 
 use mesto_booking::{
     Command, Instant,

@@ -1,4 +1,5 @@
-//! Groups and series in random histories: the model books the parts one by one, and undoes all if one is refused.
+//! Groups and series in random histories: the model books the parts one by one, and undoes all if
+//! one is refused.
 
 use mesto_booking::{
     Actor, Instant, Placement, Refusal,
@@ -24,8 +25,8 @@ use crate::{
 type Part = (Result<UserId, Refusal>, DeskId, Placement);
 
 impl Model {
-    /// Books all parts or none. The group or series gets the entry's first id. With `organiser`, other users' parts are judged
-    /// as for any user, and by whether their user is free.
+    /// Books all parts or none. The group or series gets the entry's first id. With `organiser`,
+    /// other users' parts are judged as for any user, and by whether their user is free.
     fn book_all(
         &mut self,
         index: u64,
@@ -90,7 +91,8 @@ impl Model {
         }
     }
 
-    /// Like [`Self::book_all`], but a member gets the conflicts that apply to any user, if there are some.
+    /// Like [`Self::book_all`], but a member gets the conflicts that apply to any user, if there
+    /// are some.
     fn book_group(
         &mut self,
         index: u64,

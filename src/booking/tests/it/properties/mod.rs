@@ -1,8 +1,9 @@
 //! The domain against a naive model: a plain list of bookings and the rules of the contract
 //! written down a second time, without timetables, keys or bytes.
 //!
-//! For any sequence of commands, both must give the same replies, the store's timetables must end up with the same bookings, and a
-//! second replica that applies the same bytes must end up with the same bytes.
+//! For any sequence of commands, both must give the same replies, the store's timetables must end
+//! up with the same bookings, and a second replica that applies the same bytes must end up with the
+//! same bytes.
 
 mod coverage;
 mod group_and_series;
@@ -217,7 +218,8 @@ impl Pair {
         assert!(offered || has_buffer || has_started || !broken.is_empty(), "{placement:?}");
     }
 
-    /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
+    /// The desk filter passes exactly the desks that the command would get, whichever desks it saw
+    /// before.
     fn compare_with_filter(&self, question: &DryRun, placement: &Placement, is_had: bool) {
         let store = &self.world.store;
         let desk_filter = DeskFilter::for_dry_run(self.world.view(), question, placement.interval);

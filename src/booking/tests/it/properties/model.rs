@@ -84,7 +84,8 @@ impl Model {
         Some(Interval::new(Instant::from_ms(opens), Instant::from_ms(closes)).unwrap())
     }
 
-    /// Releases the bookings of users who have not checked in by now. Returns the number of timers fired.
+    /// Releases the bookings of users who have not checked in by now. Returns the number of timers
+    /// fired.
     pub(crate) fn pass(&mut self, index: u64) -> usize {
         let now = self.now;
         let late = |b: &Booking| b.check_in.is_some_and(|window| window.ends() <= now);
@@ -155,7 +156,8 @@ impl Model {
         actor == Actor::Member(user) || self.manages(actor, space)
     }
 
-    /// Whether the actor manages all bookings of that space; an unknown space is managed by admins alone.
+    /// Whether the actor manages all bookings of that space; an unknown space is managed by admins
+    /// alone.
     pub(crate) fn manages(&self, actor: Actor, space: Option<SpaceId>) -> bool {
         match self.role(actor) {
             Some(Role::Admin) => true,
@@ -480,7 +482,8 @@ impl Model {
         zone.map_or(rules, |zone| zone.limits(rules))
     }
 
-    /// Returns the scope of a quota for a booking in this zone: the zone if it sets the quota, or else the space.
+    /// Returns the scope of a quota for a booking in this zone: the zone if it sets the quota, or
+    /// else the space.
     fn account(&self, zone: Option<ZoneId>, sets: fn(&ZoneRules) -> bool) -> Option<ZoneId> {
         zone.filter(|zone| self.zones.get(zone).is_some_and(sets))
     }

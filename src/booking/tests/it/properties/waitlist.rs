@@ -1,8 +1,9 @@
-//! Waitlists and holds against a naive model: whatever is booked, moved, cancelled, waited for, left, confirmed, and however
-//! time passes, the same people win as in plain lists that are gone through from the beginning each time.
+//! Waitlists and holds against a naive model: whatever is booked, moved, cancelled, waited for,
+//! left, confirmed, and however time passes, the same people win as in plain lists that are gone
+//! through from the beginning each time.
 //!
-//! The model does not track skipped entries: when a user gives up a booking, it rechecks all their entries. The test shows that
-//! the domain checks fewer entries and still gets the same result.
+//! The model does not track skipped entries: when a user gives up a booking, it rechecks all their
+//! entries. The test shows that the domain checks fewer entries and still gets the same result.
 
 use mesto_booking::{
     Actor, Instant, Interval, Outcome, Refusal,
@@ -87,7 +88,8 @@ struct Model {
     desks: Vec<DeskId>,
     bookings: Vec<Sits>,
     waits: Vec<Waits>,
-    /// The bookings that the waitlist made just before their start, as they were made and as they are.
+    /// The bookings that the waitlist made just before their start, as they were made and as they
+    /// are.
     late: Vec<(Sits, Sits)>,
     /// How many were promoted.
     promoted: usize,
@@ -100,7 +102,8 @@ impl Model {
         here.all(|it| !it.interval.overlaps(interval))
     }
 
-    /// Whether a user may have any desk at that time: it has not begun, they are nowhere else, and have not too many.
+    /// Whether a user may have any desk at that time: it has not begun, they are nowhere else, and
+    /// have not too many.
     fn may_sit(&self, user: UserId, interval: Interval, but: Option<Sits>) -> bool {
         let others = self.bookings.iter().filter(|it| Some(**it) != but);
         let theirs: Vec<_> = others.filter(|it| it.user == user).collect();
@@ -274,7 +277,8 @@ impl Model {
         waits.unwrap().held = until;
     }
 
-    /// Gives each freed desk to the first eligible entry. The user who freed it may now be eligible for another.
+    /// Gives each freed desk to the first eligible entry. The user who freed it may now be eligible
+    /// for another.
     fn promote(&mut self, freed: &[Sits]) {
         for wait in self.waits.clone() {
             let fits = |it: &&Sits| takes(&wait, it.desk) && it.interval.overlaps(wait.interval);

@@ -13,7 +13,8 @@ use super::variants::{body, names, nested};
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Variants {
     pub(super) commands: u8,
-    /// The tag of each command that starts with an enum of its own, and that enum's number of variants.
+    /// The tag of each command that starts with an enum of its own, and that enum's number of
+    /// variants.
     pub(super) nested: Vec<(u8, u8)>,
     pub(super) refusals: u8,
 }
@@ -28,7 +29,8 @@ impl Variants {
         }
     }
 
-    /// Describes each command that the histories never accept, and each refusal that they never give.
+    /// Describes each command that the histories never accept, and each refusal that they never
+    /// give.
     pub(super) fn missing_from(&self, histories: &[History]) -> Vec<String> {
         let nested = |tag| self.nested.iter().find(|(outer, _)| *outer == tag);
         let mut accepted = BTreeSet::new();

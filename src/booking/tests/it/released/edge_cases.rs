@@ -1,4 +1,5 @@
-//! Histories for a trace that no scenario script has: bytes that are no command, and texts and counts at their limits.
+//! Histories for a trace that no scenario script has: bytes that are no command, and texts and
+//! counts at their limits.
 
 use mesto_booking::{
     Actor, DedupKey,
@@ -52,7 +53,8 @@ fn undecodable() -> World {
     for version in [0, 2, 3, 4, u8::MAX] {
         world.submit_bytes(&[&[version], &whole[1..]].concat());
     }
-    // The tag of the command is the last byte of a `Noop`. These are the tags that later formats will use.
+    // The tag of the command is the last byte of a `Noop`. These are the tags that later formats
+    // will use.
     let mut unknown = envelope(&world, Command::Noop);
     for tag in 41..96 {
         *unknown.last_mut().unwrap() = tag;
@@ -135,7 +137,8 @@ fn texts() -> World {
     world
 }
 
-/// Submits a command once for each of several texts. `command` gets the number of the text, to keep the commands apart.
+/// Submits a command once for each of several texts. `command` gets the number of the text, to keep
+/// the commands apart.
 fn try_texts(world: &mut World, max_chars: usize, command: impl Fn(u8) -> Command) {
     let most_chinese = max_chars * 2 / 3;
     let texts = [

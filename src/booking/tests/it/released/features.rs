@@ -374,7 +374,8 @@ fn single_sign_on() -> World {
     let Outcome::Provider(provider) = world.must(Actor::Operator, save.into()) else {
         panic!("another outcome")
     };
-    // An existing account, a new one, a changed address, another subject for a linked address, and a foreign domain.
+    // An existing account, a new one, a changed address, another subject for a linked address, and
+    // a foreign domain.
     let people = [
         ("1", "anna@a.b"),
         ("2", "boris@a.b"),

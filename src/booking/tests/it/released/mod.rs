@@ -1,10 +1,11 @@
 //! The decisions of each release, replayed with today's code.
 //!
-//! A killed node's log holds commands that the next build applies again, and during a rolling upgrade two builds apply the same
-//! log. So under a released format every command must get the release's reply and leave the release's state, byte for byte.
+//! A killed node's log holds commands that the next build applies again, and during a rolling
+//! upgrade two builds apply the same log. So under a released format every command must get the
+//! release's reply and leave the release's state, byte for byte.
 //!
-//! `tests/released/format-N.trace.gz` was recorded by the code of the release (see [`record`]) and is never updated. If a test
-//! here fails, make the changed decision depend on the format.
+//! `tests/released/format-N.trace.gz` was recorded by the code of the release (see [`record`]) and
+//! is never updated. If a test here fails, make the changed decision depend on the format.
 
 mod allowances;
 mod coverage;

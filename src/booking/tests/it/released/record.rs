@@ -4,8 +4,9 @@
 //! cargo test -p mesto-booking --test it released::record -- --nocapture
 //! ```
 //!
-//! It records only the newest format of the build, and writes below `target/`, so it cannot replace a pinned trace. It runs with
-//! the other tests, so that a new command cannot lack a history until the release.
+//! It records only the newest format of the build, and writes below `target/`, so it cannot replace
+//! a pinned trace. It runs with the other tests, so that a new command cannot lack a history until
+//! the release.
 
 use super::coverage::Variants;
 use super::trace::{self, History};
@@ -61,7 +62,8 @@ fn scenarios() -> Vec<(String, World)> {
     files.iter().map(|file| run(file)).collect()
 }
 
-/// One command of every kind. The later ones need the account that the earlier ones end by erasing, hence two histories.
+/// One command of every kind. The later ones need the account that the earlier ones end by erasing,
+/// hence two histories.
 fn golden_commands() -> [(String, World); 2] {
     let envelopes = crate::golden::envelopes();
     let early = crate::golden::commands().len();

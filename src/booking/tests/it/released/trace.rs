@@ -1,7 +1,8 @@
 //! A trace of decisions and its file: gzip-compressed text, readable with `zcat`.
 //!
-//! `# NAME` starts a history on an empty store. Every other line is one log entry: index, time in milliseconds, then in
-//! hexadecimal the command, the reply and a hash of the whole state after the entry.
+//! `# NAME` starts a history on an empty store. Every other line is one log entry: index, time in
+//! milliseconds, then in hexadecimal the command, the reply and a hash of the whole state after the
+//! entry.
 
 use crate::golden::{hex, unhex};
 use flate2::{Compression, read::GzDecoder, write::GzEncoder};

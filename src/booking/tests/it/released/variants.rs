@@ -18,7 +18,8 @@ use serde::{
     de::{self, DeserializeOwned, value},
 };
 
-/// The tag of each command that starts with an enum of its own, and the names of that enum's variants.
+/// The tag of each command that starts with an enum of its own, and the names of that enum's
+/// variants.
 pub(crate) fn nested() -> [(u8, &'static [&'static str]); 10] {
     [
         (28, names::<AccessCommand>()),

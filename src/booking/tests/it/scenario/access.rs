@@ -124,8 +124,8 @@ impl Story {
         }
     }
 
-    /// `code=10:00`: the code that the app shows then, by the secret that the user has now, or as `made` says. `recover=r1`:
-    /// a recovery code.
+    /// `code=10:00`: the code that the app shows then, by the secret that the user has now, or as
+    /// `made` says. `recover=r1`: a recovery code.
     pub(crate) fn factor_proof(&self, user: &str, line: &Line<'_>) -> Option<FactorProof> {
         if let Some(code) = line.options.get("recover") {
             return Some(FactorProof::Recovery(hash(code)));

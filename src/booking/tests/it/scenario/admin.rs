@@ -80,8 +80,9 @@ impl Story {
         labels.map(|label| self.desk(label)).collect()
     }
 
-    /// A floor: `A-1` is a desk, `A-1@quiet` one in a zone, `A-1!` one that is switched off, and `A-1>C-1` one that is
-    /// called otherwise from now on. Zones that the hall has keep their ids and lose their rules.
+    /// A floor: `A-1` is a desk, `A-1@quiet` one in a zone, `A-1!` one that is switched off, and
+    /// `A-1>C-1` one that is called otherwise from now on. Zones that the hall has keep their ids
+    /// and lose their rules.
     fn floor(&self, name: &str, desks: &[&str], line: &Line<'_>) -> FloorDraft {
         let hall = self.halls.get(name).copied();
         let old = hall.and_then(|id| query::hall(&self.world.store, id));

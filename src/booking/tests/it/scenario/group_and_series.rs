@@ -126,10 +126,12 @@ pub(crate) fn daily(occurrences: &[Placement]) -> Recurrence {
     }
 }
 
-/// An index that no log will reach for long, so that ids and indexes have as many bytes as they can.
+/// An index that no log will reach for long, so that ids and indexes have as many bytes as they
+/// can.
 const LATE: u64 = (1 << 47) - 9;
 
-/// A space with a zone, so that bookings name one, and as many desks and users as the largest group has.
+/// A space with a zone, so that bookings name one, and as many desks and users as the largest group
+/// has.
 fn large() -> (World, Vec<DeskId>, Vec<Email>) {
     let mut world = World::new();
     world.index = LATE;

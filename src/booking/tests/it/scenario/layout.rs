@@ -102,8 +102,8 @@ impl Story {
         })
     }
 
-    /// The rules that a zone has, and those that options like `quiet.days=3` set; `no` lifts a limit, `as_space` leaves it
-    /// to the space.
+    /// The rules that a zone has, and those that options like `quiet.days=3` set; `no` lifts a
+    /// limit, `as_space` leaves it to the space.
     fn rules_of_zone(&self, hall: Option<HallId>, name: &str, line: &Line<'_>) -> ZoneRules {
         let store = &self.world.store;
         let hall = hall.and_then(|id| query::hall(store, id));

@@ -1,8 +1,8 @@
 //! Scenarios: `tests/scripts/*.txt`, stories that read without Rust.
 //!
-//! A `#` line is a comment. A line at the margin is a command. The indented lines under it are the expected reply, word for
-//! word. Times are `HH:MM` on day 1, a Monday, or `3T09:00` on day 3, in UTC; the clock only moves when `now` sets it. Options
-//! are `name=value`.
+//! A `#` line is a comment. A line at the margin is a command. The indented lines under it are the
+//! expected reply, word for word. Times are `HH:MM` on day 1, a Monday, or `3T09:00` on day 3, in
+//! UTC; the clock only moves when `now` sets it. Options are `name=value`.
 
 mod access;
 mod admin;

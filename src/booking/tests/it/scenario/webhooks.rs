@@ -208,7 +208,8 @@ fn show_place(message: MessageId) -> String {
     format!("{index}.{ordinal}")
 }
 
-/// Two webhooks: one that fails, and one that is gone again. `first` is the index at which the first is made.
+/// Two webhooks: one that fails, and one that is gone again. `first` is the index at which the
+/// first is made.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let webhook = WebhookId::assigned(first, 0);
     let other = WebhookId::assigned(first + 1, 0);

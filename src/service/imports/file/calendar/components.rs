@@ -1,6 +1,7 @@
 //! Splitting an iCalendar file into its calendars, events and time zones.
 //!
-//! The library parses one event at a time: its parser recurses into nested components, and one bad line fails all that it is given.
+//! The library parses one event at a time: its parser recurses into nested components, and one bad
+//! line fails all that it is given.
 
 use super::time_zones::Zones;
 use crate::imports::file::{FileError, MAX_ROWS};
@@ -99,7 +100,8 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
     }
 }
 
-/// Consumes the lines of one event, and returns it without nested components and without the properties that are not read.
+/// Consumes the lines of one event, and returns it without nested components and without the
+/// properties that are not read.
 fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileError> {
     let mut text = "BEGIN:VEVENT\r\n".to_owned();
     let mut nested = 0_usize;

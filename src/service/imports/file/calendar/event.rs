@@ -86,7 +86,8 @@ impl<'a> ParsedEvent<'a> {
         EventTime::parse(property.name.as_str(), value, zone, self.zones)
     }
 
-    /// The attendees that are rooms, or else those that are people. Some programs mark a room only by naming it as the location.
+    /// The attendees that are rooms, or else those that are people. Some programs mark a room only
+    /// by naming it as the location.
     fn attendees(&self, rooms: bool) -> impl Iterator<Item = &Property<'a>> {
         let location = self.text("LOCATION").unwrap_or_default().split(';');
         let names: Vec<&str> =
@@ -97,7 +98,8 @@ impl<'a> ParsedEvent<'a> {
         self.all("ATTENDEE").filter(move |attendee| is_room(attendee) == rooms)
     }
 
-    /// The organizer, or else the only person who attends. In Mesto's own emails the organizer is the space.
+    /// The organizer, or else the only person who attends. In Mesto's own emails the organizer is
+    /// the space.
     pub(super) fn member(&self) -> &str {
         let mut people = self.attendees(false);
         let only = match (people.next(), people.next()) {
@@ -112,7 +114,8 @@ impl<'a> ParsedEvent<'a> {
         self.calendar.cancels() || self.says("STATUS", "CANCELLED")
     }
 
-    /// The cell of the status. An event books nothing if its member has declined, or all its rooms have.
+    /// The cell of the status. An event books nothing if its member has declined, or all its rooms
+    /// have.
     pub(super) fn status(&self) -> &str {
         let member = self.member();
         let is_member =
@@ -160,7 +163,8 @@ impl<'a> ParsedEvent<'a> {
         let rooms = self.attendees(true).filter(|room| !has_declined(room));
         let rooms: Vec<&str> = rooms.filter_map(|room| parameter(room, "CN")).collect();
 
-        // A location is free text: it may still name a room that has declined, or only one of several.
+        // A location is free text: it may still name a room that has declined, or only one of
+        // several.
         let rooms_decide = self.attendees(true).count() > 1 && !rooms.is_empty();
         if rooms_decide {
             rooms.join("; ")
@@ -204,7 +208,8 @@ impl<'a> ParsedEvent<'a> {
         Ok((start, length))
     }
 
-    /// The cells of the start and the end of each repetition, except those in `replaced` and `EXDATE`.
+    /// The cells of the start and the end of each repetition, except those in `replaced` and
+    /// `EXDATE`.
     pub(super) fn times(
         &self,
         replaced: &[EventTime],
@@ -239,7 +244,8 @@ impl<'a> ParsedEvent<'a> {
         cells.collect::<Option<_>>().ok_or_else(invalid)
     }
 
-    /// The cells of the start and the end of an event that is refused. They never lose its time zone.
+    /// The cells of the start and the end of an event that is refused. They never lose its time
+    /// zone.
     pub(super) fn times_as_written(&self) -> (String, String) {
         let first = self.start_and_length().ok();
         first.and_then(|(start, length)| start.cells(length)).unwrap_or_else(|| {

@@ -1,4 +1,5 @@
-//! Reading iCalendar (RFC 5545) as a table of bookings, with one row for each event and each of its repetitions.
+//! Reading iCalendar (RFC 5545) as a table of bookings, with one row for each event and each of its
+//! repetitions.
 
 mod components;
 mod event;
@@ -25,7 +26,8 @@ pub(super) fn is_calendar(bytes: &[u8]) -> bool {
     start.is_some_and(|start| start.eq_ignore_ascii_case(BEGINNING))
 }
 
-/// Removes the folds that lie inside a UTF-8 letter (RFC 5545, section 3.1). This must happen before the bytes are decoded.
+/// Removes the folds that lie inside a UTF-8 letter (RFC 5545, section 3.1). This must happen
+/// before the bytes are decoded.
 pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
     if !is_calendar(bytes) || std::str::from_utf8(bytes).is_ok() {
         return bytes.into();

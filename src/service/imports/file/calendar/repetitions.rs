@@ -41,7 +41,8 @@ fn parse_rule(rule: &str) -> Result<(Pattern, bool), RowProblem> {
     Ok((pattern, is_until_local))
 }
 
-/// The dates of a rule, which must end within [`MAX_SPAN_DAYS`]: importing only a part of a series would hide the rest.
+/// The dates of a rule, which must end within [`MAX_SPAN_DAYS`]: importing only a part of a series
+/// would hide the rest.
 pub(super) fn repetitions(rule: &str, start: &EventTime) -> Result<Vec<Date>, RowProblem> {
     let (pattern, is_until_local) = parse_rule(rule)?;
 

@@ -18,7 +18,8 @@ const MAX_OBSERVANCES: usize = 256;
 const FIRST_YEAR: i16 = 1969;
 const LAST_YEAR: i16 = 2200;
 
-/// The zones that the file defines under names that are not known otherwise. `None` is a definition that cannot be read.
+/// The zones that the file defines under names that are not known otherwise. `None` is a definition
+/// that cannot be read.
 #[derive(Default)]
 pub(super) struct Zones(HashMap<String, Option<TimeZone>>);
 
@@ -33,7 +34,8 @@ struct Observance<'a> {
 }
 
 impl Zones {
-    /// A known name comes first: a file's definition often has only the rules of the year in which it was written.
+    /// A known name comes first: a file's definition often has only the rules of the year in which
+    /// it was written.
     pub(super) fn get(&self, name: &str) -> Option<TimeZone> {
         if name.len() > MAX_NAME_BYTES {
             return None;
@@ -101,7 +103,8 @@ fn offset(text: &str) -> Option<Offset> {
 }
 
 impl Observance<'_> {
-    /// The local times at which the offset begins to hold; `None` if the rule is not one of a day in every year.
+    /// The local times at which the offset begins to hold; `None` if the rule is not one of a day
+    /// in every year.
     fn onsets(&self, from: Offset) -> Option<Vec<DateTime>> {
         let start: DateTime = self.start.parse().ok()?;
         let dates = self.dates.iter().flat_map(|list| list.split(','));
@@ -129,7 +132,8 @@ impl Observance<'_> {
 /// An `RRULE` that selects one day in every year.
 struct YearlyRule {
     month: i8,
-    /// `BYDAY`: which occurrence in the month, if the rule says so, and the weekday in days from Monday.
+    /// `BYDAY`: which occurrence in the month, if the rule says so, and the weekday in days from
+    /// Monday.
     weekday: Option<(Option<i8>, u8)>,
     /// `BYMONTHDAY`.
     month_days: Vec<i8>,

@@ -10,8 +10,8 @@ use crate::imports::file::RowProblem;
 /// More than a series can have repetitions.
 const MAX_REPLACED: usize = 1_000;
 
-/// `SEQUENCE`, the times of the last change and of the message, and whether the event is cancelled. The greatest is the latest
-/// (RFC 5546, section 2.1.5).
+/// `SEQUENCE`, the times of the last change and of the message, and whether the event is cancelled.
+/// The greatest is the latest (RFC 5546, section 2.1.5).
 type Version = (u64, [Option<Timestamp>; 2], bool);
 
 /// The events of each `UID` that occurs more than once.
@@ -70,7 +70,8 @@ impl Versions {
         self.0.get(event.text("UID")?)
     }
 
-    /// The repetitions of an event that other events replace. Fails if the file has a later version of the event.
+    /// The repetitions of an event that other events replace. Fails if the file has a later version
+    /// of the event.
     pub(super) fn replaced(&self, event: &ParsedEvent<'_>) -> Result<&[EventTime], RowProblem> {
         let own = repetition(event)?;
         let Some(series) = self.series(event) else {

@@ -56,7 +56,8 @@ impl EventTime {
         Ok(Self { local, zone, is_date })
     }
 
-    /// A time without a zone is taken to be in `default`, or else in UTC, where every day has 24 hours.
+    /// A time without a zone is taken to be in `default`, or else in UTC, where every day has 24
+    /// hours.
     pub(super) fn zoned(&self, default: Option<&TimeZone>) -> Option<ZonedDateTime> {
         let zone = self.zone.as_ref().or(default).cloned();
         self.local.to_zoned_datetime(zone.unwrap_or(TimeZone::UTC)).ok()

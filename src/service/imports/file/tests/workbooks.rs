@@ -17,7 +17,8 @@ fn zipped(parts: &[(&str, &str)]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-/// The styles 1 to 4 show a date, a date with a time, a time, and three digits. The one shared string is `shared`.
+/// The styles 1 to 4 show a date, a date with a time, a time, and three digits. The one shared
+/// string is `shared`.
 fn workbook(sheets: [&str; 2], is_1904: bool, shared: &str) -> Vec<u8> {
     let kind = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let link = |id: &str, to: &str, target: &str| {

@@ -1,4 +1,5 @@
-//! The text of a workbook's cell: its value in a form that the import can parse, or what its number format shows.
+//! The text of a workbook's cell: its value in a form that the import can parse, or what its number
+//! format shows.
 
 use std::{borrow::Cow, collections::HashMap};
 
@@ -38,7 +39,8 @@ impl CellFormat {
     fn of(code: &str) -> Self {
         let is_plain = code.is_empty() || code == "@" || code.eq_ignore_ascii_case("general");
 
-        // The library's arithmetic overflows with the long runs of digits that fractions and seconds can have.
+        // The library's arithmetic overflows with the long runs of digits that fractions and
+        // seconds can have.
         let digits = code.split(';').map(|section| section.matches(['0', '#', '?']).count()).max();
         let most_digits = if code.contains(['/', 's', 'S']) { 8 } else { 15 };
         let is_bounded = code.len() <= MAX_CODE_BYTES && digits <= Some(most_digits);
@@ -159,7 +161,8 @@ fn with_literals<'a>(format: &NumberFormat, text: Cow<'a, str>) -> Option<Cow<'a
     Some(shown.into())
 }
 
-/// A serial number of days as a time, a date or both. A date has no time only if its cell shows none.
+/// A serial number of days as a time, a date or both. A date has no time only if its cell shows
+/// none.
 fn date_text(days: f64, shows_time: bool, is_1904: bool) -> Option<String> {
     let exact = SignedDuration::try_from_secs_f64((days * 86_400.0).round());
     let seconds = exact.ok().filter(|exact| !exact.is_negative())?.as_secs();

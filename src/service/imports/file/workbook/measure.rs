@@ -11,8 +11,8 @@ const MAX_PARTS: usize = 2_000;
 /// The library keeps a worksheet's merged ranges in memory.
 const MAX_MERGES: usize = 1_000_000;
 
-/// The remaining limit on the unpacked size of some parts of a workbook. Tags are counted too, since each costs more than its
-/// bytes.
+/// The remaining limit on the unpacked size of some parts of a workbook. Tags are counted too,
+/// since each costs more than its bytes.
 struct UnpackLimit {
     bytes: usize,
     tags: usize,
@@ -26,7 +26,8 @@ impl UnpackLimit {
     }
 }
 
-/// Unpacks every part once without keeping it, because the sizes that an archive states can be false.
+/// Unpacks every part once without keeping it, because the sizes that an archive states can be
+/// false.
 pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
     const MAX_COPIED_BYTES: usize = 128 << 20;
 

@@ -16,7 +16,8 @@ use super::{FileError, FileKind, MAX_ROWS, Options, RowProblem, cells::Cells, he
 struct Workbook<'a> {
     file: Xlsx<Cursor<&'a [u8]>>,
     formats: Formats,
-    /// How much more text its cells may have, over all passes. A shared string counts each time that a cell uses it.
+    /// How much more text its cells may have, over all passes. A shared string counts each time
+    /// that a cell uses it.
     text_bytes_left: usize,
 }
 

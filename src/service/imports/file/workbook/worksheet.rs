@@ -24,7 +24,8 @@ const NO_RESULT: &str =
     "the formula has no stored result; open the workbook in a spreadsheet and save it again";
 const UNKNOWN_FORMAT: &str = "the cell's number format is not understood; enter the value as text";
 
-/// The structure of a worksheet, known before its cells are read. Positions are a row and a column, from 0.
+/// The structure of a worksheet, known before its cells are read. Positions are a row and a column,
+/// from 0.
 #[derive(Default)]
 pub(super) struct WorksheetLayout {
     /// The last row of each merged range, by the position of its first cell.
@@ -36,7 +37,8 @@ pub(super) struct WorksheetLayout {
 }
 
 impl WorksheetLayout {
-    /// Finds the merged ranges and the formulas without a result. Each takes a pass over the worksheet, which is skipped if `counts` has none.
+    /// Finds the merged ranges and the formulas without a result. Each takes a pass over the
+    /// worksheet, which is skipped if `counts` has none.
     pub(super) fn of(
         workbook: &mut Workbook<'_>,
         name: &str,
@@ -61,14 +63,16 @@ impl WorksheetLayout {
     }
 }
 
-/// Names are read as the worksheet shows them. Numbers and times are read by their values, since a format may round them.
+/// Names are read as the worksheet shows them. Numbers and times are read by their values, since a
+/// format may round them.
 fn is_name(field: Field) -> bool {
     !(times::FIELDS.contains(&field)
         || field.may_repeat()
         || matches!(field, Field::Capacity | Field::X | Field::Y | Field::AllDay))
 }
 
-/// A spreadsheet that opens an exported CSV file keeps its apostrophes as text, and saves them in the workbook.
+/// A spreadsheet that opens an exported CSV file keeps its apostrophes as text, and saves them in
+/// the workbook.
 fn without_guards(text: Cow<'_, str>) -> Cow<'_, str> {
     let plain = unguarded(&text);
     if plain == text { text } else { Cow::Owned(plain.into_owned()) }
@@ -91,7 +95,8 @@ impl<'a> OpenRow<'a> {
         self.cells[column] = text;
     }
 
-    /// Adds the row to `cells`, with the merged cells from above. A row without a value of its own only makes the row above taller.
+    /// Adds the row to `cells`, with the merged cells from above. A row without a value of its own
+    /// only makes the row above taller.
     fn close(&mut self, cells: &mut Cells) -> Result<(), FileError> {
         if self.cells.is_empty() {
             return Ok(());
@@ -117,7 +122,8 @@ impl Workbook<'_> {
         self.cells(name, layout, None)
     }
 
-    /// Reads the cells of a worksheet, and adds to `problems` the rows with an unreadable one. Without `problems`, reads only the first rows.
+    /// Reads the cells of a worksheet, and adds to `problems` the rows with an unreadable one.
+    /// Without `problems`, reads only the first rows.
     pub(super) fn cells(
         &mut self,
         name: &str,
@@ -174,7 +180,8 @@ impl Workbook<'_> {
                         RowProblem { column, code: "malformed", detail: why.to_owned() },
                     );
                 }
-                // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.
+                // The error of a formula keeps the row refused when it is downloaded, and the rows
+                // that are merged with it.
                 Cow::Borrowed("#VALUE!")
             });
 
@@ -182,7 +189,8 @@ impl Workbook<'_> {
             self.text_bytes_left = left.ok_or(FileError::UnpacksTooLarge)?;
 
             let text = without_guards(text);
-            // A stray cell far to the right has no header, so nothing that could be imported is lost with it.
+            // A stray cell far to the right has no header, so nothing that could be imported is
+            // lost with it.
             if text.is_empty() || (index >= MAX_COLUMNS && row.cells.len() < MAX_COLUMNS) {
                 continue;
             }

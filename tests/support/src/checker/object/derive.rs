@@ -1,8 +1,8 @@
 //! Splits operations into steps on single objects.
 //!
-//! Writes come first, since they tell which objects there are and where each booking may ever have been; reads then say
-//! what they say about these. A read that shows a desk as taken makes an object even where no write did: then nobody
-//! asked for that.
+//! Writes come first, since they tell which objects there are and where each booking may ever have
+//! been; reads then say what they say about these. A read that shows a desk as taken makes an
+//! object even where no write did: then nobody asked for that.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -32,8 +32,9 @@ pub fn objects(operations: &[Operation], clock: Clock) -> Result<Vec<Object>, Vi
     Ok(derivation.objects)
 }
 
-/// Returns the interval in which each operation takes effect, or `None` for an excluded operation. By log index, a
-/// write's moment is twice its index, and the moment of a read that shows the state after it is one more.
+/// Returns the interval in which each operation takes effect, or `None` for an excluded operation.
+/// By log index, a write's moment is twice its index, and the moment of a read that shows the state
+/// after it is one more.
 fn moments(operations: &[Operation], clock: Clock) -> Vec<Option<(u64, Option<u64>)>> {
     let real = |operation: &Operation| {
         let answer = operation.answer.as_ref().map(|answer| answer.at);
@@ -89,7 +90,8 @@ type Place = (Id, Vec<u64>);
 struct Derivation {
     objects: Vec<Object>,
     by_name: HashMap<Name, usize>,
-    /// Bookings are numbered in order of appearance; one that was never met has the number of its create instead.
+    /// Bookings are numbered in order of appearance; one that was never met has the number of its
+    /// create instead.
     bookings: HashMap<Id, u32>,
     unmet: HashMap<usize, u32>,
     /// Where each booking may ever have been, by its number.
@@ -316,7 +318,8 @@ impl Derivation {
         self.places_of[number as usize].iter().flat_map(|(_, slots)| slots).copied().collect()
     }
 
-    /// Derives the steps that a refused desk and slots imply. `own` is the booking that was to be moved there.
+    /// Derives the steps that a refused desk and slots imply. `own` is the booking that was to be
+    /// moved there.
     fn not_placed(
         &mut self,
         user: &Id,

@@ -79,11 +79,11 @@ pub enum Standing {
 pub enum BookingStep {
     /// It is made, at a place.
     Make(u32),
-    /// The booking is at this place afterwards, with this version if the response had one. A move to its current place
-    /// changes nothing.
+    /// The booking is at this place afterwards, with this version if the response had one. A move
+    /// to its current place changes nothing.
     Move(u32, Option<u64>),
-    /// The booking is cancelled afterwards, with the observed place and version, if any. A second cancellation changes
-    /// nothing.
+    /// The booking is cancelled afterwards, with the observed place and version, if any. A second
+    /// cancellation changes nothing.
     Cancel(Option<(u32, u64)>),
     /// The booking is in this state.
     Stands(Standing),
