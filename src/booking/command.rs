@@ -26,7 +26,7 @@ use crate::{
         BrandingChange,
         image::{ImageId, ImagePart},
     },
-    format::{Added, Since},
+    format::{Added, AddedFlag, Since},
     ids::{
         BlockId, BookingId, DeskId, GroupId, HallId, KeyId, MembershipPlanId, SeriesId, SessionId,
         SpaceId, UserId, WaitId,
@@ -295,7 +295,7 @@ pub enum Command {
         /// The message for the users who lose a booking, in place of the block's reason.
         notice: Added<9, Notice>,
         /// Set if bookings that have started stay under the block, and are no reason to refuse.
-        spares_started: Added<9, ()>,
+        spares_started: AddedFlag<9>,
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },

@@ -56,6 +56,10 @@ pub(crate) fn has(format: u32) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Added<const FORMAT: u32, T>(pub Option<T>);
 
+/// A switch that came with `FORMAT`: `Some(())` is on, and `None` is off. It is not a `bool`,
+/// because a value in which it is off must keep the bytes of the older format.
+pub type AddedFlag<const FORMAT: u32> = Added<FORMAT, ()>;
+
 impl<const FORMAT: u32, T> Added<FORMAT, T> {
     /// A copy of the value.
     #[must_use]

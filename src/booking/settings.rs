@@ -4,7 +4,7 @@
 
 pub use crate::accounts::language::Language;
 use crate::{
-    format::Added,
+    format::{Added, AddedFlag},
     ids::MembershipPlanId,
     reply::Invalid,
     statistics::Month,
@@ -45,7 +45,7 @@ pub struct Settings {
     /// How many days after its end a booking is made anonymous; never if unset.
     pub anonymize_after_days: Added<7, u16>,
     /// Set if the front desk may search all members and open their pages.
-    pub front_desk_sees_members: Added<8, ()>,
+    pub front_desk_sees_members: AddedFlag<8>,
     /// The plan of every user who has none.
     pub default_plan: Added<8, MembershipPlanId>,
     /// Set if the default plan was changed ahead: the last month of the one before it.

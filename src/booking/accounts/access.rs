@@ -9,7 +9,7 @@ use super::{
 use crate::{
     command::Command,
     data_key::Wrappable,
-    format::{Added, Since},
+    format::{Added, AddedFlag, Since},
     ids::{ApiTokenId, InviteId, SessionId, UserId},
     secret::{PasswordHash, TokenHash, TotpSecret},
     settings::{Language, Registration, RetentionChange},
@@ -42,7 +42,7 @@ pub enum AccessCommand {
         /// The lifetime, at most [`crate::accounts::invite::MAX_INVITE_TTL_MS`].
         ttl_ms: u64,
         /// Set if the proposer emails the link to the address.
-        emailed: Added<9, ()>,
+        emailed: AddedFlag<9>,
     },
     /// Revokes an invitation, or removes a used one from the list. Operator and admins.
     DeleteInvite { invite: InviteId },

@@ -2,7 +2,7 @@
 
 use super::account::Role;
 use crate::{
-    format::Added,
+    format::AddedFlag,
     ids::{InviteId, UserId},
     instant::{DAY_MS, Instant},
     secret::TokenHash,
@@ -30,7 +30,7 @@ pub struct Invite {
     pub used: Option<InviteUse>,
     /// Set if the link was emailed to the address, so that registering with it verifies the
     /// address.
-    pub emailed: Added<9, ()>,
+    pub emailed: AddedFlag<9>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

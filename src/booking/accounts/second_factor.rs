@@ -5,7 +5,7 @@
 
 use crate::{
     data_key::Wrappable,
-    format::Added,
+    format::AddedFlag,
     instant::{Instant, MINUTE_MS},
     secret::{TokenHash, TotpSecret},
 };
@@ -37,7 +37,7 @@ pub struct SecondFactor {
     pub recovery: Vec<TokenHash>,
     /// Set if the account had a verified address before staff changed it. The holder of the new
     /// address still needs a code.
-    pub is_owners: Added<8, ()>,
+    pub is_owners: AddedFlag<8>,
 }
 
 /// A code that the service layer has checked. Apply decides whether it was used before.

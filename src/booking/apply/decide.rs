@@ -172,8 +172,9 @@ impl Applier<'_> {
             Command::Statement { command, .. } => self.decide_statement(command),
             Command::Webhook(command) => self.decide_webhook(command),
 
-            // The rest is superseded, and stays for old logs and for requests that an older format
-            // can express.
+            // The rest is superseded: a newer command can do the same and more. They are still in
+            // daily use, because a request is sent as the oldest command that can express it. Every
+            // plain booking is a `CreateBooking`.
 
             // Superseded by `CreateBookingWithInfo` and `CancelBookingWithReason`: the same,
             // without the texts.

@@ -2,7 +2,7 @@
 
 use super::review::Unavailable;
 use crate::{
-    format::Added,
+    format::{Added, AddedFlag},
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     meetings::approval::{Approval, ApprovedAs},
@@ -46,13 +46,13 @@ pub struct Booking {
     /// Set while the booking is an unconfirmed offer from the waitlist.
     pub hold: Option<Hold>,
     /// Set if the desk is for a guest; `user` is the host then.
-    pub guest: Added<7, ()>,
+    pub guest: AddedFlag<7>,
     /// Set if a [`BookingInfo`](super::info::BookingInfo) was stored for it. That may have been
     /// erased since.
-    pub info: Added<7, ()>,
+    pub info: AddedFlag<7>,
     /// Set once the user has moved, extended or restored their seat in a group, which they can then
     /// no longer decline.
-    pub accepted: Added<8, ()>,
+    pub accepted: AddedFlag<8>,
     /// Set if it needs or needed the approval of staff.
     pub approval: Added<8, Approval>,
     /// Set if an edit of its desk or of the opening hours keeps it from being used.
@@ -63,7 +63,7 @@ pub struct Booking {
     /// Set while a change waits for approval.
     pub approved_as: Added<9, Box<ApprovedAs>>,
     /// See [`Booking::recurring_event`].
-    pub is_recurring: Added<9, ()>,
+    pub is_recurring: AddedFlag<9>,
 }
 
 /// An unconfirmed offer from the waitlist.

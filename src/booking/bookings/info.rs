@@ -5,7 +5,7 @@
 //! ledger record holds it, and deleting one value erases it.
 
 use crate::{
-    format::Added,
+    format::{Added, AddedFlag},
     instant::Instant,
     meetings::{attendee::Person, question::Answer},
     secret::TokenHash,
@@ -33,7 +33,7 @@ pub struct BookingInfo {
     pub language: Added<9, Language>,
     /// Set by the store if there is one of the texts below. Each is a value of its own, because
     /// together they may not fit one.
-    pub has_more: Added<9, ()>,
+    pub has_more: AddedFlag<9>,
     /// Why staff have waived it.
     #[serde(skip)]
     pub waiver_reason: Option<Notice>,
@@ -74,7 +74,7 @@ pub struct StoredGuest {
     /// When the timer that erases the guest is due.
     pub timer_due: Instant,
     /// Set if the host's daily limit kept the email about the last change from being sent.
-    pub missed_change: Added<8, ()>,
+    pub missed_change: AddedFlag<8>,
 }
 
 impl StoredGuest {

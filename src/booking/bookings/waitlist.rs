@@ -7,7 +7,7 @@
 
 use crate::{
     command::Placement,
-    format::Added,
+    format::{Added, AddedFlag},
     ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     reply::Refusal,
@@ -44,7 +44,7 @@ pub struct Wait {
     /// The current hold, if any.
     pub held: Option<Held>,
     /// Set if staff of the space made it, so that its booking needs no approval.
-    pub by_staff: Added<9, ()>,
+    pub by_staff: AddedFlag<9>,
 }
 
 /// A desk that is held for a waitlist entry.

@@ -5,7 +5,7 @@
 //! limit is reached. Only outsiders use that limit up.
 
 use crate::{
-    format::Added,
+    format::AddedFlag,
     ids::UserId,
     instant::Instant,
     named::named,
@@ -25,7 +25,7 @@ pub struct Person {
     pub email: Option<Email>,
     pub name: Option<DisplayName>,
     /// Set if the organiser has picked a member by name. The address is then not shown to them.
-    pub is_picked: Added<9, ()>,
+    pub is_picked: AddedFlag<9>,
 }
 
 impl Person {
@@ -65,9 +65,9 @@ pub struct Attendee {
     pub missed_change: bool,
     pub arrived_at: Option<Instant>,
     /// Set if they had declined when they were removed. Listing them again does not invite them.
-    pub had_declined: Added<9, ()>,
+    pub had_declined: AddedFlag<9>,
     /// Set if they have accepted the meeting at its present time.
-    pub accepted: Added<9, ()>,
+    pub accepted: AddedFlag<9>,
 }
 
 /// An attendee's reply to an invitation.

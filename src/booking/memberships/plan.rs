@@ -2,7 +2,7 @@
 
 use super::allowance::{self, Allowance};
 use crate::{
-    format::Added,
+    format::{Added, AddedFlag},
     ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
     instant::HOUR_MS,
     reply::Invalid,
@@ -36,7 +36,7 @@ pub struct MembershipPlan {
     /// Never empty if it is set.
     pub allowances: Added<8, Vec<Allowance>>,
     /// Set if a guest's booking is charged to the allowances of its host.
-    pub charges_guests: Added<8, ()>,
+    pub charges_guests: AddedFlag<8>,
     /// How many users have it as their next plan; never 0 if it is set.
     pub future_members: Added<8, u32>,
     /// How many users have the plan.

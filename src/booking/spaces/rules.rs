@@ -5,7 +5,7 @@ use super::{
     layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, check},
 };
 use crate::{
-    format::Added,
+    format::{Added, AddedFlag},
     instant::{Interval, MINUTE_MS},
     meetings::question::{Question, check_questions},
     reply::Invalid,
@@ -62,11 +62,11 @@ pub struct Rules {
     /// Whether members may book the slot that is running; `None` is no. Staff always may.
     pub book_running_slot: Added<7, bool>,
     /// Set if a booking that is released as a no-show still counts against allowances.
-    pub charge_no_shows: Added<8, ()>,
+    pub charge_no_shows: AddedFlag<8>,
     /// Set if staff must approve the bookings of members.
-    pub approval: Added<8, ()>,
+    pub approval: AddedFlag<8>,
     /// Set if people without an account may ask for the rooms.
-    pub public_requests: Added<8, ()>,
+    pub public_requests: AddedFlag<8>,
 }
 
 /// The check-in window. A user who does not check in in time loses the desk.

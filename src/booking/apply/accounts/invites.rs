@@ -9,7 +9,7 @@ use crate::{
     apply::{Applier, check_unknown, full},
     authorization::admission,
     command::Actor,
-    format::Added,
+    format::{Added, AddedFlag},
     gate,
     ids::{InviteId, UserId},
     instant::DAY_MS,
@@ -30,7 +30,7 @@ impl Applier<'_> {
         role: Role,
         hash: TokenHash,
         ttl_ms: u64,
-        emailed: Added<9, ()>,
+        emailed: AddedFlag<9>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         self.check_role(role)?;

@@ -74,6 +74,8 @@ impl Applier<'_> {
         match transition {
             Transition::Stays => {
                 self.update_deadlines(old, new);
+
+                // While a change waits for approval, the time that was approved stays reserved.
                 if old.approved_as != new.approved_as {
                     self.release_approved_time(old);
                     self.reserve_approved_time(new);
@@ -89,7 +91,7 @@ impl Applier<'_> {
 
         // A request is announced when it becomes pending, and again to the staff of another space.
         if !old.is_pending() || old.space != new.space {
-            self.note_request(new);
+            self.note_if_pending(new);
         }
 
         // Update what is derived from bookings: history, statistics, charges and statements.

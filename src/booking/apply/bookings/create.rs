@@ -131,7 +131,7 @@ impl Applier<'_> {
         let booking = self.new_booking(admitted, &draft);
         let has_event = !policy.is_history;
         self.commit_new(&booking, has_event);
-        self.note_request(&booking);
+        self.note_if_pending(&booking);
         self.charge_new_booking(&booking, admitted);
 
         let Some(NewInfo { title, guest, answers, attendees, description }) = draft.info else {

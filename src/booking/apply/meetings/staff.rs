@@ -22,7 +22,7 @@ const MAX_STAFF_READ: usize = 1_000;
 
 impl Applier<'_> {
     /// Notes a booking that has just been made, changed or restored, if it is pending.
-    pub(in crate::apply) fn note_request(&mut self, booking: &Booking) {
+    pub(in crate::apply) fn note_if_pending(&mut self, booking: &Booking) {
         if booking.is_pending() {
             self.requests.push(booking.id);
         }

@@ -121,7 +121,8 @@ impl Applier<'_> {
             return Err(Refusal::Forbidden);
         }
 
-        // Staff may have chosen the member's next team.
+        // A removal that begins next month has nothing to do if the member leaves the team then
+        // anyway, and must not overwrite a next team that staff have chosen.
         if self.postponed().is_some_and(|(next, _)| user.team_in(next) != Some(team)) {
             return Ok(Outcome::Done);
         }
