@@ -1,4 +1,6 @@
 //! The form with which a member asks for a new address.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::{accounts::wire::account::NewEmail, problem::Problem};
@@ -8,7 +10,7 @@ use mesto_service::{Caller, Failure};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         form::Form,
         input::{Input, alert},
@@ -88,7 +90,7 @@ async fn request_change(
         return Err(Failure::field("/email", "own", "this is the account's address"));
     }
 
-    let keyed = form.write();
-    write(|| ctx.service().request_email_change(caller, &keyed, &email)).await.0?;
+    let write = form.write();
+    with_retries(|| ctx.service().request_email_change(caller, &write, &email)).await?;
     Ok(email)
 }

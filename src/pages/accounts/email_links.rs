@@ -32,7 +32,7 @@ use super::{sign_in::opened_session, sso, welcome};
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         input::{Input, alert},
@@ -129,7 +129,7 @@ async fn set_password(
     let service = ctx.service();
     let call =
         || service.reset_password(&ctx.context, address, key.as_ref(), &token, password.clone());
-    let outcome = write(call).await.0;
+    let outcome = with_retries(call).await;
 
     if outcome.is_ok()
         && let Some(link) = &link
@@ -139,7 +139,7 @@ async fn set_password(
         let wanted = SignInRequest { email, password, code: None, label };
         let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
         // If this fails, the password is set all the same, and the page below leads to the sign-in.
-        if let Ok(session) = write(call).await.0 {
+        if let Ok(session) = with_retries(call).await {
             welcome::store_choices(ctx, &session.value, form).await;
             return Ok(opened_session(ctx, &session.value, "/"));
         }
@@ -157,7 +157,7 @@ async fn send_reset_email(ctx: &PageContext, address: IpAddr, form: &Form) -> Pa
             let service = ctx.service();
             let call =
                 || service.request_password_reset(&ctx.context, address, key.as_ref(), &email);
-            write(call).await.0
+            with_retries(call).await
         }
         Err(failure) => Err(failure),
     };
@@ -244,13 +244,13 @@ pub(crate) async fn address(
     form: Form,
 ) -> PageResult {
     let token = form.text("token");
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
 
     // The requested change is read first, while its token is still valid.
     let change = service.requested_change(&token).await.ok().flatten();
-    let call = || service.verify_email(address, &keyed, &token);
-    let verified = write(call).await.0;
+    let call = || service.verify_email(address, &write, &token);
+    let verified = with_retries(call).await;
 
     if verified.is_ok()
         && let Some((user, email)) = change
@@ -271,10 +271,10 @@ pub(crate) async fn address(
 /// Sends a verification email to the signed-in user.
 pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.request_email_verification(&caller, &keyed);
-    let sent = write(call).await.0;
+    let call = || service.request_email_verification(&caller, &write);
+    let sent = with_retries(call).await;
 
     let form_again = |ctx: &PageContext, problem: &Problem| {
         html! {

@@ -1,4 +1,6 @@
 //! Notification preferences: which emails a user wants, and in which language.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +10,9 @@ use mesto_service::{Failure, text};
 
 use crate::{
     PageError, PageResult,
-    shared::{calls::write, context::PageContext, form::Form, layout::redirect, locale::Language},
+    shared::{
+        calls::with_retries, context::PageContext, form::Form, layout::redirect, locale::Language,
+    },
 };
 
 /// The form, as a card of the profile.
@@ -113,10 +117,10 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         reminder_minutes: minutes.transpose()?,
     };
 
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.set_preferences(&caller, &keyed, preferences.clone());
-    match write(call).await.0 {
+    let call = || service.set_preferences(&caller, &write, preferences.clone());
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

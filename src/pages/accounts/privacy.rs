@@ -1,12 +1,14 @@
 //! The privacy card of the profile: whether other members see the user on the plan, and may book
 //! for the user.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::accounts::account::{ProfileChange, User};
 
 use crate::{
     PageError, PageResult,
-    shared::{calls::write, context::PageContext, form::Form, layout::redirect},
+    shared::{calls::with_retries, context::PageContext, form::Form, layout::redirect},
 };
 
 pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
@@ -48,9 +50,9 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         bookable_by_others: Some(form.optional("bookable_by_others").is_some()),
     };
 
-    let keyed = form.write();
-    let call = || ctx.service().change_profile(&caller, &keyed, change.clone(), None);
-    match write(call).await.0 {
+    let write = form.write();
+    let call = || ctx.service().change_profile(&caller, &write, change.clone(), None);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

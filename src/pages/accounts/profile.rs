@@ -1,4 +1,6 @@
 //! The profile page: name, password, sessions, calendar feed, data export and erasure.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     extract::RawQuery,
@@ -23,7 +25,7 @@ use super::{notifications, privacy, sso};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -304,10 +306,10 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
         }
     };
 
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.change_profile(&caller, &keyed, change.clone(), None);
-    match write(call).await.0 {
+    let call = || service.change_profile(&caller, &write, change.clone(), None);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -329,7 +331,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
                 let service = ctx.service();
                 service.change_password(&ctx.context, &caller, key.as_ref(), current, new)
             };
-            write(call).await.0
+            with_retries(call).await
         }
         Err(failure) => Err(failure),
     };
@@ -358,9 +360,9 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
 /// Opens a calendar feed, and shows its address this once.
 pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
-    let call = || ctx.service().open_feed(&caller, &keyed);
-    match write(call).await.0 {
+    let write = form.write();
+    let call = || ctx.service().open_feed(&caller, &write);
+    match with_retries(call).await {
         Ok(indexed) => {
             let path = FeedBody::show(&indexed.value).path;
             let address = format!("{}{path}", ctx.origin());
@@ -374,9 +376,9 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
 /// Closes the user's calendar feed.
 pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
-    let call = || ctx.service().close_feed(&caller, &keyed);
-    match write(call).await.0 {
+    let write = form.write();
+    let call = || ctx.service().close_feed(&caller, &write);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile?done=calendar", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -385,10 +387,10 @@ pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
 /// Closes every session of the user's.
 pub(crate) async fn sign_out_everywhere(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.sign_out_everywhere(&caller, &keyed);
-    match write(call).await.0 {
+    let call = || service.sign_out_everywhere(&caller, &write);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -415,9 +417,9 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
         return page(&ctx, sent, None).await;
     }
 
-    let keyed = form.write();
-    let call = || ctx.service().erase(&caller, &keyed);
-    match write(call).await.0 {
+    let write = form.write();
+    let call = || ctx.service().erase(&caller, &write);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/?done=erased", ctx.sign_out_cookies())),
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));

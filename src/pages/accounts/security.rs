@@ -20,7 +20,7 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -239,10 +239,10 @@ fn token_item(ctx: &PageContext, token: &ApiToken, zone: &TimeZoneName) -> Marku
 /// Sets a second factor up, and shows its secret.
 pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.set_up_second_factor(&caller, &keyed);
-    match write(call).await.0 {
+    let call = || service.set_up_second_factor(&caller, &write);
+    match with_retries(call).await {
         Ok(indexed) => {
             let result = FormResult { factor: Some(&indexed.value), ..FormResult::default() };
             page(&ctx, result).await
@@ -254,13 +254,13 @@ pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
 /// Turns the second factor on, and shows the recovery codes.
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let code = form.text("code");
     let code = code.trim();
     let service = ctx.service();
-    let call = || service.confirm_second_factor(&caller, &keyed, code);
+    let call = || service.confirm_second_factor(&caller, &write, code);
 
-    match write(call).await.0 {
+    match with_retries(call).await {
         Ok(indexed) => {
             let result = FormResult { recovery: Some(&indexed.value), ..FormResult::default() };
             page(&ctx, result).await
@@ -277,10 +277,10 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
 /// Turns the second factor off.
 pub(crate) async fn remove(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.remove_second_factor(&caller, &keyed);
-    match write(call).await.0 {
+    let call = || service.remove_second_factor(&caller, &write);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => factor_failed(&ctx, &form, failure, None).await,
     }
@@ -314,10 +314,10 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
 
     let made = match wanted.parse() {
         Ok(wanted) => {
-            let keyed = form.write();
+            let write = form.write();
             let service = ctx.service();
-            let call = || service.create_api_token(&caller, &keyed, wanted.clone());
-            write(call).await.0
+            let call = || service.create_api_token(&caller, &write, wanted.clone());
+            with_retries(call).await
         }
         Err(failure) => Err(failure),
     };
@@ -350,10 +350,10 @@ pub(crate) async fn revoke_token(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.delete_api_token(&caller, &keyed, id);
-    match write(call).await.0 {
+    let call = || service.delete_api_token(&caller, &write, id);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -1,4 +1,6 @@
 //! The pages for registration, sign-in and sign-out.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::net::IpAddr;
 
@@ -25,7 +27,7 @@ use super::{sso, welcome};
 use crate::{
     PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         form::Form,
         input::{Input, alert},
@@ -138,7 +140,7 @@ pub(crate) async fn sign_in(
             let key = form.write().key;
             let service = ctx.service();
             let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
-            write(call).await.0
+            with_retries(call).await
         }
         Err(failure) => Err(failure),
     };
@@ -336,7 +338,7 @@ pub(crate) async fn register(
     let key = form.write().key;
     let service = ctx.service();
     let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
-    let session = write(call).await.0.map_err(Failure::after)?;
+    let session = with_retries(call).await.map_err(Failure::after)?;
 
     welcome::store_choices(&ctx, &session.value, &form).await;
     // Only now is the language of the email known.
@@ -383,15 +385,15 @@ async fn create_account(
 
     let key = form.write().key;
     let call = || ctx.service().register(&ctx.context, key.as_ref(), address, account.clone());
-    Ok((write(call).await.0?.value.id, email, password))
+    Ok((with_retries(call).await?.value.id, email, password))
 }
 
 /// Signs out. The browser forgets the session even if the cluster is unreachable.
 pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
     if let Some(caller) = ctx.caller() {
-        let keyed = form.write();
-        let call = || ctx.service().sign_out(caller, &keyed);
-        if let Err(failure) = write(call).await.0 {
+        let write = form.write();
+        let call = || ctx.service().sign_out(caller, &write);
+        if let Err(failure) = with_retries(call).await {
             tracing::warn!(?failure, "a session was left open at sign-out");
         }
     }

@@ -30,7 +30,7 @@ use super::sign_in::next_of;
 use crate::{
     PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         form::Form,
         input::{Input, alert},
@@ -176,7 +176,7 @@ pub(crate) async fn code(
 /// Opens the session, or asks for the code of the second factor.
 async fn finish(ctx: &PageContext, started: &Started, attempt: &SignInAttempt) -> PageResult {
     let call = || Box::pin(ctx.service().finish_provider_sign_in(&ctx.context, started, attempt));
-    match write(call).await.0 {
+    match with_retries(call).await {
         Ok(Ok(session)) => {
             super::sign_in::close_replaced_session(ctx, &session).await;
             let mut cookies = ctx.session_cookies(&session);

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use mesto_booking::accounts::account::ProfileChange;
 use mesto_service::{Failure, Write, accounts::sessions::SignedIn};
 
-use crate::shared::{calls::write, context::PageContext, form::Form};
+use crate::shared::{calls::with_retries, context::PageContext, form::Form};
 
 pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
     let brand = ("brand", ctx.service().local_branding().display_name().to_owned().into());
@@ -49,7 +49,7 @@ async fn try_store_choices(
 
     if form.optional("show_on_plan").is_some() {
         let change = ProfileChange { show_on_plan: Some(true), ..ProfileChange::default() };
-        write(|| service.change_profile(&caller, &unkeyed, change.clone(), None)).await.0?;
+        with_retries(|| service.change_profile(&caller, &unkeyed, change.clone(), None)).await?;
     }
-    write(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into())).await.0
+    with_retries(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into())).await
 }

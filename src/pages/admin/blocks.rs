@@ -1,5 +1,7 @@
 //! The page of a space's desk blocks. It lists those that have not ended; the API lists the others
 //! too.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -32,7 +34,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -372,9 +374,9 @@ pub(crate) async fn create(
         };
         let wanted = request.parse()?;
 
-        let keyed = form.write();
-        let call = || service.create_block(staff, &keyed, &space, wanted.clone());
-        write(call).await.0
+        let write = form.write();
+        let call = || service.create_block(staff, &write, &space, wanted.clone());
+        with_retries(call).await
     };
 
     match made.await {
@@ -398,9 +400,9 @@ pub(crate) async fn remove(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let block: BlockId = block.parse().map_err(|_| Failure::NotFound("block"))?;
 
-    let keyed = form.write();
+    let write = form.write();
     let to = format!("/admin/spaces/{}/blocks?done=removed", encoded(&space));
     let service = ctx.service();
-    let call = || service.delete_block(staff, &keyed, &space, block);
+    let call = || service.delete_block(staff, &write, &space, block);
     write_and_redirect(ctx, &form, to, call).await
 }

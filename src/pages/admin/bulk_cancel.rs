@@ -1,4 +1,6 @@
 //! The bulk cancel form: cancels all bookings of a period, with a notice to their users.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -22,7 +24,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -194,8 +196,9 @@ pub(crate) async fn submit(
         if form.optional("sure").is_none() {
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
         }
-        let keyed = form.write();
-        let cancelled = write(|| service.bulk_cancel(staff, &keyed, wanted.clone())).await.0?.value;
+        let write = form.write();
+        let cancelled =
+            with_retries(|| service.bulk_cancel(staff, &write, wanted.clone())).await?.value;
 
         let left = preview(&staff_ctx, &wanted).await.unwrap_or_default();
         let result = FormResult::Cancelled(&form, &cancelled, &left);

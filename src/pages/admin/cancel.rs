@@ -1,4 +1,6 @@
 //! The confirmation page on which staff cancel another user's booking and give a reason.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -17,7 +19,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         links,
@@ -119,9 +121,9 @@ pub(crate) async fn submit(
     let cancelled = async {
         let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
         let version = form.text("version").parse().ok();
-        let keyed = form.write();
-        let call = || ctx.service().cancel(caller, &keyed, booking, version, reason.clone());
-        write(call).await.0
+        let write = form.write();
+        let call = || ctx.service().cancel(caller, &write, booking, version, reason.clone());
+        with_retries(call).await
     };
 
     let back = form.text("back");

@@ -7,6 +7,8 @@
 //!
 //! Without scripts the desks are listed in a table, where each can be taken out of service and
 //! back, or changed in a form (`editor/forms.rs`).
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `editor.js` and `send.js`.
 
 pub(super) mod forms;
 
@@ -270,10 +272,10 @@ pub(crate) async fn switch(
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let active = form.text("active") == "yes";
 
-    let keyed = form.write();
+    let write = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
     let service = ctx.service();
-    let call = || service.switch_desk(admin, &keyed, form.channel(), desk, active);
+    let call = || service.switch_desk(admin, &write, form.channel(), desk, active);
     write_and_redirect(ctx, &form, to, call).await
 }
 

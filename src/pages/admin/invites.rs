@@ -2,6 +2,8 @@
 //!
 //! A new invitation's token is shown once, in the response to the form that created it. No URL ever
 //! contains it.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -30,7 +32,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{all_spaces, read, write},
+        calls::{all_spaces, read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -223,7 +225,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let wanted = request_of(&form, ctx.service().sends_email())?.parse()?;
-        let keyed = form.write();
+        let write = form.write();
         let service = ctx.service();
         if let Some(email) = &form.optional("email")
             && read(|consistency| service.user(admin, consistency, email)).await.is_ok()
@@ -231,8 +233,8 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
             return Err(super::people::has_account());
         }
 
-        let call = || service.create_invite(admin, &keyed, wanted.clone());
-        write(call).await.0
+        let call = || service.create_invite(admin, &write, wanted.clone());
+        with_retries(call).await
     };
 
     match made.await {
@@ -281,8 +283,8 @@ pub(crate) async fn remove(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: InviteId = invite.parse().map_err(|_| Failure::NotFound("invitation"))?;
 
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.delete_invite(admin, &keyed, id);
+    let call = || service.delete_invite(admin, &write, id);
     write_and_redirect(ctx, &form, "/admin/invites?done=removed".to_owned(), call).await
 }

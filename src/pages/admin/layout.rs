@@ -1,4 +1,6 @@
 //! The layout of the admin pages: the menu, the search for members and the success banner.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `picker.js`.
 
 use maud::{Markup, html};
 use mesto_booking::{accounts::account::Role, ids::SpaceId, spaces::layout::Space};

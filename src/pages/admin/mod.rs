@@ -47,7 +47,7 @@ use mesto_service::Failure;
 
 use crate::{
     PageError,
-    shared::{calls::write, context::PageContext, form::Form, layout::redirect},
+    shared::{calls::with_retries, context::PageContext, form::Form, layout::redirect},
 };
 
 /// The problem to show above a form, if its user can fix it. Any other failure becomes an error
@@ -73,7 +73,7 @@ async fn write_and_redirect<T, F>(
 where
     F: Future<Output = Result<T, Failure>>,
 {
-    match write(call).await.0 {
+    match with_retries(call).await {
         Ok(_) => Ok(redirect(&to, Vec::new()).into_response()),
         Err(failure) => Err(PageError::of_form(failure, ctx, form)),
     }

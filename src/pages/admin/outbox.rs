@@ -1,4 +1,6 @@
 //! The outbox page: how far email delivery has come in the ledger, and the failed emails.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -181,8 +183,8 @@ pub(crate) async fn decide(
         _ => return Err(Failure::NotFound("page").into()),
     };
 
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.decide_email(admin, &keyed, id, retry);
+    let call = || service.decide_email(admin, &write, id, retry);
     write_and_redirect(ctx, &form, format!("/admin/letters?done={word}"), call).await
 }

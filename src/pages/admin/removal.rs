@@ -1,5 +1,7 @@
 //! The pages that remove and restore a space, a hall or a desk. A removal asks first, and again if
 //! bookings are ahead.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -26,7 +28,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -195,8 +197,8 @@ pub(crate) async fn remove(
     let removed = async {
         let target = names.target()?;
         let options = request.parse()?;
-        let keyed = form.write();
-        write(|| ctx.service().remove(admin, &keyed, target, &options)).await.0
+        let write = form.write();
+        with_retries(|| ctx.service().remove(admin, &write, target, &options)).await
     };
     let failure = match removed.await {
         Ok(removed) => {
@@ -229,9 +231,9 @@ pub(crate) async fn restore(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let target = names.target()?;
-    let keyed = form.write();
+    let write = form.write();
     let to = format!("{}?done=restored", names.back());
-    write_and_redirect(ctx, &form, to, || ctx.service().restore(admin, &keyed, target)).await
+    write_and_redirect(ctx, &form, to, || ctx.service().restore(admin, &write, target)).await
 }
 
 /// The banner of an archived space or hall, whose page is at `path`.

@@ -13,8 +13,8 @@ use crate::{
     meetings::public,
     rooms,
     shared::{
-        calls::write, context::PageContext, errors, form::Form, input::alert, notice::Notice,
-        upload::Upload,
+        calls::with_retries, context::PageContext, errors, form::Form, input::alert,
+        notice::Notice, upload::Upload,
     },
 };
 
@@ -154,10 +154,10 @@ pub(super) async fn save(
             public_requests: rule(PUBLIC_REQUESTS, inherited.public_requests.is_some()),
         }))?;
 
-        let keyed = form.write();
+        let write = form.write();
         let photo = upload.file("image").map(|file| file.bytes.clone());
-        let call = || ctx.service().change_room(admin, &keyed, id, change.clone(), photo.clone());
-        write(call).await.0
+        let call = || ctx.service().change_room(admin, &write, id, change.clone(), photo.clone());
+        with_retries(call).await
     };
 
     match saved.await {

@@ -1,5 +1,7 @@
 //! The settings page: registration policy, the default plan, email verification, common passwords,
 //! the language of emails and retention.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -31,7 +33,7 @@ use crate::{
     PageResult,
     memberships::{month_name, new_terms},
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -240,10 +242,10 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let changed = async {
         let change = patch_of(&form)?.parse(form.text("version").parse().ok())?;
-        let keyed = form.write_terms();
+        let write = form.write_terms();
         let service = ctx.service();
-        let call = || service.change_settings(admin, &keyed, change.clone());
-        write(call).await.0
+        let call = || service.change_settings(admin, &write, change.clone());
+        with_retries(call).await
     };
 
     match changed.await {

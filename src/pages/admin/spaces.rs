@@ -1,4 +1,6 @@
 //! The pages that list, create and edit spaces: opening hours, closures and rules.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod closures;
 pub(super) mod new;
@@ -41,7 +43,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -491,13 +493,13 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<Save
     }
 
     let revision = form.text("revision").parse().ok();
-    let keyed = form.write();
+    let write = form.write();
     let call = || {
         let service = ctx.service();
-        service.change_space(admin, &keyed, form.channel(), space, revision, |details| {
+        service.change_space(admin, &write, form.channel(), space, revision, |details| {
             change.apply(details)
         })
     };
-    let saved = write(call).await.0?.value;
+    let saved = with_retries(call).await?.value;
     Ok(SaveOutcome::Saved(saved.space.details.slug))
 }

@@ -10,7 +10,7 @@ use super::{bookings::occupant_name, context::StaffContext};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         form::Form,
         notice::Notice,
     },
@@ -78,7 +78,7 @@ pub(super) async fn submit(
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let service = ctx.service();
     let id = booking_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
     let action = StaffAction::ALL
         .into_iter()
         .find(|action| action.messages().0 == form.text("undo"))
@@ -86,18 +86,18 @@ pub(super) async fn submit(
 
     let undone = match action {
         StaffAction::Book | StaffAction::Seat => {
-            write(|| service.undo_booking_as_staff(caller, &keyed, id)).await.0
+            with_retries(|| service.undo_booking_as_staff(caller, &write, id)).await
         }
-        StaffAction::CheckIn => write(|| service.undo_check_in(caller, &keyed, id)).await.0,
+        StaffAction::CheckIn => with_retries(|| service.undo_check_in(caller, &write, id)).await,
         StaffAction::Cancel => {
             let cancelled = read(|consistency| service.booking(caller, consistency, id)).await?;
             let details = &cancelled.indexed.value.details;
-            write(|| service.restore_booking(caller, &keyed, form.channel(), details)).await.0
+            with_retries(|| service.restore_booking(caller, &write, form.channel(), details)).await
         }
     };
     let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let (_, reversal) = action.messages();
     let notice = message(&staff_ctx, reversal, undone.value)?;
-    Ok(notice.back(ctx, "/admin/today", &id.to_string()))
+    Ok(notice.back_at(ctx, "/admin/today", &id.to_string()))
 }

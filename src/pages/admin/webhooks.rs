@@ -1,6 +1,8 @@
 //! The webhook pages: the list, delivery health, and every action that the API has.
 //!
 //! A secret is shown once, in the response to the form that created it. No URL ever contains it.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -30,7 +32,7 @@ use super::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{all_spaces, read, write},
+        calls::{all_spaces, read, with_retries},
         context::PageContext,
         form::Form,
         layout::{icon, redirect},
@@ -293,10 +295,10 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         };
         let wanted = body.parse()?;
 
-        let keyed = form.write();
+        let write = form.write();
         let service = ctx.service();
-        let call = || service.create_webhook(admin, &keyed, wanted.clone());
-        write(call).await.0
+        let call = || service.create_webhook(admin, &write, wanted.clone());
+        with_retries(call).await
     };
 
     match made.await {
@@ -559,10 +561,10 @@ async fn apply(
     change: &WebhookChange,
 ) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.change_webhook(admin, &keyed, id, change.clone());
-    write(call).await.0.map(|_| ())
+    let call = || service.change_webhook(admin, &write, id, change.clone());
+    with_retries(call).await.map(|_| ())
 }
 
 /// Gives a webhook a new secret, and shows it.
@@ -581,10 +583,10 @@ pub(crate) async fn rotate(
         require_valid(wrong)?;
         let hours = RotateBody { overlap_hours }.parse()?;
 
-        let keyed = form.write();
+        let write = form.write();
         let service = ctx.service();
-        let call = || service.rotate_webhook_secret(admin, &keyed, id, hours);
-        write(call).await.0
+        let call = || service.rotate_webhook_secret(admin, &write, id, hours);
+        with_retries(call).await
     };
 
     match rotated.await {
@@ -610,10 +612,10 @@ pub(crate) async fn replay(
         let from_index = from_index.ok_or_else(missing)?;
         let index = ReplayBody { from_index }.parse()?;
 
-        let keyed = form.write();
+        let write = form.write();
         let service = ctx.service();
-        let call = || service.replay_webhook(admin, &keyed, id, index);
-        write(call).await.0
+        let call = || service.replay_webhook(admin, &write, id, index);
+        with_retries(call).await
     };
 
     result_page(&admin_ctx, id, &form, replayed.await, "replayed").await
@@ -628,7 +630,7 @@ pub(crate) async fn decide(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
     let service = ctx.service();
-    let keyed = form.write();
+    let write = form.write();
     let done = |word: &str| format!("{}?done={word}", path(id));
 
     match action.as_str() {
@@ -641,15 +643,15 @@ pub(crate) async fn decide(
                 expected_version: None,
             };
             let word = if enabled { "on" } else { "off" };
-            let call = || service.change_webhook(admin, &keyed, id, change.clone());
+            let call = || service.change_webhook(admin, &write, id, change.clone());
             write_and_redirect(ctx, &form, done(word), call).await
         }
         "ping" => {
-            let call = || service.ping_webhook(admin, &keyed, id);
+            let call = || service.ping_webhook(admin, &write, id);
             write_and_redirect(ctx, &form, done("pinged"), call).await
         }
         "remove" => {
-            let call = || service.delete_webhook(admin, &keyed, id);
+            let call = || service.delete_webhook(admin, &write, id);
             write_and_redirect(ctx, &form, format!("{HOME}?done=removed"), call).await
         }
         _ => Err(Failure::NotFound("page").into()),

@@ -1,4 +1,6 @@
 //! Check-in: from the page of a booking, or by the code on the desk.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -19,7 +21,7 @@ use super::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         form::Form,
         layout::{NavItem, Page, icon, redirect},
@@ -36,9 +38,9 @@ const OFFERED_MS: u64 = 4 * HOUR_MS;
 pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let keyed = form.write();
-    let call = || ctx.service().check_in(&caller, &keyed, id);
-    match write(call).await.0 {
+    let write = form.write();
+    let call = || ctx.service().check_in(&caller, &write, id);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect(&format!("/bookings/{id}?done=here"), Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -201,10 +203,10 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     };
     let scan = request.parse()?;
 
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.check_in_at_desk(&caller, &keyed, form.channel(), desk, &scan);
-    match write(call).await.0 {
+    let call = || service.check_in_at_desk(&caller, &write, form.channel(), desk, &scan);
+    match with_retries(call).await {
         // An attendee has checked in to another user's booking.
         Ok(indexed) if indexed.value.details.booking.user != caller.user => {
             Ok(Notice::new(ctx.locale.t("attendance-arrived")).at(&ctx, "/bookings", ""))

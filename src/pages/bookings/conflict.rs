@@ -1,4 +1,6 @@
 //! The page of a refused booking: why, the nearest alternatives, and the waitlist.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::{

@@ -1,5 +1,7 @@
 //! The page of a group for its organiser, and the list of the groups that they have booked for
 //! others.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -13,7 +15,7 @@ use super::{status_label, terms};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::{NavItem, Page, icon, redirect},
@@ -177,10 +179,10 @@ fn seat_row(
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = group_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.cancel_group(&caller, &keyed, id);
-    match write(call).await.0 {
+    let call = || service.cancel_group(&caller, &write, id);
+    match with_retries(call).await {
         Ok(_) => Ok(redirect(&format!("/groups/{id}?done=cancelled"), Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

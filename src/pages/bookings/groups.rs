@@ -1,4 +1,6 @@
 //! Group booking pages: choosing desks near each other, then who sits where.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 
@@ -31,7 +33,7 @@ use super::picture;
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         errors,
         form::{ANSWER_PREFIX, Form},
@@ -350,12 +352,12 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         answers: form.answers(),
     };
 
-    let keyed = form.write();
+    let write = form.write();
     let booked = match with_addresses(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
-            let call = || service.book_group(&caller, &keyed, form.channel(), &wanted);
-            write(call).await.0
+            let call = || service.book_group(&caller, &write, form.channel(), &wanted);
+            with_retries(call).await
         }
         Err(failure) => Err(failure),
     };

@@ -1,5 +1,7 @@
 //! The booking pages: the parts that they share, and the handlers that cancel, restore and move a
 //! booking.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod booking_page;
 pub(crate) mod check_in;
@@ -39,7 +41,7 @@ use crate::{
     PageError, PageResult,
     meetings::public::status_id,
     shared::{
-        calls::{read, write},
+        calls::{read, with_timed_retries},
         context::PageContext,
         form::Form,
         layout::{icon, redirect},
@@ -173,9 +175,9 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
-    let keyed = form.write();
-    let call = || ctx.service().cancel(&caller, &keyed, id, version, None);
-    match write(call).await {
+    let write = form.write();
+    let call = || ctx.service().cancel(&caller, &write, id, version, None);
+    match with_timed_retries(call).await {
         (Ok(_), waited) => Ok(done(id, "cancelled", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -188,9 +190,9 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     let details = ctx.service().booking(&caller, Default::default(), id).await?.value.details;
     let booking = &details.booking;
 
-    let keyed = form.write();
-    let call = || ctx.service().restore_booking(&caller, &keyed, form.channel(), &details);
-    match write(call).await {
+    let write = form.write();
+    let call = || ctx.service().restore_booking(&caller, &write, form.channel(), &details);
+    match with_timed_retries(call).await {
         (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
         // An alternative would be booked for the viewer, not for the booking's user or guest.
         (Err(failure), _)

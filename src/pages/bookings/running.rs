@@ -1,4 +1,6 @@
 //! Actions on a running booking: check in, extend it, leave early or change desks.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -8,7 +10,9 @@ use mesto_service::bookings::my_bookings::BookingWithPlace;
 use super::{done, is_anothers};
 use crate::{
     PageError, PageResult,
-    shared::{calls::write, context::PageContext, dates, form::Form, layout::icon, links},
+    shared::{
+        calls::with_timed_retries, context::PageContext, dates, form::Form, layout::icon, links,
+    },
     spaces::booking_id,
 };
 
@@ -140,9 +144,9 @@ pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) ->
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
-    let keyed = form.write();
-    let call = || ctx.service().end_booking(&caller, &keyed, id, version);
-    match write(call).await {
+    let write = form.write();
+    let call = || ctx.service().end_booking(&caller, &write, id, version);
+    match with_timed_retries(call).await {
         (Ok(_), waited) => Ok(done(id, "ended", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
     }

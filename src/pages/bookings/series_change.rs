@@ -9,12 +9,12 @@ use super::series_page::{after, series_id};
 use crate::{
     PageResult,
     meetings::{attendees, pasted_people},
-    shared::{calls::write, context::PageContext, form::Form},
+    shared::{calls::with_retries, context::PageContext, form::Form},
 };
 
 /// Changes the upcoming bookings from a date on. A blank field changes nothing.
 pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
+    let (caller, id, write) = (ctx.member()?.caller, series_id(&id)?, form.write());
     let is_edited = |name: &str| {
         !form.text(name).trim().lines().eq(form.text(&format!("was_{name}")).trim().lines())
     };
@@ -42,7 +42,8 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             edit.attendees = Some(attendees::of_form(&ctx, &form, &former).await?);
             edit.former_attendees = Some(former);
         }
-        write(|| ctx.service().change_series(&caller, &keyed, form.channel(), id, &edit)).await.0
+        with_retries(|| ctx.service().change_series(&caller, &write, form.channel(), id, &edit))
+            .await
     };
     after(&ctx, id, &form, changed.await.map(|_| "changed")).await
 }

@@ -25,7 +25,7 @@ use super::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -137,12 +137,12 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
 
 /// Cancels the series' bookings that can still be cancelled, either all or those within a range.
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
+    let (caller, id, write) = (ctx.member()?.caller, series_id(&id)?, form.write());
     let request =
         SeriesCancelRequest { from: form.optional("from"), until: form.optional("until") };
     let cancelled = async {
         let (from, until) = request.parse()?;
-        write(|| ctx.service().cancel_series(&caller, &keyed, id, from, until)).await.0
+        with_retries(|| ctx.service().cancel_series(&caller, &write, id, from, until)).await
     };
     let holiday = form.text("from").parse().ok().zip(form.text("until").parse().ok());
     let result = cancelled.await.and_then(|series| {

@@ -1,4 +1,6 @@
 //! The Undo of a booking that the visitor has just made.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `app.js` and `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -6,7 +8,7 @@ use mesto_booking::{Instant, Refusal, bookings::booking::Booking};
 
 use crate::{
     PageError, PageResult,
-    shared::{calls::write, context::PageContext, form::Form, notice::Notice},
+    shared::{calls::with_retries, context::PageContext, form::Form, notice::Notice},
     spaces::booking_id,
 };
 
@@ -41,14 +43,14 @@ pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Not
 pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
 
-    let notice = match write(|| ctx.service().undo_own_booking(&caller, &keyed, id)).await.0 {
+    let notice = match with_retries(|| ctx.service().undo_own_booking(&caller, &write, id)).await {
         Ok(_) => Notice::new(ctx.locale.t("undone")),
         Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {
             Notice::refusal(ctx.locale.t("undo-too-late"))
         }
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
     };
-    Ok(notice.back(&ctx, "/", ""))
+    Ok(notice.back(&ctx, "/"))
 }

@@ -1,4 +1,6 @@
 //! Waitlist pages: joining, the position in the list, confirming a hold, and leaving.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +27,7 @@ use super::{conflict_page, is_anothers, tabs};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -228,13 +230,13 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     };
     let wanted = request.parse()?;
 
-    let keyed = form.write();
+    let write = form.write();
     let call = || {
         let service = ctx.service();
         let space = request.space.as_deref();
-        service.join_waitlist(&caller, &keyed, form.channel(), space, &wanted)
+        service.join_waitlist(&caller, &write, form.channel(), space, &wanted)
     };
-    match write(call).await.0 {
+    match with_retries(call).await {
         Ok(_) => Ok(done("joined")),
         Err(failure) => {
             let desk = request.desk.unwrap_or_default();
@@ -373,10 +375,10 @@ pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, label: &str) -> Markup
 pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = wait_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
     let service = ctx.service();
-    let call = || service.leave_waitlist(&caller, &keyed, id);
-    match write(call).await.0 {
+    let call = || service.leave_waitlist(&caller, &write, id);
+    match with_retries(call).await {
         Ok(_) => Ok(done("left")),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -386,11 +388,11 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
 pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = wait_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
 
     let service = ctx.service();
-    let call = || service.confirm_hold(&caller, &keyed, id);
-    match write(call).await.0 {
+    let call = || service.confirm_hold(&caller, &write, id);
+    match with_retries(call).await {
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;
             Ok(redirect(&format!("/bookings/{booking}?done=booked"), Vec::new()))

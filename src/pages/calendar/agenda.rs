@@ -1,5 +1,7 @@
 //! The calendar as tables: desks by days, a month, and the strip of the coming days on the home
 //! page.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `today.js`.
 
 use maud::{Markup, html};
 use mesto_booking::{Interval, ids::DeskId, spaces::calendar::LocalDate};

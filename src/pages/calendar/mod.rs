@@ -3,6 +3,8 @@
 //! The node writes every view as a table, which is all that a browser without scripts needs. With
 //! scripts, a library draws the day and the week as a grid to drag on, from the data of `grid.rs`.
 //! All times are the space's, as text, so the browser's time zone plays no part.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `calendar.js` and `live.js`.
 
 mod agenda;
 mod grid;
@@ -207,7 +209,7 @@ impl<'a> RequestedCalendar<'a> {
         self.link(self.view, self.calendar().date)
     }
 
-    /// The address of the booking sheet, which leads back here.
+    /// The address of the booking form (the sheet), which leads back here.
     fn sheet_link(&self, desk: Option<DeskId>, date: Option<LocalDate>) -> String {
         if let Some(link) = &self.request_link {
             let date = date.map(|date| date.max(self.calendar().today).to_string());

@@ -1,5 +1,7 @@
 //! The page that an invitation's link opens. It needs no account, and only its forms change
 //! anything.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{extract::RawQuery, http::StatusCode};
 use maud::{Markup, html};
@@ -17,7 +19,7 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         errors,
         form::Form,
@@ -45,7 +47,7 @@ pub(crate) async fn act(ctx: PageContext, form: Form) -> PageResult {
         .parse()?,
     };
 
-    match write(|| ctx.service().use_invitation(&ctx.context, &token, action)).await.0 {
+    match with_retries(|| ctx.service().use_invitation(&ctx.context, &token, action)).await {
         Ok(_) => Ok(redirect(&links::with_query(PATH, [("token", token)]), Vec::new())),
         Err(failure @ Failure::Refused(_)) => page(&ctx, &token, Some(failure)).await,
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

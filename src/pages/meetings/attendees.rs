@@ -1,4 +1,6 @@
 //! Attendees on the pages: the field that lists them, and the meetings that a member is invited to.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `picker.js` and `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -21,7 +23,7 @@ use super::pasted_people::requests;
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         errors,
         form::Form,
@@ -273,19 +275,15 @@ pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form
 async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(id)?;
-    let keyed = form.write();
+    let write = form.write();
 
     let meeting = form.text("series").parse().map_or(Meeting::Booking(id), Meeting::Series);
-    let result = if (meeting, response) == (Meeting::Booking(id), Response::Declined) {
-        write(|| ctx.service().decline_attendance(&caller, &keyed, id)).await.0
-    } else {
-        write(|| ctx.service().respond(&caller, &keyed, meeting, response)).await.0
-    };
-
-    result.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    with_retries(|| ctx.service().respond(&caller, &write, meeting, response))
+        .await
+        .map_err(|failure| PageError::of_form(failure, ctx, form))?;
 
     let text = ctx.locale.t(&format!("invitation-{}", response.name()));
-    Ok(Notice::new(text).back(ctx, "/bookings", ""))
+    Ok(Notice::new(text).back(ctx, "/bookings"))
 }
 
 /// Whether the visitor is invited to a meeting in this room that runs, or is open for check-in.

@@ -1,4 +1,6 @@
 //! The page of a tablet at a room or in the lobby. Its cookie holds the device's token.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     Json,
@@ -16,7 +18,7 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         day_bar, errors,
         form::Form,
@@ -236,12 +238,12 @@ fn action_of(form: &Form) -> Option<DisplayAction> {
 }
 
 pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
-    let keyed = form.write();
+    let write = form.write();
 
     let pressed = async {
         let device = device(&ctx, &headers).await?;
         let action = action_of(&form).ok_or(Failure::NotFound("page"))?;
-        write(|| ctx.service().press(&device, &keyed, action)).await.0
+        with_retries(|| ctx.service().press(&device, &write, action)).await
     };
 
     match pressed.await {
@@ -288,9 +290,9 @@ pub(crate) async fn pair(
     form: Form,
 ) -> PageResult {
     let code = form.text("code");
-    let keyed = form.write();
+    let write = form.write();
 
-    match write(|| ctx.service().pair(client, &keyed, &code)).await.0 {
+    match with_retries(|| ctx.service().pair(client, &write, &code)).await {
         Ok(token) => Ok(redirect(PATH, vec![ctx.remember(COOKIE, token.reveal())])),
         Err(Failure::Refused(_)) => {
             let failure =

@@ -1,5 +1,7 @@
 //! The pages on which people without an account ask for a room, confirm their request, and manage
 //! it.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -23,7 +25,7 @@ use super::{details, questions};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         date_bar, dates, day_bar,
         form::Form,
@@ -387,19 +389,19 @@ pub(crate) fn status_id(approval: Option<Approval>, status: BookingStatus) -> &'
 
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    let confirmed = write(|| ctx.service().confirm_request(&ctx.context, &token)).await.0;
+    let confirmed = with_retries(|| ctx.service().confirm_request(&ctx.context, &token)).await;
     back_to_state(&ctx, &form, confirmed)
 }
 
 pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    let withdrawn = write(|| ctx.service().withdraw_request(&ctx.context, &token)).await.0;
+    let withdrawn = with_retries(|| ctx.service().withdraw_request(&ctx.context, &token)).await;
     back_to_state(&ctx, &form, withdrawn)
 }
 
 pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    let checked_in = write(|| ctx.service().check_in_request(&ctx.context, &token)).await.0;
+    let checked_in = with_retries(|| ctx.service().check_in_request(&ctx.context, &token)).await;
     back_to_state(&ctx, &form, checked_in)
 }
 

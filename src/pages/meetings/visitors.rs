@@ -1,4 +1,6 @@
 //! The page on which members and staff announce a visitor who needs no desk.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -16,7 +18,7 @@ use mesto_service::{Failure, spaces::schedule::at_clock};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         dates,
         form::Form,
@@ -159,7 +161,7 @@ fn visitor_row(
 
 pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let space = space_of(&ctx, &name).await?;
 
     let expected = async {
@@ -173,7 +175,7 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
                 .filter(|host| !host.is_empty()),
         };
         let wanted = request.parse()?;
-        write(|| ctx.service().expect_visitor(&caller, &keyed, &name, &wanted)).await.0
+        with_retries(|| ctx.service().expect_visitor(&caller, &write, &name, &wanted)).await
     };
 
     let problem = match expected.await {
@@ -195,9 +197,9 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
 pub(crate) async fn remove(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
-    let keyed = form.write();
+    let write = form.write();
 
-    let removed = write(|| ctx.service().remove_visitor(&caller, &keyed, id)).await.0;
+    let removed = with_retries(|| ctx.service().remove_visitor(&caller, &write, id)).await;
     removed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
-    Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings", ""))
+    Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings"))
 }

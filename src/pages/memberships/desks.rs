@@ -1,4 +1,6 @@
 //! Assigned desks on the membership page: releasing one for days of absence, and taking it back.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -17,7 +19,7 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::write,
+        calls::with_retries,
         context::PageContext,
         dates,
         form::Form,
@@ -157,8 +159,8 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
 
     let changed = async {
         let absence = request.parse()?;
-        let keyed = form.write();
-        write(|| ctx.service().change_release(&caller, &keyed, desk, action, absence)).await.0
+        let write = form.write();
+        with_retries(|| ctx.service().change_release(&caller, &write, desk, action, absence)).await
     };
 
     let failure = match (changed.await, action) {

@@ -1,5 +1,7 @@
 //! The choice of the month in which a new plan or team begins, and the warning of what it does to
 //! days that are over.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

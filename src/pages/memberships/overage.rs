@@ -1,4 +1,6 @@
 //! The warning before overage.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

@@ -1,5 +1,7 @@
 //! The team page: invitations to the visitor, the team's allowances, and for a manager its members
 //! and bookings.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -25,7 +27,7 @@ use super::{allowances, booked_kinds, lines, month_links, month_name, new_terms}
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{all_spaces, read, write},
+        calls::{all_spaces, read, with_retries},
         context::PageContext,
         form::Form,
         input::{Input, alert},
@@ -311,12 +313,12 @@ fn invitation_id(id: &str) -> Result<TeamInvitationId, Failure> {
 
 pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
 
     let invited = async {
         let email: Email = text::parse(&form.text("email"))
             .map_err(|error| Failure::Fields(vec![error.at("/email")]))?;
-        write(|| ctx.service().invite_to_team(&caller, &keyed, email.clone())).await.0?;
+        with_retries(|| ctx.service().invite_to_team(&caller, &write, email.clone())).await?;
         Ok(ctx.locale.t_with("team-invite-sent", &[("email", email.to_string().into())]))
     };
     finish(&ctx, &form, invited.await).await
@@ -324,10 +326,10 @@ pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write_terms();
+    let write = form.write_terms();
     let id = invitation_id(&id)?;
 
-    let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id)).await.0;
+    let accepted = with_retries(|| ctx.service().accept_team_invitation(&caller, &write, id)).await;
     let text = accepted.map(|user| {
         ctx.locale.t(if user.value.team().is_some() { "team-joined" } else { "terms-scheduled" })
     });
@@ -340,10 +342,10 @@ pub(crate) async fn delete_invitation(
     form: Form,
 ) -> PageResult {
     let caller = ctx.member()?.caller;
-    let keyed = form.write();
+    let write = form.write();
     let id = invitation_id(&id)?;
 
-    let deleted = write(|| ctx.service().delete_team_invitation(&caller, &keyed, id)).await.0;
+    let deleted = with_retries(|| ctx.service().delete_team_invitation(&caller, &write, id)).await;
     finish(&ctx, &form, deleted.map(|_| ctx.locale.t("team-invitation-gone"))).await
 }
 
@@ -356,13 +358,13 @@ pub(crate) async fn remove_member(
 
     // The days that are over stay with the team, and the member's other charges are not the
     // manager's to see.
-    let mut keyed = form.write_terms();
-    let is_postponed = keyed.terms_start == TermsStart::NextMonth;
+    let mut write = form.write_terms();
+    let is_postponed = write.terms_start == TermsStart::NextMonth;
     if !is_postponed {
-        keyed.terms_start = TermsStart::ThisMonth;
+        write.terms_start = TermsStart::ThisMonth;
     }
 
-    let removed = write(|| ctx.service().remove_from_team(&caller, &keyed, &user)).await.0;
+    let removed = with_retries(|| ctx.service().remove_from_team(&caller, &write, &user)).await;
     let id = if is_postponed { "terms-scheduled" } else { "team-removed" };
     finish(&ctx, &form, removed.map(|_| ctx.locale.t(id))).await
 }

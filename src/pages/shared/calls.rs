@@ -67,8 +67,16 @@ const WRITE_RETRY_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(
 const SLOW_WRITE: std::time::Duration = std::time::Duration::from_millis(350);
 
 /// Runs a write, and retries it under the same key if there is no leader or the reply was lost.
-/// Also returns whether that took so long that the page should explain it.
-pub async fn write<T, F>(call: impl Fn() -> F) -> (Result<T, Failure>, bool)
+pub async fn with_retries<T, F>(call: impl Fn() -> F) -> Result<T, Failure>
+where
+    F: Future<Output = Result<T, Failure>>,
+{
+    let (result, _was_slow) = with_timed_retries(call).await;
+    result
+}
+
+/// As [`with_retries`], and also returns whether it took so long that the page should explain it.
+pub async fn with_timed_retries<T, F>(call: impl Fn() -> F) -> (Result<T, Failure>, bool)
 where
     F: Future<Output = Result<T, Failure>>,
 {

@@ -1,4 +1,6 @@
 //! The page layout (head, navigation and footer), security headers (CSP) and icons.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     body::Body,

@@ -3,6 +3,8 @@
 //! A handler redirects to the page that held the form. The message travels in a short-lived cookie,
 //! and the URL only says which message is meant. So no name is in a URL, and no link from elsewhere
 //! can put an Undo button on a page.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     body::Body,
@@ -54,14 +56,23 @@ impl Notice {
         self
     }
 
-    /// Redirects to the page that held the form, or to `otherwise` if the form named none. Without
-    /// scripts, the browser scrolls to the element with the id `anchor`.
-    pub(crate) fn back(self, ctx: &PageContext, otherwise: &str, anchor: &str) -> Response<Body> {
+    /// Redirects to the page that held the form, or to `otherwise` if the form named none.
+    pub(crate) fn back(self, ctx: &PageContext, otherwise: &str) -> Response<Body> {
+        self.back_at(ctx, otherwise, "")
+    }
+
+    /// As [`Self::back`]. Without scripts, the browser scrolls to the element with the id `anchor`.
+    pub(crate) fn back_at(
+        self,
+        ctx: &PageContext,
+        otherwise: &str,
+        anchor: &str,
+    ) -> Response<Body> {
         let page = if ctx.back() == "/" { otherwise } else { ctx.back() };
         self.at(ctx, page, anchor)
     }
 
-    /// As [`Self::back`], to this page.
+    /// As [`Self::back_at`], to this page.
     pub(crate) fn at(self, ctx: &PageContext, page: &str, anchor: &str) -> Response<Body> {
         let id = BASE64_URL_SAFE_NO_PAD.encode(random::<6>(ctx.service().entropy()));
         let encode = |undo: Option<&Undo>| {

@@ -1,4 +1,6 @@
 //! The offline page, which the service worker stores and shows when there is no network.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `app.js`.
 
 use maud::html;
 

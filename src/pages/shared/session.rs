@@ -29,7 +29,7 @@ use mesto_service::{
 };
 
 use super::{
-    calls::write,
+    calls::with_retries,
     context::{PageContext, SignInState, SignedInUser},
     cookies, csrf, dates, layout,
     locale::{Locale, is_api_path},
@@ -53,7 +53,7 @@ impl PageContext {
             return Vec::new();
         };
         let call = || self.service().refresh(&self.context, key, token);
-        match write(call).await.0 {
+        match with_retries(call).await {
             Ok(session) => self.session_cookies(&session.value),
             Err(failure) => {
                 tracing::warn!(?failure, "a browser's session could not be renewed");

@@ -1,4 +1,6 @@
 //! "Any free desk": one tap books a desk for the time and the filters that the page shows.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -13,7 +15,8 @@ use crate::{
     bookings::{conflict_page, done},
     meetings::details::Asked,
     shared::{
-        calls::write, context::PageContext, form::Form, layout::redirect, links, notice::Notice,
+        calls::with_timed_retries, context::PageContext, form::Form, layout::redirect, links,
+        notice::Notice,
     },
 };
 
@@ -64,7 +67,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
 
     let Some((desk, time)) = best.and_then(|(desk, _)| Some((desk.id, view.chosen_for(desk)?)))
     else {
-        return Ok(Notice::new(ctx.locale.t("any-desk-none")).back(&ctx, &view.path(), ""));
+        return Ok(Notice::new(ctx.locale.t("any-desk-none")).back(&ctx, &view.path()));
     };
 
     // Questions, a request and a booking that cannot be cancelled need the confirmation page.
@@ -82,10 +85,14 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         return Ok(redirect(&url, Vec::new()));
     }
 
-    let keyed = form.write();
+    let write = form.write();
     let wanted = NewBooking { user: None, desk, starts_at: time.from, ends_at: Some(time.to) };
     let answered = NewDetails { answers: form.answers(), ..NewDetails::default() };
-    match write(|| ctx.service().book(&caller, &keyed, form.channel(), wanted, &answered)).await {
+    match with_timed_retries(|| {
+        ctx.service().book(&caller, &write, form.channel(), wanted, &answered)
+    })
+    .await
+    {
         (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),
         (Err(failure @ Failure::Refused(_)), _) => {
             let place = (desk.to_string(), links::instant(time.from), links::instant(time.to));

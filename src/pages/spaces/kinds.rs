@@ -1,4 +1,6 @@
 //! Rooms and parking spaces on the pages: their words, and the tabs that choose a kind.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,6 @@
 //! The markup of the desk search around the plan or the table: the date, the filter and the tabs.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `live.js` and `plan.js`.
 
 use std::collections::BTreeSet;
 
@@ -83,6 +85,9 @@ impl DayView<'_> {
     }
 
     /// The date, between links to the day before and the day after.
+    ///
+    /// `data-own` names the one query parameter that a link sets. When the filter changes,
+    /// `plan.js` rewrites the link's other parameters and keeps that one.
     fn days(&self) -> Markup {
         let locale = &self.ctx.locale;
         let day = self.day;

@@ -1,4 +1,6 @@
 //! The table view of a hall's desks, for those who would rather read, and for screen readers.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`.
 
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::Desk;

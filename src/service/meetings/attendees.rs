@@ -68,7 +68,13 @@ impl Service {
         meeting: Meeting,
         response: Response,
     ) -> Result<u64, Failure> {
-        let command = MeetingCommand::Respond { since: Since, meeting, response };
+        // Declining one date has an older command, which works before an upgrade is finished too.
+        let command = match (meeting, response) {
+            (Meeting::Booking(booking), Response::Declined) => {
+                MeetingCommand::DeclineAttendance { booking }
+            }
+            _ => MeetingCommand::Respond { since: Since, meeting, response },
+        };
         Ok(self.propose(caller.actor(), write, command.into()).await?.index)
     }
 

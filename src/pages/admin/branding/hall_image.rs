@@ -24,7 +24,7 @@ use crate::{
     },
     branding::hall_image_url,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         layout::redirect,
         upload::Upload,
     },
@@ -88,14 +88,14 @@ pub(crate) async fn change(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
     let service = ctx.service();
-    let keyed = form.write();
+    let write = form.write();
     let place = (&*space, &*hall);
 
     let changed = if form.optional("remove").is_some() {
-        write(|| service.remove_hall_image(admin, &keyed, place)).await.0.map(|_| None)
+        with_retries(|| service.remove_hall_image(admin, &write, place)).await.map(|_| None)
     } else if let Some(file) = upload.file("image") {
-        let call = || service.put_hall_image(admin, &keyed, place, file.bytes.clone());
-        write(call).await.0.map(|put| hall_image_url(&put.value.0))
+        let call = || service.put_hall_image(admin, &write, place, file.bytes.clone());
+        with_retries(call).await.map(|put| hall_image_url(&put.value.0))
     } else {
         Err(Failure::field("/image", "missing_image", "choose a file"))
     };

@@ -18,7 +18,7 @@ use crate::{
     PageResult,
     branding::logo_url,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -155,9 +155,9 @@ pub(crate) async fn change(
     let changed = async {
         let change = document.parse(form.text("version").parse().ok())?;
         let change = BrandingChange { logo, ..change };
-        let keyed = form.write();
-        let call = || ctx.service().change_branding(admin, &keyed, change.clone());
-        write(call).await.0
+        let write = form.write();
+        let call = || ctx.service().change_branding(admin, &write, change.clone());
+        with_retries(call).await
     };
 
     match changed.await {

@@ -1,5 +1,7 @@
 //! The floor plan editor without scripts: forms that add or change one desk, and set the slot
 //! length of a zone.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +32,7 @@ use crate::{
         layout::{Section, page},
     },
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -63,12 +65,12 @@ pub(crate) async fn save_desk(
     let saved = match parse_desk(&form, floor, find(floor, desk)?) {
         Ok(desk) => {
             let draft = draft_of(floor, vec![desk]);
-            let keyed = form.write();
+            let write = form.write();
             let version = form.text("version").parse().ok();
             let at = (space.as_str(), Some(hall.as_str()));
             let call =
-                || service.put_floor(admin, &keyed, form.channel(), at, draft.clone(), version);
-            write(call).await.0
+                || service.put_floor(admin, &write, form.channel(), at, draft.clone(), version);
+            with_retries(call).await
         }
         Err(failure) => Err(failure),
     };

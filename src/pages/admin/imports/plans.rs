@@ -16,7 +16,7 @@ use super::blocking;
 use crate::{
     admin::context::AdminContext,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
     },
 };
@@ -69,7 +69,7 @@ pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result
         let change = PlanChange { name: Some(name), ..PlanChange::default() };
         let request = PlanRequest { change, ..PlanRequest::default() };
         let unkeyed = Write::unkeyed(&ctx.context);
-        write(|| ctx.service().save_plan(admin, &unkeyed, None, &request, None)).await.0?;
+        with_retries(|| ctx.service().save_plan(admin, &unkeyed, None, &request, None)).await?;
     }
     Ok(())
 }

@@ -23,7 +23,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -77,9 +77,9 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             Problem::new(Code::VersionMismatch, "the settings have changed")
         }
         Ok(changes) => {
-            let keyed = form.write();
-            let call = || service.change_cluster_config(admin, &keyed, changes.clone());
-            match write(call).await.0 {
+            let write = form.write();
+            let call = || service.change_cluster_config(admin, &write, changes.clone());
+            match with_retries(call).await {
                 Ok(_) => return Ok(redirect(&format!("{PATH}?done=saved"), Vec::new())),
                 Err(Failure::Fields(errors)) => form::problem(errors),
                 Err(failure) => form_problem(failure, ctx, &form)?,

@@ -1,4 +1,6 @@
 //! The page of displays and doors: adding, pairing and revoking them.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -24,7 +26,7 @@ use crate::{
         write_and_redirect,
     },
     shared::{
-        calls::{all_spaces, read, write},
+        calls::{all_spaces, read, with_retries},
         context::PageContext,
         form::Form,
     },
@@ -218,7 +220,7 @@ fn card(
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let place = form.text("place");
-    let keyed = form.write();
+    let write = form.write();
 
     let mut parts = place.split(' ').map(str::to_owned);
     let kind = parts.next().unwrap_or_default();
@@ -234,7 +236,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let created = async {
         let wanted = request.parse()?;
         let (ShownDevice { device, .. }, token) =
-            write(|| ctx.service().create_device(admin, &keyed, &wanted)).await.0?.value;
+            with_retries(|| ctx.service().create_device(admin, &write, &wanted)).await?.value;
         match device.settings.kind {
             DeviceKind::Display => {
                 pairing_code(&admin_ctx, device.id, &Write::unkeyed(&ctx.context)).await
@@ -267,9 +269,9 @@ fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Markup {
 async fn pairing_code(
     AdminContext { ctx, admin, .. }: &AdminContext,
     device: DeviceId,
-    keyed: &Write,
+    write: &Write,
 ) -> Result<Markup, Failure> {
-    let code = write(|| ctx.service().offer_pairing(admin, keyed, device)).await.0?.value.code;
+    let code = with_retries(|| ctx.service().offer_pairing(admin, write, device)).await?.value.code;
     Ok(html! {
         p {
             (ctx.locale
@@ -300,14 +302,14 @@ pub(crate) async fn switch_titles(
     form: Form,
 ) -> PageResult {
     let id = device_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
     let change = DeviceChange {
         shows_titles: Some(form.optional("show_titles").is_some()),
         ..DeviceChange::default()
     };
 
     write_and_redirect(&ctx, &form, PATH.to_owned(), || {
-        ctx.service().change_device(&admin, &keyed, id, &change)
+        ctx.service().change_device(&admin, &write, id, &change)
     })
     .await
 }
@@ -318,9 +320,9 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let id = device_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
     write_and_redirect(&ctx, &form, PATH.to_owned(), || {
-        ctx.service().delete_device(&admin, &keyed, id)
+        ctx.service().delete_device(&admin, &write, id)
     })
     .await
 }

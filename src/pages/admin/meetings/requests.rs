@@ -1,4 +1,6 @@
 //! The queue of bookings that await approval.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -30,7 +32,7 @@ use crate::{
     },
     meetings::attendees,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         errors,
         form::Form,
@@ -179,7 +181,7 @@ pub(crate) async fn approve_several(
     StaffContext { ctx, staff, .. }: StaffContext,
     form: Form,
 ) -> PageResult {
-    let keyed = Write::unkeyed(&ctx.context);
+    let write = Write::unkeyed(&ctx.context);
 
     let mut seen = Vec::new();
     for item in form.text("bookings").split(' ').take(MAX_SERIES_BOOKINGS) {
@@ -194,14 +196,14 @@ pub(crate) async fn approve_several(
     let mut results = Vec::new();
     if let Ok(series) = form.text("series").parse() {
         let decide =
-            || ctx.service().decide_dates(&staff, &keyed, series, seen.clone(), decision.clone());
-        results.push(write(decide).await.0);
+            || ctx.service().decide_dates(&staff, &write, series, seen.clone(), decision.clone());
+        results.push(with_retries(decide).await);
     } else if !is_decline {
         // The form names no series while the cluster lacks `HAS_SERIES_DETAILS`, so each booking
         // is approved by a write of its own.
         for (id, version) in seen {
             let approved =
-                write(|| ctx.service().approve(&staff, &keyed, id, Some(version))).await.0;
+                with_retries(|| ctx.service().approve(&staff, &write, id, Some(version))).await;
             results.push(approved.map(|_| 1));
         }
     }
@@ -281,10 +283,11 @@ pub(crate) async fn approve(
 ) -> PageResult {
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
-    let keyed = form.write();
+    let write = form.write();
 
     let approved =
-        write(|| staff_ctx.ctx.service().approve(&staff_ctx.staff, &keyed, id, version)).await.0;
+        with_retries(|| staff_ctx.ctx.service().approve(&staff_ctx.staff, &write, id, version))
+            .await;
     back_to_queue(&staff_ctx, &form, "notice-approved", approved)
 }
 
@@ -295,14 +298,13 @@ pub(crate) async fn decline(
 ) -> PageResult {
     let booking = booking_id(&id)?;
     let version = form.text("version").parse().ok();
-    let keyed = form.write();
+    let write = form.write();
     let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
 
-    let declined = write(|| {
-        staff_ctx.ctx.service().decline(&staff_ctx.staff, &keyed, booking, version, reason.clone())
+    let declined = with_retries(|| {
+        staff_ctx.ctx.service().decline(&staff_ctx.staff, &write, booking, version, reason.clone())
     })
-    .await
-    .0;
+    .await;
     back_to_queue(&staff_ctx, &form, "notice-declined", declined)
 }
 

@@ -1,4 +1,6 @@
 //! The page that lists a space's assigned desks, assigns a desk and ends an assignment.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -17,7 +19,7 @@ use crate::{
         people,
     },
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         notice::Notice,
@@ -173,9 +175,9 @@ async fn set_owner(
         Some(typed) => Some(picker::resolve(ctx, "assigned_to", typed).await?),
         None => None,
     };
-    let keyed = form.write();
-    let call = || service.assign_desk(admin, &keyed, desk, owner.as_deref(), None);
-    let after = write(call).await.0?.value;
+    let write = form.write();
+    let call = || service.assign_desk(admin, &write, desk, owner.as_deref(), None);
+    let after = with_retries(call).await?.value;
 
     // The notice names the new owner, or the previous one if there is no new one.
     let desks = [before, &after];

@@ -1,4 +1,6 @@
 //! The pages that list, create, change and delete membership plans.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::{collections::BTreeSet, fmt::Display};
 
@@ -26,7 +28,7 @@ use crate::{
     },
     memberships::{kind_name, terms, zones},
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -258,11 +260,11 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
     };
     let request = change.parse()?;
 
-    let keyed = form.write_terms();
+    let write = form.write_terms();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();
-    let call = || service.save_plan(&admin_ctx.admin, &keyed, plan, &request, version);
-    write(call).await.0.map(|_| ())
+    let call = || service.save_plan(&admin_ctx.admin, &write, plan, &request, version);
+    with_retries(call).await.map(|_| ())
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -291,9 +293,9 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let keyed = form.write();
-    let call = || ctx.service().delete_plan(admin, &keyed, &plan);
-    let Err(failure) = write(call).await.0 else {
+    let write = form.write();
+    let call = || ctx.service().delete_plan(admin, &write, &plan);
+    let Err(failure) = with_retries(call).await else {
         return Ok(redirect("/admin/plans?done=removed", Vec::new()));
     };
     let problem = form_problem(failure, ctx, &form)?;

@@ -1,4 +1,6 @@
 //! The pages that list, create, change and delete teams.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -29,7 +31,7 @@ use crate::{
     },
     memberships::{allowances::describe, month_name, new_terms, zones},
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::{Form, NEXT_MONTH, TERMS_FROM},
         layout::redirect,
@@ -305,11 +307,12 @@ async fn save(
     };
     let request = patch.parse()?;
 
-    let keyed = form.write_terms();
+    let write = form.write_terms();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();
     let saved =
-        write(|| service.save_team(&admin_ctx.admin, &keyed, team, &request, version)).await.0?;
+        with_retries(|| service.save_team(&admin_ctx.admin, &write, team, &request, version))
+            .await?;
     Ok(redirect(&format!("{PATH}/{}?done=saved", saved.value.id), Vec::new()))
 }
 
@@ -354,8 +357,8 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let keyed = form.write();
-    let deleted = write(|| ctx.service().delete_team(admin, &keyed, &team)).await.0;
+    let write = form.write();
+    let deleted = with_retries(|| ctx.service().delete_team(admin, &write, &team)).await;
     let result = deleted.map(|_| redirect(&format!("{PATH}?done=removed"), Vec::new()));
     finish(&admin_ctx, &team, &form, result).await
 }
@@ -366,7 +369,7 @@ pub(crate) async fn add_member(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let keyed = form.write_terms();
+    let write = form.write_terms();
 
     let added = async {
         let found =
@@ -390,7 +393,8 @@ pub(crate) async fn add_member(
         };
 
         let new =
-            write(|| ctx.service().change_user(admin, &keyed, &address, change.clone())).await.0?;
+            with_retries(|| ctx.service().change_user(admin, &write, &address, change.clone()))
+                .await?;
         let notice = people::terms::notice(&admin_ctx, &old, &new.value, TermsField::Team).await?;
         Ok(notice.at(ctx, &format!("{PATH}/{}", found.id), "members"))
     };

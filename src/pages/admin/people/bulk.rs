@@ -2,6 +2,8 @@
 //!
 //! Each account is changed by a write of its own, which sets a value. So a form that is sent twice
 //! does no harm.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +24,7 @@ use crate::{
     admin::context::AdminContext,
     memberships::new_terms,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         notice::Notice,
@@ -179,19 +181,19 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     }
 
     let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
-    Ok(notice(ctx, &form, &plans, &outcome).back(ctx, PATH, ""))
+    Ok(notice(ctx, &form, &plans, &outcome).back(ctx, PATH))
 }
 
 async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> PageResult {
     let selected = ids(form.all("users")).into_iter().take(PAGE);
     let users = Vec::from_iter(selected.filter_map(|id| id.parse().ok()));
-    let keyed = form.write();
+    let write = form.write();
 
-    let invited = write(|| ctx.service().invite_members(admin, &keyed, &users)).await.0;
+    let invited = with_retries(|| ctx.service().invite_members(admin, &write, &users)).await;
     let count = invited.map_err(|failure| PageError::of_form(failure, ctx, form))?;
 
     let text = ctx.locale.t_with("people-invited", &[("count", count.into())]);
-    Ok(Notice::new(text).back(ctx, PATH, ""))
+    Ok(Notice::new(text).back(ctx, PATH))
 }
 
 /// Changes one account. Returns it as it was before, or `None` if the write changed nothing.
@@ -213,7 +215,7 @@ async fn change_account(
         unkeyed.terms_start = start;
     }
 
-    let new = write(|| service.change_user(admin, &unkeyed, id, change.clone())).await.0?;
+    let new = with_retries(|| service.change_user(admin, &unkeyed, id, change.clone())).await?;
     Ok((new.value.version != old.version).then_some(old))
 }
 

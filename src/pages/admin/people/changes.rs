@@ -25,7 +25,7 @@ use crate::{
         layout::{Section, page},
     },
     shared::{
-        calls::{all_spaces, read, write},
+        calls::{all_spaces, read, with_retries},
         form::Form,
         notice::Notice,
     },
@@ -99,13 +99,13 @@ pub(crate) async fn change(
         }
 
         let change = request.parse(form.text("version").parse().ok())?;
-        let keyed = form.write_terms();
-        let call = || ctx.service().change_user(admin, &keyed, &user, change.clone());
-        Ok(write(call).await.0?.value)
+        let write = form.write_terms();
+        let call = || ctx.service().change_user(admin, &write, &user, change.clone());
+        Ok(with_retries(call).await?.value)
     };
 
     match changed.await {
-        Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new).await?.back(ctx, &path(&new), "")),
+        Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new).await?.back(ctx, &path(&new))),
         Err(failure) => {
             let failure = match failure {
                 Failure::Refused(refused) if refused.refusal == Refusal::EmailTaken => {
@@ -179,8 +179,8 @@ pub(crate) async fn erase(
     }
 
     let id = old.id.to_string();
-    let keyed = form.write();
-    let erased = write(|| ctx.service().erase_user(admin, &keyed, &id)).await.0;
+    let write = form.write();
+    let erased = with_retries(|| ctx.service().erase_user(admin, &write, &id)).await;
     erased.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let text = ctx.locale.t_with("person-erased", &[("name", name(ctx, &old).into())]);
@@ -196,13 +196,14 @@ pub(crate) async fn remove_factor(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let found = account(&admin_ctx, &user).await?;
 
-    let keyed = form.write();
-    let removed = write(|| ctx.service().remove_second_factor_of(admin, &keyed, &user)).await.0;
+    let write = form.write();
+    let removed =
+        with_retries(|| ctx.service().remove_second_factor_of(admin, &write, &user)).await;
 
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let text = ctx.locale.t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
-    Ok(Notice::new(text).back(ctx, &path(&found), ""))
+    Ok(Notice::new(text).back(ctx, &path(&found)))
 }
 
 /// Shows the link with which an imported member sets their password, for an administrator to pass
@@ -217,9 +218,8 @@ pub(crate) async fn show_invitation(
     let locale = &ctx.locale;
 
     let user = account(&admin_ctx, &user).await?;
-    let path = write(|| service.invitation_link(admin, &ctx.context, user.id))
+    let path = with_retries(|| service.invitation_link(admin, &ctx.context, user.id))
         .await
-        .0
         .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let title = locale.t("imported-link");

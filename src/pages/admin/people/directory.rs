@@ -1,4 +1,6 @@
 //! The directory of members: search, filters, sorting and totals.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js` and `staff.js`.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};

@@ -3,6 +3,8 @@
 //!
 //! The front desk sees it without the history, with no form except the one for passes, and with
 //! only the bookings and desks of its own space.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

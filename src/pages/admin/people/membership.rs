@@ -1,5 +1,7 @@
 //! The cards of a member's page about plan, team and passes, and the forms that give and remove a
 //! pass.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -30,7 +32,7 @@ use crate::{
     },
     memberships::{allowances, month_name, new_terms, next_plan, next_team},
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         notice::Notice,
@@ -336,9 +338,9 @@ pub(crate) async fn give_pass(
 
     let given = async {
         let wanted = pass_of_form(&form)?.parse()?;
-        let keyed = form.write();
+        let write = form.write();
 
-        write(|| ctx.service().give_pass(staff, &keyed, &user, &wanted)).await.0
+        with_retries(|| ctx.service().give_pass(staff, &write, &user, &wanted)).await
     };
 
     match given.await {
@@ -374,8 +376,8 @@ pub(crate) async fn remove_pass(
     let member = details(&staff_ctx, &user).await?;
     let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
 
-    let keyed = form.write();
-    let removed = write(|| ctx.service().remove_pass(staff, &keyed, &user, pass)).await.0;
+    let write = form.write();
+    let removed = with_retries(|| ctx.service().remove_pass(staff, &write, &user, pass)).await;
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let text =

@@ -1,5 +1,7 @@
 //! The step of the setup guide that asks who may join, what those without a plan may book, and what
 //! the front desk may see.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::RawQuery;
 use maud::html;
@@ -24,7 +26,7 @@ use crate::{
         settings::{POLICIES, default_plans, patch_of},
     },
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         form::Form,
         layout::redirect,
     },
@@ -125,8 +127,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
         }
 
-        let keyed = form.write_terms();
-        write(|| ctx.service().change_settings(admin, &keyed, change.clone())).await.0
+        let write = form.write_terms();
+        with_retries(|| ctx.service().change_settings(admin, &write, change.clone())).await
     };
 
     match saved.await {
@@ -163,6 +165,6 @@ async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Fail
 
     let request = PlanRequest { change, ..PlanRequest::default() };
     let unkeyed = Write::unkeyed(&ctx.context);
-    let saved = write(|| service.save_plan(admin, &unkeyed, None, &request, None)).await.0?;
+    let saved = with_retries(|| service.save_plan(admin, &unkeyed, None, &request, None)).await?;
     Ok(saved.value.id.to_string())
 }

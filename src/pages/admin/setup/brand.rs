@@ -11,7 +11,7 @@ use crate::{
     PageResult,
     admin::{context::AdminContext, form_problem, inputs::error_summary},
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         form::Form,
         layout::redirect,
         upload::Upload,
@@ -86,9 +86,9 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
             ..BrandingChange::default()
         };
 
-        let keyed = form.write();
-        let call = || ctx.service().change_branding(admin, &keyed, change.clone());
-        write(call).await.0
+        let write = form.write();
+        let call = || ctx.service().change_branding(admin, &write, change.clone());
+        with_retries(call).await
     };
 
     match Box::pin(saved).await {

@@ -31,7 +31,7 @@ use crate::{
         inputs::{FormField, error_summary, number, require_valid},
     },
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         empty,
         form::Form,
@@ -320,7 +320,7 @@ async fn add_hall(admin_ctx: &AdminContext, form: &Form, space: &str) -> Result<
 
     let service = ctx.service();
     let call = || Box::pin(service.import_desks(admin, &ctx.context, space, rows.clone()));
-    let report = write(call).await.0?.value;
+    let report = with_retries(call).await?.value;
 
     match report.problems.first() {
         None => Ok(name),
@@ -370,7 +370,7 @@ async fn fit_to_picture(
     let place = (space, Some(hall));
     let call =
         || ctx.service().put_floor(admin, &unkeyed, Channel::Api, place, draft.clone(), version);
-    write(call).await.0.map(drop)
+    with_retries(call).await.map(drop)
 }
 
 /// Adds a hall, or with the field `hall` only gives an existing one its picture.
@@ -396,10 +396,10 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
         };
 
         if let Some(file) = upload.file("image") {
-            let keyed = form.write();
+            let write = form.write();
             let place = (space.as_str(), hall.as_str());
-            let call = || service.put_hall_image(admin, &keyed, place, file.bytes.clone());
-            let (_, image) = write(call).await.0?.value;
+            let call = || service.put_hall_image(admin, &write, place, file.bytes.clone());
+            let (_, image) = with_retries(call).await?.value;
             let is_new = form.optional("hall").is_none();
             fit_to_picture(&admin_ctx, place, &image, is_new).await?;
         }

@@ -1,4 +1,6 @@
 //! The setup step that creates a space.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::http::StatusCode;
 use maud::html;

@@ -1,4 +1,6 @@
 //! The form that creates a space, on the list of spaces and in the setup guide.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `new-space.js`.
 
 use std::sync::LazyLock;
 
@@ -26,7 +28,7 @@ use crate::{
         context::AdminContext,
         inputs::{DAYS, FormField, choice, number, require_valid},
     },
-    shared::{calls::write, context::PageContext, form::Form},
+    shared::{calls::with_retries, context::PageContext, form::Form},
 };
 
 const OPENS: &str = "08:00";
@@ -229,7 +231,7 @@ pub(in crate::admin) async fn create(
     };
 
     let plan = document.parse()?;
-    let keyed = form.write();
-    let call = || service.create_space(admin, &keyed, plan.clone());
-    Ok(write(call).await.0?.value.space.details.slug)
+    let write = form.write();
+    let call = || service.create_space(admin, &write, plan.clone());
+    Ok(with_retries(call).await?.value.space.details.slug)
 }

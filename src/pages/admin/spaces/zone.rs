@@ -1,4 +1,6 @@
 //! A zone's own booking rules. Each is that of the space until it is set here.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -29,7 +31,7 @@ use crate::{
         meetings::questions,
     },
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -414,12 +416,12 @@ pub(crate) async fn save(
             .ok_or(Failure::NotFound("zone"))?;
         apply(&form, &mut own.rules, whole.space.details.rules.check_in)?;
 
-        let keyed = form.write();
+        let write = form.write();
         let place = (space.as_str(), Some(hall.as_str()));
         let version = Some(form.text("version").parse().unwrap_or(floor.hall.version));
         let call =
-            || service.put_floor(admin, &keyed, form.channel(), place, draft.clone(), version);
-        write(call).await.0
+            || service.put_floor(admin, &write, form.channel(), place, draft.clone(), version);
+        with_retries(call).await
     };
 
     match saved.await {

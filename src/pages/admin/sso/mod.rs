@@ -1,4 +1,6 @@
 //! The pages that list, add, change and delete identity providers, and turn passwords off.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod form;
 
@@ -21,7 +23,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         layout::redirect,
@@ -167,11 +169,11 @@ async fn save(
     form: &Form,
 ) -> Result<(), Failure> {
     let request = form::parse(form)?;
-    let keyed = form.write();
+    let write = form.write();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();
-    let call = || service.save_provider(&admin_ctx.admin, &keyed, id, &request, version);
-    write(call).await.0.map(|_| ())
+    let call = || service.save_provider(&admin_ctx.admin, &write, id, &request, version);
+    with_retries(call).await.map(|_| ())
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -202,8 +204,9 @@ pub(crate) async fn delete(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = provider_id(&id)?;
-    let keyed = form.write();
-    let Err(failure) = write(|| ctx.service().delete_provider(admin, &keyed, id)).await.0 else {
+    let write = form.write();
+    let Err(failure) = with_retries(|| ctx.service().delete_provider(admin, &write, id)).await
+    else {
         return Ok(redirect("/admin/identity-providers?done=removed", Vec::new()));
     };
 
@@ -213,8 +216,8 @@ pub(crate) async fn delete(
 
 pub(crate) async fn allow_passwords(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let keyed = form.write();
+    let write = form.write();
     let allowed = form.text("enabled") != "false";
-    let call = || ctx.service().allow_passwords(admin, &keyed, allowed);
+    let call = || ctx.service().allow_passwords(admin, &write, allowed);
     write_and_redirect(ctx, &form, SAVED.to_owned(), call).await
 }

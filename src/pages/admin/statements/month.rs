@@ -1,4 +1,6 @@
 //! Month's end: the statement of a month by member or by team, and closing it.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js` and `staff.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -33,7 +35,7 @@ use crate::{
     },
     memberships::{booked_kinds, lines, month_links, month_name},
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         ignored_parameters::IgnoredParams,
@@ -402,11 +404,10 @@ pub(crate) async fn close(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let keyed = form.write();
+    let write = form.write();
     let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
-    write(|| ctx.service().close_month(admin, &keyed, month))
+    with_retries(|| ctx.service().close_month(admin, &write, month))
         .await
-        .0
         .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let locale = &ctx.locale;
@@ -427,8 +428,8 @@ pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResul
         ..SettingsChange::default()
     };
 
-    let keyed = form.write();
-    let call = || ctx.service().change_settings(admin, &keyed, change.clone());
-    write(call).await.0.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH, ""))
+    let write = form.write();
+    let call = || ctx.service().change_settings(admin, &write, change.clone());
+    with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH))
 }

@@ -1,4 +1,6 @@
 //! The form with which staff record a visit that was not booked.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     extract::{Path, RawQuery},
@@ -26,7 +28,7 @@ use crate::{
     },
     bookings::sheet::info_of,
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         form::Form,
         links,
         picker::{self, Picker},
@@ -183,9 +185,9 @@ async fn book_visit(
         exception: Some(StaffException::Visit),
     };
 
-    let keyed = form.write();
-    let call = || ctx.service().book(caller, &keyed, form.channel(), wanted, &details);
-    let booked = write(call).await.0?;
+    let write = form.write();
+    let call = || ctx.service().book(caller, &write, form.channel(), wanted, &details);
+    let booked = with_retries(call).await?;
 
     let day =
         links::with_query(today::PATH, [("space", space.to_owned()), ("date", date.to_string())]);

@@ -1,4 +1,6 @@
 //! The page on which staff waive a booking or a no-show, and the button that takes that back.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -18,7 +20,7 @@ use crate::{
         undo,
     },
     shared::{
-        calls::{read, write},
+        calls::{read, with_retries},
         context::PageContext,
         form::Form,
         links,
@@ -146,12 +148,12 @@ pub(crate) async fn submit(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let booking = booking_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
     let back = form.text("back");
 
     let waived = async {
         let reason = WaiveRequest { reason: form.text("reason") }.parse()?;
-        write(|| ctx.service().waive(staff, &keyed, booking, reason.clone())).await.0
+        with_retries(|| ctx.service().waive(staff, &write, booking, reason.clone())).await
     };
 
     match waived.await {
@@ -174,10 +176,11 @@ pub(crate) async fn remove(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let booking = booking_id(&id)?;
-    let keyed = form.write();
-    let call = || ctx.service().remove_waiver(staff, &keyed, booking);
-    let removed = write(call).await.0.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let write = form.write();
+    let call = || ctx.service().remove_waiver(staff, &write, booking);
+    let removed =
+        with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let notice = undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?;
-    Ok(notice.back(ctx, &format!("/bookings/{booking}"), ""))
+    Ok(notice.back(ctx, &format!("/bookings/{booking}")))
 }

@@ -1,5 +1,7 @@
 //! The lists of the Today page: who is late, due, here and gone, and the members whom a search
 //! finds besides.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_service::bookings::{

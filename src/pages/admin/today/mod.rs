@@ -3,6 +3,8 @@
 //!
 //! The page shows one hall and the start of each list, so that its size does not grow with the
 //! space.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `live.js`.
 
 mod lists;
 mod plan;
@@ -40,7 +42,7 @@ use crate::{
     PageError, PageResult,
     bookings::sheet::guest_link,
     shared::{
-        calls::{Read, read, write},
+        calls::{Read, read, with_retries},
         context::PageContext,
         date_bar, dates, empty,
         form::Form,
@@ -236,13 +238,12 @@ pub(super) async fn record_arrival(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let id = booking_id(&id)?;
-    let keyed = form.write();
+    let write = form.write();
 
-    let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id))
+    let arrived = with_retries(|| ctx.service().record_arrival(caller, &write, id))
         .await
-        .0
         .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived.value)?.back(ctx, PATH, ""))
+    Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived.value)?.back(ctx, PATH))
 }
 
 impl TodayView<'_> {

@@ -1,5 +1,7 @@
 //! The list of the Today page with the people who have no desk: visitors, and the outsiders who
 //! attend a meeting.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -10,7 +12,7 @@ use super::{PATH, TodayView};
 use crate::{
     PageError, PageResult,
     admin::{context::StaffContext, people},
-    shared::{calls::write, form::Form, notice::Notice},
+    shared::{calls::with_retries, form::Form, notice::Notice},
     spaces::booking_id,
 };
 
@@ -137,9 +139,9 @@ pub(crate) async fn check_in(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
-    let keyed = form.write();
+    let write = form.write();
 
-    let arrived = write(|| ctx.service().check_in_visitor(caller, &keyed, id)).await.0;
+    let arrived = with_retries(|| ctx.service().check_in_visitor(caller, &write, id)).await;
     back_to_today(
         &staff_ctx,
         &form,
@@ -155,9 +157,9 @@ pub(crate) async fn check_in_attendee(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let id = booking_id(&id)?;
     let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
-    let keyed = form.write();
+    let write = form.write();
 
-    let arrived = write(|| ctx.service().check_in_attendee(staff, &keyed, id, number)).await.0;
+    let arrived = with_retries(|| ctx.service().check_in_attendee(staff, &write, id, number)).await;
     let name = arrived.map(|shown| {
         shown
             .value
@@ -179,5 +181,5 @@ fn back_to_today(
 ) -> PageResult {
     let name = name.map_err(|failure| PageError::of_form(failure, ctx, form))?;
     Ok(Notice::new(ctx.locale.t_with("visitor-checked-in", &[("name", name.into())]))
-        .back(ctx, PATH, ""))
+        .back(ctx, PATH))
 }

@@ -21,7 +21,7 @@ use crate::{
     },
     bookings::sheet::{guest_inputs, info_of},
     shared::{
-        calls::write,
+        calls::with_retries,
         form::Form,
         links,
         picker::{self, Picker},
@@ -112,7 +112,7 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
     match seated {
         Ok(seated) => {
             let notice = undo::notice(&staff_ctx, StaffAction::Seat, seated.value)?;
-            Ok(notice.back(ctx, &params.url(), ""))
+            Ok(notice.back(ctx, &params.url()))
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
@@ -140,10 +140,10 @@ async fn seat(
     };
     let mut wanted = request.parse()?;
 
-    let keyed = form.write();
+    let write = form.write();
     wanted.user = match form.optional("host") {
         Some(_) => Some(picker::booked_for(ctx, staff, space, "host", &form.text("host")).await?),
         None => ctx.service().no_host(),
     };
-    write(|| ctx.service().book(caller, &keyed, form.channel(), wanted, &details)).await.0
+    with_retries(|| ctx.service().book(caller, &write, form.channel(), wanted, &details)).await
 }

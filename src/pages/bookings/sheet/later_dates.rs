@@ -28,7 +28,7 @@ use super::{
 };
 use crate::{
     meetings::{details::Asked, questions},
-    shared::{calls::write, dates, input::Input, layout::redirect, links, notice::Notice},
+    shared::{calls::with_retries, dates, input::Input, layout::redirect, links, notice::Notice},
 };
 
 const SCOPE: &str = "scope";
@@ -183,7 +183,7 @@ impl Sheet<'_> {
         old: &BookingWithPlace,
         wanted: Option<NewBooking>,
     ) -> Result<Response<Body>, Failure> {
-        let (ctx, form, keyed) = (self.ctx, &self.form, self.form.write());
+        let (ctx, form, write) = (self.ctx, &self.form, self.form.write());
         let edit = self.series_edit(series, old, wanted).await?;
         let unchanged = SeriesEdit { from: edit.from, ..SeriesEdit::default() };
         if edit != unchanged {
@@ -193,9 +193,10 @@ impl Sheet<'_> {
             if version.is_some_and(|it| it != current.to_string()) || self.has_stale_dates() {
                 return Err(Failure::refused(Refusal::VersionMismatch { current }, 0));
             }
-            write(|| ctx.service().change_series(caller, &keyed, form.channel(), series.id, &edit))
-                .await
-                .0?;
+            with_retries(|| {
+                ctx.service().change_series(caller, &write, form.channel(), series.id, &edit)
+            })
+            .await?;
         }
         Ok(match links::own(&form.text(BACK)) {
             Some(back) => Notice::new(ctx.locale.t("done-series-changed")).at(ctx, back, ""),

@@ -32,7 +32,11 @@ use crate::{
     meetings::{attendees, details::Asked, questions},
     memberships::team,
     shared::{
-        calls::write, date_bar, errors, form::OVERAGE_ACCEPTED, layout::redirect, links,
+        calls::{with_retries, with_timed_retries},
+        date_bar, errors,
+        form::OVERAGE_ACCEPTED,
+        layout::redirect,
+        links,
         notice::Notice,
     },
     spaces::{TimeRange, refusal_title},
@@ -116,7 +120,7 @@ impl Sheet<'_> {
         place: Option<(&Space, &Rights)>,
         wanted: Option<NewBooking>,
     ) -> Result<Response<Body>, Failure> {
-        let (ctx, form, service, keyed) =
+        let (ctx, form, service, write) =
             (self.ctx, &self.form, self.ctx.service(), self.form.write());
         let mut wanted = wanted.ok_or(Failure::NotFound("desk"))?;
         if let Some((_, rights)) = place {
@@ -139,10 +143,10 @@ impl Sheet<'_> {
             place.zip(wanted.user).and_then(|((_, rights), user)| rights.name_in_team(user));
         if let Some((every, (space, _))) = self.every().zip(place) {
             let series = NewSeries { info, answers, ..self.series(&every, space, wanted).await? };
-            let booked = write(|| service.book_series(caller, &keyed, form.channel(), &series))
-                .await
-                .0?
-                .value;
+            let booked =
+                with_retries(|| service.book_series(caller, &write, form.channel(), &series))
+                    .await?
+                    .value;
             return Ok(match for_team.zip(booked.bookings.first()) {
                 Some((name, first)) => self.booked_for_team(name, first),
                 None => redirect(&format!("/series/{}?done=booked", booked.series.id), Vec::new()),
@@ -151,7 +155,8 @@ impl Sheet<'_> {
         let exception = form.optional(ALLOW_OVERAGE).map(|_| StaffException::Overage);
         let details = NewDetails { info, answers, exception };
         let (booked, waited) =
-            write(|| service.book(caller, &keyed, form.channel(), wanted, &details)).await;
+            with_timed_retries(|| service.book(caller, &write, form.channel(), wanted, &details))
+                .await;
         let booked = booked?.value;
         let (booking, back) = (&booked.details.booking, form.text(BACK));
         Ok(match (for_team, links::own(&back)) {
@@ -272,9 +277,11 @@ impl Sheet<'_> {
             ends_at: wanted.and_then(|it| it.ends_at),
             ..Move::none(booking.id, version)
         };
-        let keyed = form.write();
-        let (moved, waited) =
-            write(|| ctx.service().change_booking(caller, &keyed, form.channel(), to, &edit)).await;
+        let write = form.write();
+        let (moved, waited) = with_timed_retries(|| {
+            ctx.service().change_booking(caller, &write, form.channel(), to, &edit)
+        })
+        .await;
         let moved = moved?.value;
         if form.has("arrived") {
             self.check_in(caller, &moved.details.booking).await;
@@ -307,7 +314,7 @@ impl Sheet<'_> {
         if booking.check_in.is_some() && booking.checked_in_at.is_none() {
             let unkeyed = Write::unkeyed(&self.ctx.context);
             if let Err(failure) =
-                write(|| self.ctx.service().check_in(caller, &unkeyed, booking.id)).await.0
+                with_retries(|| self.ctx.service().check_in(caller, &unkeyed, booking.id)).await
             {
                 tracing::debug!(?failure, "a move by a desk's code did not check in");
             }
@@ -351,7 +358,7 @@ impl Sheet<'_> {
                         refusal_title(&ctx.locale, &problem, old.desk.kind()),
                         errors::explanation(&ctx.locale, &problem)
                     );
-                    return Ok(Notice::refusal(why).back(ctx, "/calendar", ""));
+                    return Ok(Notice::refusal(why).back(ctx, "/calendar"));
                 }
                 _ => {}
             }
