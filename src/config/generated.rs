@@ -44,11 +44,14 @@ pub fn shared_settings(text: &str) -> anyhow::Result<String> {
         mail.remove("spool");
     }
 
-    // The newcomer may run a version that refuses these keys, and its file lists only itself.
+    // An older release refuses these keys, and the newcomer may run one. `auto_join` also needs
+    // the other nodes in its file, and the newcomer's lists only itself.
     if let Some(cluster) = table.get_mut("cluster").and_then(toml::Value::as_table_mut) {
         cluster.remove("self_repair");
         cluster.remove("auto_join");
     }
+
+    // An older release refuses this key too.
     if let Some(http) = table.get_mut("http").and_then(toml::Value::as_table_mut) {
         http.remove("writes_per_account");
     }

@@ -102,13 +102,15 @@ impl ArchiveFolder {
         })
     }
 
-    /// The files from the base number `first` on: one catalog, or one for each writer if two have
-    /// shipped to this folder at once. Also returns the index at which those differ.
+    /// The files from the full copy (base) number `first` on: one catalog, or one for each writer
+    /// if two have shipped to this folder at once. Also returns the index at which those differ.
+    /// `identities` are the keys that decrypt the archive.
     pub(super) fn branches(
         &self,
         first: usize,
         identities: &Identities,
     ) -> anyhow::Result<(Vec<Catalog>, Option<u64>)> {
+        // A segment that cannot be read is not compared here. The replay reports it if it needs it.
         let fetch = |listed: &Segment| {
             let (segment, _) = fetch_segment(&self.archive, listed, identities).ok()?;
             let entries = (listed.first..=listed.last).map(|index| segment.entry(index));

@@ -411,7 +411,8 @@ fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Ca
     bookings.values().filter_map(item).collect()
 }
 
-/// Returns what the viewer may know of a booking, and do with it.
+/// Returns what the viewer may know of a booking, and do with it. A viewer who must still verify
+/// their address (a stranger) sees no colleague and no invitation.
 fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
     let Some(caller) = view.caller else {
         return CalendarBooking::default();
@@ -424,8 +425,10 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
         && booking.kind() == DeskKind::Room
         && query::is_invited(view.store, booking, caller.user);
     let can_open = is_own || is_staff;
-    let is_certain = booking.hold.is_none() && !booking.is_pending();
+    let is_unconfirmed_offer = booking.hold.is_some();
+    let is_certain = !is_unconfirmed_offer && !booking.is_pending();
 
+    // The title and the guest are in a record of their own, which most bookings do not have.
     let details = (booking.info.is_some() && (can_open || is_invited))
         .then(|| view.details(booking, caller.actor()));
     let (title, guest) = details.map(|details| (details.title, details.guest)).unwrap_or_default();
@@ -442,7 +445,7 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
         is_certain.then(|| name.to_string())
     });
 
-    let can_change = can_open && booking.hold.is_none();
+    let can_change = can_open && !is_unconfirmed_offer;
     CalendarBooking {
         open: can_open.then_some((booking.id, booking.version)),
         title,

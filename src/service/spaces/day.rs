@@ -362,7 +362,8 @@ fn contents(
     let day_in =
         |zone: Option<ZoneId>| zone.and_then(|zone| of_zones.get(&zone)).unwrap_or(&of_space);
 
-    // The day lists the slots of every zone that has a desk.
+    // The day lists the slots of every zone that has a desk. The grids say which of those slots a
+    // form offers for each desk.
     let used_zones: BTreeSet<Option<ZoneId>> = desks.iter().map(|desk| desk.zone).collect();
     let distinct: BTreeSet<Slot> =
         used_zones.iter().flat_map(|zone| &day_in(*zone).zone.slots).copied().collect();

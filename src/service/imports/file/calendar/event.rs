@@ -186,6 +186,9 @@ impl<'a> ParsedEvent<'a> {
         let start =
             self.when("DTSTART")?.ok_or_else(|| problem("missing", "the event has no start"))?;
         let end = self.when("DTEND")?;
+
+        // Outlook writes an all-day event as two midnights and a flag. It means whole dates, in
+        // whatever time zone the space has.
         let (start, end) = match end {
             Some(end) if self.is_all_day() && start.is_midnight() && end.is_midnight() => {
                 (start.into_date(), Some(end.into_date()))
