@@ -28,6 +28,7 @@ mod removal;
 mod reset_time;
 mod retention;
 mod rotation;
+mod rule_edges;
 mod scenario;
 mod use_after_restore;
 mod waitlist_order;
