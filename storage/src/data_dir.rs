@@ -468,15 +468,50 @@ pub(crate) fn sync_directories(directory: &Path) -> Result<(), StorageError> {
 /// Creates the directory with access for its owner only, because its contents give access to every
 /// account.
 fn make_directory(path: &Path) -> Result<(), StorageError> {
+    let parents = parents_to_sync(path);
     DirBuilder::new()
         .recursive(true)
         .mode(0o700)
         .create(path)
         .map_err(|error| StorageError::file("create", path, error))?;
 
-    // The new directory's name is durable only once its parent is synced.
-    match path.parent() {
-        Some(parent) if !parent.as_os_str().is_empty() => sync_directory(parent),
-        _ => Ok(()),
+    parents.into_iter().try_for_each(sync_directory)
+}
+
+/// The parent of `path`, and those of its ancestors that are still to be created. A new directory's
+/// name is durable only once its parent is synced.
+fn parents_to_sync(path: &Path) -> Vec<&Path> {
+    let mut parents = Vec::new();
+    for parent in path.ancestors().skip(1) {
+        // The parent of a bare relative name is the working directory. A service may have no right
+        // to read that, so it is synced only if it gains a name.
+        if parent.as_os_str().is_empty() {
+            if !path.exists() {
+                parents.push(Path::new("."));
+            }
+            break;
+        }
+
+        parents.push(parent);
+        if parent.exists() {
+            break;
+        }
+    }
+    parents
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_directory_that_gains_a_name_is_synced() {
+        let root = tempfile::tempdir().expect("a temporary directory");
+        let root = root.path();
+
+        assert_eq!(parents_to_sync(&root.join("data")), [root]);
+        assert_eq!(parents_to_sync(&root.join("mesto/data")), [&root.join("mesto"), root]);
+        assert_eq!(parents_to_sync(Path::new("data")), [Path::new(".")]);
+        assert!(parents_to_sync(Path::new("src")).is_empty(), "it exists already");
     }
 }
