@@ -153,6 +153,9 @@ fn a_store_that_is_damaged_at_the_start_is_repaired_once_the_others_have_a_major
     assert!(third.run("doctor", 0).contains("advice (repaired, node 4)"));
     third.run("verify mesto/data.old-1", 1);
 
+    // A node writes this list a moment after it has joined, and tries no repair without it.
+    let member_list = third.path("data/cluster.members");
+    until("it has noted the members", || member_list.exists());
     third.stop();
     flip_a_byte(&third.path("data"));
     let refusal = third.run("serve", 1);
@@ -163,10 +166,12 @@ fn a_store_that_is_damaged_at_the_start_is_repaired_once_the_others_have_a_major
     first.await_members(&[1, 2, 5], &[]);
 
     // The operator's removal stands.
+    until("it has noted the members", || member_list.exists());
     third.stop();
     first.run("cluster remove-node --id 5", 0);
     flip_a_byte(&third.path("data"));
-    assert!(third.run("serve", 1).contains("was removed"));
+    let refusal = third.run("serve", 1);
+    assert!(refusal.contains("was removed"), "{refusal}");
 }
 
 #[test]
