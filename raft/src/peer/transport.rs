@@ -144,7 +144,7 @@ pub trait Receive: Send + Sync + 'static {
     }
 }
 
-/// Frames over TCP. Except in a [`Pipeline`], a connection carries one call at a time, and waits
+/// Frames over TCP. Except in a `Pipeline`, a connection carries one call at a time, and waits
 /// for the next one afterwards; where a call is given up, its connection is closed. A connection
 /// that is still being opened then is finished, for the next call: to a distant peer, that takes
 /// longer than a heartbeat may.

@@ -107,7 +107,7 @@ pub(super) async fn change_account(world: &mut World) -> Checked {
     let path = format!("PATCH /admin/users/{}", email(name));
     match world.rng.below(12) {
         _ if !user.is_active() => {
-            drop(world.call("operator", path, json!({"status": "active"})).await?)
+            drop(world.call("operator", path, json!({"status": "active"})).await?);
         }
         0 if name != "ada" => {
             world.sign_in(name).await;

@@ -258,7 +258,7 @@ impl Cluster {
             match self.book(ids[at], person, cell, Some(key)).await {
                 Ok(response) if !response.status.is_server_error() => return response,
                 other => {
-                    assert!(tokio::time::Instant::now() < deadline, "never answered: {other:?}")
+                    assert!(tokio::time::Instant::now() < deadline, "never answered: {other:?}");
                 }
             }
             at = (at + 1) % ids.len();

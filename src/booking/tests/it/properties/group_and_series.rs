@@ -166,10 +166,10 @@ impl Pair {
         match step {
             Step::Group { actor, seats, time } => self.group(*actor, seats, *time),
             Step::Series { actor, for_user, desk, time, days } => {
-                self.series(*actor, *for_user, *desk, *time, days)
+                self.series(*actor, *for_user, *desk, *time, days);
             }
             Step::CancelGroupOrSeries { actor, group_or_series, from_hour } => {
-                self.cancel_group_or_series(*actor, *group_or_series, *from_hour)
+                self.cancel_group_or_series(*actor, *group_or_series, *from_hour);
             }
             _ => unreachable!("other steps are taken elsewhere"),
         }

@@ -188,7 +188,7 @@ impl Derivation {
         let wrong = |what: &str| Err(Violation::of(what, [&operation.record]));
         match (operation.action(), operation.outcome()) {
             (Action::Create { user, desk, slots, .. }, None) => {
-                self.made(user, desk, slots, operation.made.as_ref())
+                self.made(user, desk, slots, operation.made.as_ref());
             }
             (Action::Create { user, desk, slots, .. }, Some(Outcome::Booking(view))) => {
                 if view.desk != *desk || view.slots != *slots || !view.active || view.version != 1 {
