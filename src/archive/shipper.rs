@@ -196,6 +196,8 @@ impl Shipper {
         if self.settings_differ.load(Ordering::Relaxed) {
             self.differed_at = clock::monotonic();
         }
+        // Once the format has links, a base from before them is followed by a new one: an older
+        // build would restore it without the linked segments.
         self.view.has_older_base |= !self.has_links() && !self.view.bases.is_empty();
 
         if is_voter(&self.node, self.id) {
@@ -219,6 +221,7 @@ impl Shipper {
         };
         self.run.update(|health| {
             health.note = Some(note);
+            // Renewed until the repair, so that the alarm lasts for a while beyond it.
             if let Some(cause) = &self.damage {
                 health.damage = Some((clock::monotonic(), cause.clone()));
             }

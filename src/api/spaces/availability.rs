@@ -112,6 +112,7 @@ pub(crate) async fn show(
     query: Query<AvailabilityQuery>,
 ) -> Result<Response, Problem> {
     let wanted = &query.value;
+    // The service caches the serialised body with its hash, and calls this only on a miss.
     let show =
         |free: &Availability| to_json(&AvailabilityBody::show(free, wanted.date.to_string()));
     let result = app.service.availability(viewer, query.consistency, &space, wanted, show).await?;

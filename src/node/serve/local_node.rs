@@ -120,6 +120,7 @@ impl LocalNode {
         let site = mesto_pages::Site { secure_cookies: self.config.pages.secure_cookies };
         let router =
             mesto_api::router(Arc::clone(service), Some(replica), metrics, http_settings, site);
+        // Over TLS, responses get HSTS, and handlers learn that the request came over HTTPS.
         if uses_tls { https::secure(router) } else { router }
     }
 }

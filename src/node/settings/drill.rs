@@ -206,6 +206,8 @@ impl Drill {
                 self.has_looked.store(true, Ordering::Relaxed);
             }
 
+            // Read again, because what was just seen of the old cluster may pause or resume a
+            // setting.
             let current = settings.current();
             let is_paused = !current.paused.is_empty();
             match (std::mem::replace(&mut was_paused, is_paused), current.why_paused()) {

@@ -361,6 +361,7 @@ pub(crate) async fn create(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let made = async {
         let service = ctx.service();
+        // This read must not fall back to stale state: the time zone decides the block's instants.
         let consistency = mesto_service::Consistency::Linearizable;
         let whole = service.managed_space(staff, consistency, &space).await?;
         let zone = &whole.value.space.details.time_zone;

@@ -300,7 +300,8 @@ impl Service {
             _ => return Err(unexpected()),
         };
 
-        // The address may have changed just before the token was stored.
+        // The address may have changed just before the token was stored. A verification token
+        // proves the account's present address, so it must not go to a former one.
         let account = self.read_local(|view| query::user(view.store, user))?.value;
         let has_other_address = account.is_some_and(|account| account.email.as_ref() != Some(to));
         if purpose != EmailKind::EmailVerification || !has_other_address {

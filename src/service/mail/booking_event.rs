@@ -49,7 +49,7 @@ pub(super) struct Date {
 
 impl Date {
     /// Whether it belongs in the recipient's calendar.
-    pub(super) fn is_on(&self) -> bool {
+    pub(super) fn is_in_calendar(&self) -> bool {
         self.details.booking.is_active() && self.attendee.as_ref().is_none_or(Attendee::is_invited)
     }
 }
@@ -139,7 +139,10 @@ impl EventRecipient<'_> {
         if let Some((series, _)) =
             booking.recurring_event().and_then(|id| query::series(self.view.store, id))
         {
-            let on = dates.iter().filter(|other| other.is_on()).map(|other| other.event.clone());
+            let on = dates
+                .iter()
+                .filter(|other| other.is_in_calendar())
+                .map(|other| other.event.clone());
             return recurring_event(self.view, &series, on.collect(), current);
         }
 

@@ -152,6 +152,9 @@ fn reason(viewer: &EventRecipient<'_>, event: &Event, date: &Date) -> Option<Quo
 
 /// The rows about a series: how many dates the log entry has changed, and every date that is
 /// unusual now, because this email may have taken the place of earlier ones.
+///
+/// `dates` are those that the recipient has or had, by start. `rule_dates` are the days that the
+/// series' rule yields.
 pub(super) fn series_rows(
     now: Instant,
     entry_events: &[EventKind],
@@ -164,7 +167,7 @@ pub(super) fn series_rows(
     let mut rows = vec![EmailDetail::Affected(dates.iter().filter(is_affected).count())];
 
     let upcoming = || dates.iter().filter(|date| date.event.interval.ends() > now);
-    let booked = Vec::from_iter(upcoming().filter(|date| date.is_on()));
+    let booked = Vec::from_iter(upcoming().filter(|date| date.is_in_calendar()));
     let last_start = booked.last().map(|date| date.event.interval.starts());
     rows.extend(last_start.map(|start| EmailDetail::Dates(booked.len(), start)));
 

@@ -155,6 +155,8 @@ fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
     html! {
         tr {
             th scope="row" {
+                // Bookings without a member: of guests without a host, or made anonymous after the
+                // retention period.
                 @if member.id == UserId::NOBODY {
                     (locale.t("usage-no-member"))
                 }
