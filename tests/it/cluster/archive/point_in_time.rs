@@ -33,6 +33,16 @@ async fn a_bulk_cancellation_is_undone_and_the_two_histories_stay_apart() {
     let index = record["index"].as_u64().expect("an index");
     let end = cluster.shipped().await;
     let old = cluster.own_archive().await;
+
+    // A base can be written before the log that leads to it. A restore to an earlier moment needs
+    // that log.
+    let reaches_the_end = |segment: &std::path::PathBuf| {
+        let name = segment.file_name().and_then(|name| name.to_str()).expect("a name");
+        let last = name.split('-').nth(1).and_then(|last| last.parse::<u64>().ok());
+        name.ends_with(".log") && last >= Some(end)
+    };
+    let is_log_shipped = || async { files(&old.join("log")).iter().any(reaches_the_end) };
+    cluster.until("the log is shipped", is_log_shipped).await;
     cluster.destroy_disks();
     let old_files = files(&old);
 
