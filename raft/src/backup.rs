@@ -67,7 +67,7 @@ impl Provenance {
     }
 }
 
-/// What the header of a backup says about it.
+/// The facts in a backup's header.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BackupInfo {
     pub cluster: Option<String>,

@@ -135,7 +135,7 @@ pub struct Restored {
     pub inherited_addresses: BTreeSet<String>,
 }
 
-/// What a source says about the cluster that it comes from.
+/// The facts about the cluster that a source comes from.
 struct OldCluster {
     id: Option<ClusterId>,
     format: u32,

@@ -682,7 +682,7 @@ pub enum Quota {
 }
 
 impl Quota {
-    /// What sets this limit, as the refusal's message names it.
+    /// The source of this limit, as the refusal's message names it.
     fn set_by(self) -> &'static str {
         match self {
             Quota::HoursPerMonth { .. } => "membership plan",

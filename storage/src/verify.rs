@@ -34,7 +34,7 @@ use crate::{Digest, StorageError, state};
 pub(crate) const TEMP_NAME: &str = "verify.aside";
 const CACHE_BYTES: u64 = 64 * 1024 * 1024;
 
-/// What the check of a data directory has found.
+/// The findings of the check of a data directory.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct VerifyReport {

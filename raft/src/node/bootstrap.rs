@@ -38,7 +38,7 @@ impl Node {
     }
 }
 
-/// What the initial members have said about themselves.
+/// The initial members' reports about themselves.
 struct InitialMembers {
     members: BTreeMap<NodeId, Member>,
     /// The other members that belong to a cluster already, each with that cluster.

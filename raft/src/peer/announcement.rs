@@ -40,7 +40,7 @@ pub(crate) enum Standing {
     Serving,
 }
 
-/// What a node says about its cluster.
+/// A node's description of its cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Announcement {
     pub(crate) cluster: ClusterId,

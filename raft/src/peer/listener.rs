@@ -67,7 +67,7 @@ struct PeerConnections {
     connections: Mutex<JoinSet<()>>,
 }
 
-/// What the task of each connection needs to serve it.
+/// The state that the tasks of all connections share.
 struct Acceptor {
     receiver: Arc<dyn Receive>,
     join_receiver: Arc<dyn Receive>,

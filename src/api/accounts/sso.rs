@@ -19,7 +19,7 @@ use crate::{
     wire::ListBody,
 };
 
-/// What `not_found` calls a provider.
+/// The word for a provider in a `not_found` error.
 const RESOURCE: &str = "identity provider";
 
 /// Add an identity provider

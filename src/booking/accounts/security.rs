@@ -37,7 +37,7 @@ pub enum Revocation {
     Always,
 }
 
-/// Who gets an email about an event.
+/// The recipients of the email about an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told {
     Nobody,

@@ -24,7 +24,7 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// What a command would do, as far as a page warns of it.
+/// The effects of a command that a page warns of before it is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Preview {
     pub makes_booking: bool,

@@ -31,7 +31,7 @@ use crate::{
     spaces::layout::Desk,
 };
 
-/// Who a new booking is for: a user, or that user's guest. `None` means the caller.
+/// The occupant of a new booking: a user, or that user's guest. `None` means the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Seated {
     User(Option<UserId>),
@@ -54,7 +54,7 @@ enum OriginSource {
     Known(Origin),
 }
 
-/// Who books for whom. It names no desk and no time, so one admission can try many.
+/// The people of a booking. It names no desk and no time, so one admission can try many.
 pub(crate) struct Admission<'a> {
     view: View<'a>,
     source: OriginSource,

@@ -51,7 +51,7 @@ pub const fn max_failed_emails(format: u32) -> u16 {
     if gate::HAS_LARGE_OUTBOX.is_enabled(format) { 4_096 } else { 256 }
 }
 
-/// What an email is about. A user can turn each topic off.
+/// The topic of an email. A user can turn each topic off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Topic {
     /// A desk was booked.

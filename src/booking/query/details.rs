@@ -19,7 +19,7 @@ use crate::{
     text::{Description, Label, Notice, TimeZoneName, Title},
 };
 
-/// Who reads a booking. Together with the booking, it decides which texts are shown.
+/// The reader of a booking. Together with the booking, it decides which texts are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DetailsReader {
     /// An account or the operator, with the rights that it has in this state.

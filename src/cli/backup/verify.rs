@@ -78,7 +78,7 @@ pub(in crate::cli) async fn archive(
 struct Branch {
     archive: Archive,
     catalog: Catalog,
-    /// What follows the folder's name in the report. Empty if the folder had only one writer.
+    /// The text after the folder's name in the report. Empty if the folder had only one writer.
     label: String,
 }
 

@@ -125,7 +125,7 @@ pub(in crate::cli) fn with_advice(error: anyhow::Error, folder: &Path) -> anyhow
     anyhow::anyhow!("{}. To repair this node, {}", chain(&error), remedy(folder))
 }
 
-/// What to do about the damaged store in `folder`.
+/// The advice for the damaged store in `folder`.
 pub(in crate::cli) fn remedy(folder: &Path) -> &'static str {
     match read_own_member_list(folder).map(|list| list.members.len()) {
         Some(1) => {

@@ -7,7 +7,7 @@ use crate::node::auto_join::{AutoJoin, MustJoin, await_removal};
 use crate::node::joining;
 use crate::node::waiting::StartProgress;
 
-/// What a node knows about its place in a cluster before it serves clients.
+/// A node's place in a cluster, as known before it serves clients.
 pub(super) struct Membership<'a> {
     local: &'a LocalNode,
     /// Whether this is the first start after `mesto init`, and the node has a cluster.

@@ -49,7 +49,7 @@ enum FormResult<'a> {
     Refused(&'a Form, &'a Problem),
     /// The bookings that it would cancel.
     Preview(&'a Form, &'a [String]),
-    /// What was cancelled, and the bookings that remain in the period.
+    /// The cancelled bookings, and those that remain in the period.
     Cancelled(&'a Form, &'a BulkCancelled, &'a [String]),
 }
 

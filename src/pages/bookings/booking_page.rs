@@ -224,7 +224,7 @@ impl BookingView<'_> {
         }
     }
 
-    /// Who, when and where, as a description list.
+    /// The person, time and place, as a description list.
     fn facts(&self) -> Markup {
         let Self { ctx, placed, .. } = *self;
         let locale = &ctx.locale;
@@ -331,7 +331,7 @@ impl BookingView<'_> {
         }
     }
 
-    /// What can be done until the booking starts: bring a guest, move it, or cancel it.
+    /// The actions until the booking starts: bring a guest, move it, or cancel it.
     fn upcoming_actions(&self) -> Markup {
         let Self { ctx, placed, .. } = *self;
         let locale = &ctx.locale;

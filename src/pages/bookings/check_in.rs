@@ -46,7 +46,7 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
     }
 }
 
-/// What the page of a desk's code offers the member.
+/// The offer that the page of a desk's code makes to the member.
 enum ScanOffer<'a> {
     /// The member cannot use this desk now.
     Refused,

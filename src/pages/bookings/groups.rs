@@ -53,7 +53,7 @@ const SEATS_OFFERED: usize = 2;
 struct SeatLine {
     desk: DeskLine,
     email: String,
-    /// What is wrong with this seat, in the reader's language.
+    /// The error of this seat, in the reader's language.
     error: Option<String>,
     /// The desks that are free instead, by id and label.
     alternatives: Vec<DeskLine>,

@@ -5,7 +5,7 @@ use mesto_booking::{Command, Preview, memberships::charges::Cover};
 
 use crate::{Caller, Failure, Service, Write, write::Scheduled};
 
-/// Who sends a request. Every use case that books takes one, so no page can forget the questions
+/// A program or a form. Every use case that books takes one, so no page can forget the questions
 /// and warnings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Channel {
@@ -69,7 +69,7 @@ impl Service {
 }
 
 impl crate::ReadView<'_> {
-    /// What the caller's command would do in this state. Nothing is stored.
+    /// Previews the caller's command in this state. Nothing is stored.
     pub(super) fn preview(&self, caller: &Caller, command: &Command) -> Preview {
         mesto_booking::preview(self.judged(), self.index, caller.actor(), command.clone())
     }

@@ -30,7 +30,7 @@ pub(super) enum LogChange {
 pub(super) struct Queued {
     pub(super) sequence: u64,
     pub(super) change: LogChange,
-    /// What it counts towards [`LogOptions::max_queued_bytes`].
+    /// The bytes that it counts towards [`LogOptions::max_queued_bytes`].
     pub(super) bytes: usize,
     pub(super) done: Done,
 }

@@ -154,7 +154,7 @@ struct Shared {
     sync_timer: SyncTimer,
 }
 
-/// What [`Log::queue`] did with a change.
+/// The result of [`Log::queue`].
 #[derive(PartialEq, Eq)]
 enum QueueOutcome {
     /// It is the only change in the queue.

@@ -74,7 +74,7 @@ impl SnapshotRestore {
     }
 }
 
-/// What [`check`] found in a sound snapshot file.
+/// The result of [`check`] for a sound snapshot file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SnapshotSummary {
     pub header: SnapshotHeader,

@@ -165,7 +165,7 @@ fn sentence(
     if about.is_empty() { kind } else { format!("{kind}: {}", about.join(", ")) }
 }
 
-/// What an event sets or names apart from a person, a desk and a time, such as a role or a plan.
+/// An event's value other than a person, a desk and a time, such as a role or a plan.
 fn value(ctx: &PageContext, shown: &ShownRecord, spaces: &[Space]) -> Option<String> {
     let locale = &ctx.locale;
     match &shown.record.event.kind {

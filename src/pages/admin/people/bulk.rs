@@ -219,7 +219,7 @@ async fn change_account(
     Ok((new.value.version != old.version).then_some(old))
 }
 
-/// What one form did to the selected accounts.
+/// The result of one form for the selected accounts.
 struct Outcome {
     /// The accounts that changed, as they were before.
     before: Vec<User>,

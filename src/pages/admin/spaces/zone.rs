@@ -144,11 +144,11 @@ struct ZoneFields<'a> {
     ctx: &'a PageContext,
     /// A form that was refused, and why.
     sent: Option<(&'a Form, &'a Problem)>,
-    /// What the zone sets itself.
+    /// The values that the zone sets itself.
     own: &'a ZoneRules,
-    /// What it inherits.
+    /// The values that it inherits.
     of_space: &'a SpaceDetails,
-    /// What holds in it: the space's details with the zone's own rules applied.
+    /// The values in effect: the space's details with the zone's own rules applied.
     effective: &'a SpaceDetails,
 }
 
