@@ -6,13 +6,16 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_service::{Failure, FieldError, text};
 
-pub(super) use crate::shared::input::choice;
 use crate::shared::{
     context::PageContext,
     errors::{explanation, field, title},
     form::Form,
     i18n,
     locale::Locale,
+};
+pub(super) use crate::shared::{
+    draft::{Draft, first},
+    input::choice,
 };
 
 /// Weekdays, as the fields of opening hours name them.
@@ -224,122 +227,6 @@ pub(super) fn error_summary_with(
             }
         }
     }
-}
-
-/// A form for data that another user may change while the form is open.
-///
-/// Each field also carries the value that it was first shown with. After a conflict, an untouched
-/// field therefore takes the current value and reverts nothing. An edited field keeps its input,
-/// with the other user's value shown beside it.
-#[derive(Clone, Copy)]
-pub(super) struct Draft<'a> {
-    ctx: &'a PageContext,
-    sent: Option<(&'a Form, &'a Problem)>,
-}
-
-impl<'a> Draft<'a> {
-    pub(super) const fn new(ctx: &'a PageContext, sent: Option<(&'a Form, &'a Problem)>) -> Self {
-        Self { ctx, sent }
-    }
-
-    /// The form that was sent, if it was refused because another user had changed the data.
-    fn conflicting_form(self) -> Option<&'a Form> {
-        let (form, problem) = self.sent?;
-        (problem.code() == Code::VersionMismatch).then_some(form)
-    }
-
-    /// Renders the form's version: the one that its sender saw, or the current one after the form
-    /// has reported a conflict.
-    pub(super) fn version(self, name: &str, current: impl std::fmt::Display) -> Markup {
-        let version = match self.sent {
-            Some((form, _)) if self.conflicting_form().is_none() => form.text(name),
-            _ => current.to_string(),
-        };
-        html! { input type="hidden" name=(name) value=(version); }
-    }
-
-    /// Returns the value to show in a field.
-    pub(super) fn value(self, name: &str, current: &str) -> String {
-        let Some((form, _)) = self.sent else {
-            return current.to_owned();
-        };
-
-        let typed = form.text(name);
-        let is_untouched =
-            self.conflicting_form().is_some() && is_same(&typed, &form.text(&first(name)));
-        if is_untouched { current.to_owned() } else { typed }
-    }
-
-    /// Whether a checkbox is ticked. It needs no `clash`: two users who both changed it agree.
-    pub(super) fn ticked(self, name: &str, value: &str, current: bool) -> bool {
-        let Some((form, _)) = self.sent else {
-            return current;
-        };
-
-        let is_in = |name: &str| form.all(name).iter().any(|own| own == value);
-        let is_untouched = self.conflicting_form().is_some() && is_in(name) == is_in(&first(name));
-        if is_untouched { current } else { is_in(name) }
-    }
-
-    /// Renders hidden inputs with the values that a field was first shown with.
-    pub(super) fn shown<'v>(
-        self,
-        name: &str,
-        current: impl IntoIterator<Item = &'v str>,
-    ) -> Markup {
-        let name = first(name);
-        let values = match self.sent {
-            Some((form, _)) if self.conflicting_form().is_none() => form.all(&name).to_vec(),
-            _ => current.into_iter().map(str::to_owned).collect(),
-        };
-        html! { @for value in values { input type="hidden" name=(name) value=(value); } }
-    }
-
-    /// After a conflict, describes the other user's value of a field that was also edited here.
-    /// `word` is that value as it is displayed.
-    pub(super) fn clash(self, name: &str, current: &str, word: &str) -> Option<String> {
-        let form = self.conflicting_form()?;
-        let is_changed_by_other = !is_same(current, &form.text(&first(name)));
-
-        let locale = &self.ctx.locale;
-        let theirs = match word {
-            "" => locale.t("clash-nothing"),
-            word => locale.t_with("clash-now", &[("value", word.to_owned().into())]),
-        };
-        (is_changed_by_other && !is_same(&self.value(name, current), current)).then_some(theirs)
-    }
-
-    /// Renders a select field, with the other user's choice beside it after a conflict.
-    pub(super) fn choice(
-        self,
-        name: &str,
-        label: &str,
-        options: impl IntoIterator<Item = (String, String)>,
-        current: &str,
-    ) -> Markup {
-        let options: Vec<_> = options.into_iter().collect();
-        let word = options.iter().find(|(value, _)| value == current);
-        let clash = self.clash(name, current, word.map_or(current, |(_, word)| word));
-
-        html! {
-            div.line {
-                (choice(name, label, options, &self.value(name, current)))
-                @if let Some(clash) = clash { p.hint { (clash) } }
-                (self.shown(name, [current]))
-
-            }
-        }
-    }
-}
-
-/// Returns the name of the hidden input that holds a field's initial value.
-pub(super) fn first(name: &str) -> String {
-    format!("first/{name}")
-}
-
-/// Compares texts word by word, because browsers send other line ends than they were given.
-fn is_same(one: &str, other: &str) -> bool {
-    one.split_whitespace().eq(other.split_whitespace())
 }
 
 /// Parses a whole number of a form, if the field is not blank. Anything that is not a number in

@@ -28,21 +28,32 @@ const COOKIE_BYTES_MAX: usize = 3_800;
 /// The path and the fields of the form that reverts an action.
 type Undo = (String, Vec<(String, String)>);
 
+/// The cookie's content: the id, the page's path, the reader, the text, Undo, and `is_refusal`.
+type Stored = (String, String, String, String, Option<Undo>, bool);
+
 #[derive(Debug, Clone)]
 pub(crate) struct Notice {
     text: String,
     undo: Option<Undo>,
     is_refusal: bool,
+    /// The value of `done` in the URL. Without one it is random.
+    name: Option<String>,
 }
 
 impl Notice {
     pub(crate) const fn new(text: String) -> Self {
-        Self { text, undo: None, is_refusal: false }
+        Self { text, undo: None, is_refusal: false, name: None }
     }
 
     /// A message that says why nothing was done.
     pub(crate) const fn refusal(text: String) -> Self {
-        Self { text, undo: None, is_refusal: true }
+        Self { text, undo: None, is_refusal: true, name: None }
+    }
+
+    /// Names the action in the URL, as in `?done=booked`.
+    pub(crate) fn named(mut self, name: &str) -> Self {
+        self.name = Some(name.to_owned());
+        self
     }
 
     /// Adds the Undo button, which posts these fields to `path`.
@@ -74,9 +85,11 @@ impl Notice {
 
     /// As [`Self::back_at`], to this page.
     pub(crate) fn at(self, ctx: &PageContext, page: &str, anchor: &str) -> Response<Body> {
-        let id = BASE64_URL_SAFE_NO_PAD.encode(random::<6>(ctx.service().entropy()));
+        let random_id = || BASE64_URL_SAFE_NO_PAD.encode(random::<6>(ctx.service().entropy()));
+        let id = self.name.clone().unwrap_or_else(random_id);
+        let path = page.split_once('?').map_or(page, |(path, _)| path);
         let encode = |undo: Option<&Undo>| {
-            let json = serde_json::json!([id, reader(ctx), self.text, undo, self.is_refusal]);
+            let json = serde_json::json!([id, path, reader(ctx), self.text, undo, self.is_refusal]);
             BASE64_URL_SAFE_NO_PAD.encode(json.to_string())
         };
 
@@ -98,14 +111,14 @@ impl Notice {
     pub(super) fn of_request(ctx: &PageContext, headers: &HeaderMap, uri: &Uri) -> Option<Self> {
         let wanted = links::parameter(uri.query()?, "done")?;
         let json = BASE64_URL_SAFE_NO_PAD.decode(ctx.sent_cookie(headers, COOKIE)?).ok()?;
-        let (id, user, text, undo, is_refusal): (String, String, String, Option<Undo>, bool) =
+        let (id, path, user, text, undo, is_refusal): Stored =
             serde_json::from_slice(&json).ok()?;
-        if id != wanted || user != reader(ctx) {
+        if id != wanted || path != uri.path() || user != reader(ctx) {
             return None;
         }
 
         let undo = undo.filter(|(path, _)| links::own(path).is_some());
-        Some(Self { text, undo, is_refusal })
+        Some(Self { text, undo, is_refusal, name: None })
     }
 
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
