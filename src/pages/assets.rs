@@ -65,6 +65,11 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("icon-192.png", PNG, include_bytes!("assets/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("assets/icon-512.png")),
     ("dark.css", STYLE, include_bytes!("assets/dark.css")),
+    ("plan.css", STYLE, include_bytes!("assets/plan.css")),
+    ("find.css", STYLE, include_bytes!("assets/find.css")),
+    ("home.css", STYLE, include_bytes!("assets/home.css")),
+    ("sheet.css", STYLE, include_bytes!("assets/sheet.css")),
+    ("today.css", STYLE, include_bytes!("assets/today.css")),
     ("mesto.css", STYLE, include_bytes!("assets/mesto.css")),
     ("admin.css", STYLE, include_bytes!("assets/admin.css")),
     ("floor.js", SCRIPT, include_bytes!("assets/floor.js")),
@@ -132,12 +137,13 @@ impl Assets {
         };
         let mut text = text.to_owned();
 
-        // The tokens of the dark theme appear in two places of the style: for devices that prefer
-        // it and for readers who chose it.
-        if name == "mesto.css"
-            && let Some(dark) = self.by_name.get("dark.css")
-        {
-            text = text.replace("/* dark.css */", &String::from_utf8_lossy(&dark.bytes));
+        // A comment that holds only the name of another style stands for that style. So a page
+        // loads one file, and the dark theme's tokens can stand in two places of it.
+        if kind == STYLE {
+            for (other, asset) in self.by_name.iter().filter(|(_, asset)| asset.kind == STYLE) {
+                let style = String::from_utf8_lossy(&asset.bytes);
+                text = text.replace(&format!("/* {other} */"), &style);
+            }
         }
         if kind == STYLE && !name.starts_with("event-calendar") {
             text = minify(&text);
