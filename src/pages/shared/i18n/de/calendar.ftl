@@ -13,22 +13,10 @@ calendar-count = { $count ->
         [one] { $count } Buchung
        *[other] { $count } Buchungen
     }
-sheet-for = Für
-sheet-for-me = Mich
-sheet-for-member = Ein Mitglied
-sheet-for-guest = Einen Gast
-sheet-more = Titel, Wiederholung und mehr
-sheet-more-change = Titel und mehr
-sheet-change-place = Zeit oder Ort ändern
-sheet-except = Nicht am: { $dates }.
 sheet-edit = Titel, Zeit oder Ort bearbeiten
 sheet-edit-meeting = Titel, Personen, Zeit oder Raum bearbeiten
-series-every-once = Einmal
 attendees-add = Mitglied hinzufügen
 attendee-member = Mitglied
-notice-made = Gebucht: { $desk }, { $when }
-notice-requested = Angefragt: { $desk }, { $when }
-notice-moved = Geändert: { $desk }, { $when }
 undone = Buchung kostenlos rückgängig gemacht
 undo-too-late = Diese Buchung lässt sich nicht mehr rückgängig machen. Sie kann noch storniert oder beendet werden, soweit die Regeln es erlauben.
 room-photo = Foto
@@ -46,8 +34,5 @@ zone-hours-of-space = Wie der Standort
 zone-hours-own = Eigene Zeiten dieser Zone
 people-invite-selected = Einladung senden
 people-invited = Gesendete Einladungen: { $count }. Wer ein Passwort hat oder schon eingeladen wurde, erhält keine.
-series-scope = Gilt für
-series-scope-one = Diesen Termin
-series-scope-later = Diesen und spätere Termine
 field-series-date = Spätere Termine lassen sich nur auf einen anderen Wochentag derselben Woche verschieben. Ändern Sie sonst nur diesen Termin.
 room-public-requests = Externe können diesen Raum anfragen

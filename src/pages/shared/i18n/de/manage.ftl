@@ -21,9 +21,6 @@ overview-without-plan = { $count ->
 ## Today
 
 today-late = Verspätet
-today-assigned = Fester Platz
-today-others = Mitglieder ohne Buchung
-today-show-all = Alle { $count } anzeigen
 walk-in-host = Gastgeber (optional)
 
 ## Messages after an action, which the audit log uses too

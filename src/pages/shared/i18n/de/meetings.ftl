@@ -1,7 +1,5 @@
 # Rooms and meetings.
 
-series-every-month = Jeden Monat an diesem Datum
-series-every-month-weekday = Jeden Monat an diesem Wochentag
 series-months = { $count ->
     [1] Jeden Monat
     *[other] Alle { $count } Monate
@@ -15,12 +13,10 @@ series-monthly-on = { $months } am { $day ->
     *[other] { $day }.
     } { $days }, bis { $until }
 series-change = Serie ändern
-series-change-confirm = Diese Termine ändern
 series-holiday = Für einen Urlaub stornieren
 series-holiday-first = Erster Urlaubstag
 series-holiday-last = Letzter Urlaubstag
 series-holiday-confirm = Diese Termine stornieren
-done-series-changed = Buchungen geändert
 question-optional = { $label } (optional)
 field-missing = Dieses Feld ist erforderlich.
 field-not-a-number = Geben Sie eine Zahl ein, etwa 4 oder 2.5.
@@ -49,8 +45,6 @@ done-details-of-guest = Angaben gespeichert
 done-requested = Anfrage gesendet
 add-to-calendar = Zum Kalender hinzufügen
 approval-needed = Buchungen werden hier vom Personal bestätigt. Bis dahin bleibt die Zeit für Sie reserviert.
-approval-again = Mehr Zeit oder ein anderer Raum muss bestätigt werden. Bis zur Entscheidung und bei einer Ablehnung bleibt Ihre Buchung, wie sie ist.
-request-confirm-booking = Anfragen
 status-pending = Wartet auf Bestätigung
 status-declined = Abgelehnt
 status-expired = Anfrage verfallen
@@ -60,7 +54,6 @@ room-now = Jetzt
 room-find = Raum finden
 room-none = Dann ist kein Raum dieser Größe frei. Hier sind die anderen Zeiten.
 visitors = Besuch
-visitors-more = Weitere: { $count }. Die Suche findet sie.
 visitor-expect = Besuch anmelden
 visitor-why = Für Besuch, der keinen Platz braucht. Der Empfang erwartet ihn, und der Gastgeber bekommt bei der Ankunft eine E-Mail.
 visitor-email = E-Mail (optional)
@@ -68,7 +61,6 @@ visitor-time = Erwartet um
 visitor-add = Anmelden
 visitor-added = Der Empfang erwartet { $name }.
 visitor-removed = Der Besuch wurde entfernt.
-visitor-checked-in = { $name } eingecheckt.
 request-title = Räume bei { $space }
 request-why = Fragen Sie einen Raum ohne Konto an. Alle Zeiten sind Ortszeit ({ $city }).
 request-not-free = An diesem Tag nicht verfügbar.
@@ -81,7 +73,6 @@ request-confirm = Anfrage bestätigen
 request-withdraw = Anfrage stornieren
 request-of-public = ohne Konto
 request-changed = Vom Mitglied geändert
-request-decide = Entscheiden
 requests = Anfragen
 requests-why = Jede hält ihre Zeit frei und verfällt zu ihrem Beginn, wenn Sie sie nicht annehmen.
 requests-none = Keine Anfrage wartet. Die Bestätigung ist eine Regel eines Space oder einer Zone.

@@ -10,7 +10,6 @@ table-previous = Zurück
 table-next = Weiter
 notice-undo = Rückgängig
 notice-close = Schließen
-day-nothing-free = An diesem Tag ist nichts frei. Wählen Sie einen anderen.
 
 ## The directory
 

@@ -13,22 +13,10 @@ calendar-count = { $count ->
         [one] { $count } booking
        *[other] { $count } bookings
     }
-sheet-for = For
-sheet-for-me = Me
-sheet-for-member = A member
-sheet-for-guest = A guest
-sheet-more = Title, repeat and more
-sheet-more-change = Title and more
-sheet-change-place = Change time or place
-sheet-except = Not on: { $dates }.
 sheet-edit = Edit title, time or place
 sheet-edit-meeting = Edit title, people, time or room
-series-every-once = Once
 attendees-add = Add a colleague
 attendee-member = member
-notice-made = Booked: { $desk }, { $when }
-notice-requested = Requested: { $desk }, { $when }
-notice-moved = Changed: { $desk }, { $when }
 undone = Booking undone, at no charge
 undo-too-late = This booking can no longer be undone. It can still be cancelled or ended as the rules allow.
 room-photo = Photo
@@ -46,8 +34,5 @@ zone-hours-of-space = Same as the space
 zone-hours-own = This zone’s own hours
 people-invite-selected = Send invitation
 people-invited = Invitations sent: { $count }. Members who have a password or were invited before get none.
-series-scope = Applies to
-series-scope-one = This date
-series-scope-later = This and later dates
 field-series-date = Later dates can move only to another weekday of the same week. To move further, change this date alone.
 room-public-requests = The public can request this room

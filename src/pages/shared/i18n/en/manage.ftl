@@ -21,9 +21,6 @@ overview-without-plan = { $count ->
 ## Today
 
 today-late = Late
-today-assigned = Assigned
-today-others = Members without a booking
-today-show-all = Show all { $count }
 walk-in-host = Host (optional)
 
 ## Messages after an action, which the audit log uses too

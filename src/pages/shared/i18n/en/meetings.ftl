@@ -1,7 +1,5 @@
 # Rooms and meetings.
 
-series-every-month = Every month, on this date
-series-every-month-weekday = Every month, on this weekday
 series-months = { $count ->
     [1] Every month
     *[other] Every { $count } months
@@ -19,12 +17,10 @@ series-monthly-on = { $months } on the { $day ->
     *[other] last
     } { $days }, until { $until }
 series-change = Change the series
-series-change-confirm = Change these dates
 series-holiday = Cancel for a holiday
 series-holiday-first = First day away
 series-holiday-last = Last day away
 series-holiday-confirm = Cancel these dates
-done-series-changed = Bookings changed
 question-optional = { $label } (optional)
 field-missing = This field is required.
 field-not-a-number = Enter a number, such as 4 or 2.5.
@@ -53,8 +49,6 @@ done-details-of-guest = Details saved
 done-requested = Request sent
 add-to-calendar = Add to calendar
 approval-needed = Staff approve bookings here. The time is held for you until they decide.
-approval-again = More time or another room needs approval. Until staff decide, and if they decline, your booking stays as it is.
-request-confirm-booking = Request
 status-pending = Awaiting approval
 status-declined = Declined
 status-expired = Request expired
@@ -64,7 +58,6 @@ room-now = Now
 room-find = Find a room
 room-none = No room of that size is free then. Here are the other times.
 visitors = Visitors
-visitors-more = More: { $count }. Search to find them.
 visitor-expect = Announce a visitor
 visitor-why = For somebody who needs no desk. The front desk expects them, and the host gets an email when they arrive.
 visitor-email = Email (optional)
@@ -72,7 +65,6 @@ visitor-time = Expected at
 visitor-add = Announce
 visitor-added = The front desk expects { $name }.
 visitor-removed = The visitor was removed.
-visitor-checked-in = { $name } checked in.
 request-title = Rooms at { $space }
 request-why = Ask for a room without an account. Times are local ({ $city }).
 request-not-free = Not available on this date.
@@ -85,7 +77,6 @@ request-confirm = Confirm the request
 request-withdraw = Cancel the request
 request-of-public = from the public
 request-changed = Changed by the member
-request-decide = Decide
 requests = Requests
 requests-why = Each holds its time, and expires at its start unless you approve it.
 requests-none = No request awaits a decision. Approval is a rule of a space or zone.

@@ -10,7 +10,6 @@ table-previous = Previous
 table-next = Next
 notice-undo = Undo
 notice-close = Close
-day-nothing-free = Nothing is available on this day. Choose another one.
 
 ## The directory
 

@@ -13,22 +13,10 @@ calendar-count = { $count ->
         [one] { $count } reserva
        *[other] { $count } reservas
     }
-sheet-for = Para
-sheet-for-me = Mí
-sheet-for-member = Un miembro
-sheet-for-guest = Un invitado
-sheet-more = Título, repetición y más
-sheet-more-change = Título y más
-sheet-change-place = Cambiar hora o lugar
-sheet-except = Excepto: { $dates }.
 sheet-edit = Editar título, hora o lugar
 sheet-edit-meeting = Editar título, personas, hora o sala
-series-every-once = Una vez
 attendees-add = Añadir a un colega
 attendee-member = miembro
-notice-made = Reservado: { $desk }, { $when }
-notice-requested = Solicitado: { $desk }, { $when }
-notice-moved = Cambiado: { $desk }, { $when }
 undone = Reserva deshecha, sin cargo
 undo-too-late = Esta reserva ya no se puede deshacer. Aún se puede cancelar o terminar según las reglas.
 room-photo = Foto
@@ -46,8 +34,5 @@ zone-hours-of-space = Igual que el espacio
 zone-hours-own = Horario propio de esta zona
 people-invite-selected = Enviar invitación
 people-invited = Invitaciones enviadas: { $count }. No se envía a quien tiene contraseña o ya fue invitado.
-series-scope = Se aplica a
-series-scope-one = Esta fecha
-series-scope-later = Esta fecha y las siguientes
 field-series-date = Las fechas siguientes solo se pueden mover a otro día de la misma semana. Para ir más lejos, cambie solo esta fecha.
 room-public-requests = El público puede solicitar esta sala

@@ -21,9 +21,6 @@ overview-without-plan = { $count ->
 ## Today
 
 today-late = Con retraso
-today-assigned = Asignado
-today-others = Miembros sin reserva
-today-show-all = Mostrar todo ({ $count })
 walk-in-host = Anfitrión (opcional)
 
 ## Messages after an action, which the audit log uses too

@@ -1,7 +1,5 @@
 # Rooms and meetings.
 
-series-every-month = Cada mes, en esta fecha
-series-every-month-weekday = Cada mes, este día de la semana
 series-months = { $count ->
     [1] Cada mes
     *[other] Cada { $count } meses
@@ -15,12 +13,10 @@ series-monthly-on = { $months } el { $day ->
     *[other] { $day }.º
     } { $days }, hasta el { $until }
 series-change = Cambiar la serie
-series-change-confirm = Cambiar estas fechas
 series-holiday = Cancelar por vacaciones
 series-holiday-first = Primer día de ausencia
 series-holiday-last = Último día de ausencia
 series-holiday-confirm = Cancelar estas fechas
-done-series-changed = Reservas cambiadas
 question-optional = { $label } (opcional)
 field-missing = Este campo es obligatorio.
 field-not-a-number = Escriba un número, como 4 o 2.5.
@@ -49,8 +45,6 @@ done-details-of-guest = Datos guardados
 done-requested = Solicitud enviada
 add-to-calendar = Añadir al calendario
 approval-needed = Aquí el personal aprueba las reservas. El horario queda retenido hasta que decidan.
-approval-again = Más tiempo u otra sala necesita aprobación. Hasta la decisión, y si se rechaza, su reserva sigue como está.
-request-confirm-booking = Solicitar
 status-pending = Pendiente de aprobación
 status-declined = Rechazada
 status-expired = Solicitud caducada
@@ -60,7 +54,6 @@ room-now = Ahora
 room-find = Buscar sala
 room-none = No hay salas de ese tamaño libres entonces. Estos son los demás horarios.
 visitors = Visitas
-visitors-more = Más: { $count }. Use la búsqueda.
 visitor-expect = Anunciar una visita
 visitor-why = Para alguien que no necesita puesto. Recepción le espera, y el anfitrión recibe un correo cuando llega.
 visitor-email = Correo (opcional)
@@ -68,7 +61,6 @@ visitor-time = Hora prevista
 visitor-add = Anunciar
 visitor-added = Recepción espera a { $name }.
 visitor-removed = Se eliminó la visita.
-visitor-checked-in = Llegada de { $name } registrada.
 request-title = Salas en { $space }
 request-why = Solicite una sala sin cuenta. Las horas son locales ({ $city }).
 request-not-free = No disponible en esta fecha.
@@ -81,7 +73,6 @@ request-confirm = Confirmar la solicitud
 request-withdraw = Cancelar la solicitud
 request-of-public = sin cuenta
 request-changed = Cambiada por el miembro
-request-decide = Decidir
 requests = Solicitudes
 requests-why = Cada una retiene su horario y caduca a su inicio si no la aprueba.
 requests-none = No hay solicitudes pendientes. La aprobación es una regla del espacio o de la zona.

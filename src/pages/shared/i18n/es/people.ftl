@@ -10,7 +10,6 @@ table-previous = Anterior
 table-next = Siguiente
 notice-undo = Deshacer
 notice-close = Cerrar
-day-nothing-free = No hay nada disponible este día. Elige otro.
 
 ## The directory
 

@@ -13,22 +13,10 @@ calendar-count = { $count ->
         [one] { $count } réservation
        *[other] { $count } réservations
     }
-sheet-for = Pour
-sheet-for-me = Moi
-sheet-for-member = Un membre
-sheet-for-guest = Un invité
-sheet-more = Titre, répétition et plus
-sheet-more-change = Titre et plus
-sheet-change-place = Modifier l’heure ou le lieu
-sheet-except = Sauf : { $dates }.
 sheet-edit = Modifier le titre, l’heure ou le lieu
 sheet-edit-meeting = Modifier le titre, les personnes, l’heure ou la salle
-series-every-once = Une fois
 attendees-add = Ajouter un collègue
 attendee-member = membre
-notice-made = Réservé : { $desk }, { $when }
-notice-requested = Demandé : { $desk }, { $when }
-notice-moved = Modifié : { $desk }, { $when }
 undone = Réservation annulée, sans frais
 undo-too-late = Cette réservation ne peut plus être retirée. Elle peut encore être annulée ou terminée selon les règles.
 room-photo = Photo
@@ -46,8 +34,5 @@ zone-hours-of-space = Comme l’espace
 zone-hours-own = Horaires propres à cette zone
 people-invite-selected = Envoyer l’invitation
 people-invited = Invitations envoyées : { $count }. Les membres qui ont un mot de passe ou ont déjà été invités n’en reçoivent pas.
-series-scope = S’applique à
-series-scope-one = Cette date
-series-scope-later = Cette date et les suivantes
 field-series-date = Les dates suivantes ne peuvent passer qu’à un autre jour de la même semaine. Sinon, modifiez cette date seule.
 room-public-requests = Le public peut demander cette salle

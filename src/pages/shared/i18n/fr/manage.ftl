@@ -21,9 +21,6 @@ overview-without-plan = { $count ->
 ## Today
 
 today-late = En retard
-today-assigned = Attribué
-today-others = Membres sans réservation
-today-show-all = Tout afficher ({ $count })
 walk-in-host = Hôte (facultatif)
 
 ## Messages after an action, which the audit log uses too

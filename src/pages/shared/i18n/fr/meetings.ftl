@@ -1,7 +1,5 @@
 # Rooms and meetings.
 
-series-every-month = Chaque mois, à cette date
-series-every-month-weekday = Chaque mois, ce jour de la semaine
 series-months = { $count ->
     [1] Chaque mois
     *[other] Tous les { $count } mois
@@ -16,12 +14,10 @@ series-monthly-on = { $months } le { $day ->
     *[other] { $day }e
     } { $days }, jusqu’au { $until }
 series-change = Modifier la série
-series-change-confirm = Modifier ces dates
 series-holiday = Annuler pour des congés
 series-holiday-first = Premier jour d’absence
 series-holiday-last = Dernier jour d’absence
 series-holiday-confirm = Annuler ces dates
-done-series-changed = Réservations modifiées
 question-optional = { $label } (facultatif)
 field-missing = Ce champ est obligatoire.
 field-not-a-number = Saisissez un nombre, comme 4 ou 2.5.
@@ -50,8 +46,6 @@ done-details-of-guest = Détails enregistrés
 done-requested = Demande envoyée
 add-to-calendar = Ajouter à l’agenda
 approval-needed = Ici, l’équipe approuve les réservations. Le créneau vous est retenu jusqu’à sa décision.
-approval-again = Plus de temps ou une autre salle demande une approbation. D’ici là, et en cas de refus, votre réservation reste telle quelle.
-request-confirm-booking = Demander
 status-pending = En attente d’approbation
 status-declined = Refusée
 status-expired = Demande expirée
@@ -61,7 +55,6 @@ room-now = Maintenant
 room-find = Trouver une salle
 room-none = Aucune salle de cette taille n’est libre à ce moment. Voici les autres créneaux.
 visitors = Visiteurs
-visitors-more = Autres : { $count }. Utilisez la recherche.
 visitor-expect = Annoncer un visiteur
 visitor-why = Pour une personne qui n’a pas besoin de poste. L’accueil l’attend, et l’hôte reçoit un e-mail à son arrivée.
 visitor-email = E-mail (facultatif)
@@ -69,7 +62,6 @@ visitor-time = Attendu à
 visitor-add = Annoncer
 visitor-added = L’accueil attend { $name }.
 visitor-removed = Le visiteur a été retiré.
-visitor-checked-in = Arrivée de { $name } enregistrée.
 request-title = Salles à { $space }
 request-why = Demandez une salle sans compte. Les heures sont locales ({ $city }).
 request-not-free = Indisponible à cette date.
@@ -82,7 +74,6 @@ request-confirm = Confirmer la demande
 request-withdraw = Annuler la demande
 request-of-public = sans compte
 request-changed = Modifiée par le membre
-request-decide = Décider
 requests = Demandes
 requests-why = Chacune retient son créneau, et expire à son début sans votre approbation.
 requests-none = Aucune demande en attente. L’approbation est une règle de l’espace ou de la zone.

@@ -10,7 +10,6 @@ table-previous = Précédent
 table-next = Suivant
 notice-undo = Annuler
 notice-close = Fermer
-day-nothing-free = Rien n’est disponible ce jour-là. Choisissez-en un autre.
 
 ## The directory
 

@@ -14,22 +14,10 @@ calendar-count = { $count ->
         [few] { $count } брони
        *[many] { $count } броней
     }
-sheet-for = Для кого
-sheet-for-me = Для меня
-sheet-for-member = Для участника
-sheet-for-guest = Для гостя
-sheet-more = Название, повтор и другое
-sheet-more-change = Название и другое
-sheet-change-place = Изменить время или место
-sheet-except = Кроме: { $dates }.
 sheet-edit = Изменить название, время или место
 sheet-edit-meeting = Изменить название, участников, время или переговорную
-series-every-once = Один раз
 attendees-add = Добавить коллегу
 attendee-member = участник
-notice-made = Забронировано: { $desk }, { $when }
-notice-requested = Запрошено: { $desk }, { $when }
-notice-moved = Изменено: { $desk }, { $when }
 undone = Бронь отменена без списания
 undo-too-late = Это действие уже нельзя отменить. Бронь можно отменить или завершить по обычным правилам.
 room-photo = Фото
@@ -47,8 +35,5 @@ zone-hours-of-space = Как в коворкинге
 zone-hours-own = Свои часы работы
 people-invite-selected = Отправить приглашение
 people-invited = Отправлено приглашений: { $count }. Тем, у кого есть пароль или кто уже приглашён, письма не уходят.
-series-scope = Что изменить
-series-scope-one = Эту дату
-series-scope-later = Эту и следующие даты
 field-series-date = Следующие даты можно перенести только на другой день той же недели. Чтобы перенести дальше, измените только эту дату.
 room-public-requests = Посторонние могут запросить эту переговорную

@@ -18,9 +18,6 @@ overview-without-plan = Участников без тарифа и месячн
 ## Today
 
 today-late = Опаздывают
-today-assigned = Закреплён
-today-others = Участники без брони
-today-show-all = Показать всех ({ $count })
 walk-in-host = К кому (необязательно)
 
 ## Messages after an action, which the audit log uses too

@@ -1,7 +1,5 @@
 # Rooms and meetings.
 
-series-every-month = Каждый месяц в это число
-series-every-month-weekday = Каждый месяц в этот день недели
 series-months = { $count ->
     [1] Каждый месяц
     *[other] Раз в { $count } мес.
@@ -15,12 +13,10 @@ series-monthly-on = { $months }: { $days }, { $day ->
     *[other] { $day }-й раз
     } в месяце, до { $until }
 series-change = Изменить серию
-series-change-confirm = Изменить эти даты
 series-holiday = Отменить на время отпуска
 series-holiday-first = Первый день отсутствия
 series-holiday-last = Последний день отсутствия
 series-holiday-confirm = Отменить эти даты
-done-series-changed = Брони изменены
 question-optional = { $label } (необязательно)
 field-missing = Это поле нужно заполнить.
 field-not-a-number = Введите число, например 4 или 2.5.
@@ -49,8 +45,6 @@ done-details-of-guest = Данные сохранены
 done-requested = Заявка отправлена
 add-to-calendar = Добавить в календарь
 approval-needed = Здесь брони одобряют сотрудники. До решения время остаётся за вами.
-approval-again = Дополнительное время или другую переговорную нужно согласовать. До решения и при отказе ваша бронь остаётся прежней.
-request-confirm-booking = Запросить
 status-pending = Ждёт одобрения
 status-declined = Отклонена
 status-expired = Срок заявки истёк
@@ -60,7 +54,6 @@ room-now = Сейчас
 room-find = Найти переговорную
 room-none = В это время переговорной такого размера нет. Вот другие варианты.
 visitors = Посетители
-visitors-more = Ещё: { $count }. Их можно найти поиском.
 visitor-expect = Предупредить о посетителе
 visitor-why = Для тех, кому не нужен стол. Их будут ждать на ресепшене, а принимающий получит письмо, когда они придут.
 visitor-email = Почта (необязательно)
@@ -68,7 +61,6 @@ visitor-time = Время прихода
 visitor-add = Сообщить
 visitor-added = На ресепшене ждут: { $name }.
 visitor-removed = Посетитель удалён.
-visitor-checked-in = { $name }: приход отмечен.
 request-title = Переговорные в { $space }
 request-why = Запросите переговорную без учётной записи. Время местное ({ $city }).
 request-not-free = В этот день недоступна.
@@ -81,7 +73,6 @@ request-confirm = Подтвердить заявку
 request-withdraw = Отменить заявку
 request-of-public = без учётной записи
 request-changed = Изменена участником
-request-decide = Решить
 requests = Заявки
 requests-why = Каждая удерживает своё время и истекает в момент начала, если её не одобрить.
 requests-none = Заявок нет. Одобрение включается в правилах пространства или зоны.

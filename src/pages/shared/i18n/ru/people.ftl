@@ -10,7 +10,6 @@ table-previous = Назад
 table-next = Дальше
 notice-undo = Отменить
 notice-close = Закрыть
-day-nothing-free = В этот день свободных мест нет. Выберите другой.
 
 ## The directory
 

@@ -1,0 +1,21 @@
+# Errors of a field. Model-translated: no native speaker has reviewed it.
+
+field-until-before-start = Le dernier jour ne peut pas précéder le premier.
+field-from-malformed = Saisissez une date, p. ex. 2027-05-03.
+field-until-malformed = Saisissez une date, p. ex. 2027-05-03.
+field-empty = Veuillez remplir ce champ.
+field-too-long = Ce texte est trop long.
+field-too-short = Ce texte est trop court.
+field-malformed = Saisissez une valeur valide.
+field-email-malformed = Saisissez une adresse e-mail valide, comme anna@example.com, avec des lettres latines sans accent avant le @.
+field-expected-domain = Saisissez des domaines comme example.com, sans nom devant.
+field-expected-line = Saisissez une seule ligne de texte, sans caractères de contrôle.
+field-expected-amenity = Saisissez un seul équipement, sur une ligne, sans virgule ni point-virgule.
+field-expected-tag = Utilisez des lettres (a–z), des chiffres, des espaces et des tirets, en commençant par une lettre, p. ex. salle calme.
+field-expected-length = Utilisez au plus { $max } caractères.
+field-expected-number = Saisissez un nombre entier de { $min } à { $max }.
+field-too-common = Ce mot de passe est trop courant. Quelques mots sans rapport entre eux font un mot de passe solide.
+field-ambiguous = Plusieurs noms ne diffèrent que par leur graphie. Saisissez exactement l’un d’eux.
+field-missing-field = Ce champ est obligatoire.
+field-out-of-range = Cette valeur est hors limites.
+field-email-own = C’est déjà votre adresse.
