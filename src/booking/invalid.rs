@@ -97,8 +97,8 @@ pub enum Invalid {
     /// None, or more than 20.
     #[error("a group has 1 to 20 seats")]
     Seats,
-    /// None, or more than 40, or not in order of time.
-    #[error("a series has 1 to 40 bookings, in order of time")]
+    /// None, or more than 106 (before format 9, 40), or not in order of time.
+    #[error("a series has 1 to 106 bookings, in order of time")]
     Occurrences,
     /// More than seven days.
     #[error("an old secret signs for at most 168 hours")]

@@ -143,6 +143,12 @@ impl FieldError {
         Self { pointer: pointer.to_owned(), ..self }
     }
 
+    /// The same error, with the form or the limit that its `detail` names.
+    #[must_use]
+    pub fn expecting(self, expected: Expected) -> Self {
+        Self { expected: Some(expected), ..self }
+    }
+
     /// The member of a problem's `errors`.
     #[must_use]
     pub fn to_json(&self) -> Value {

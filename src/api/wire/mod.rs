@@ -7,7 +7,7 @@
 
 mod cursor;
 
-use std::{fmt::Display, str::FromStr};
+use std::{fmt::Display, ops::RangeInclusive, str::FromStr};
 
 use jiff::Timestamp;
 use mesto_booking::{
@@ -17,7 +17,7 @@ use mesto_booking::{
 pub use mesto_service::json::{show_instant, show_utc};
 use mesto_service::{
     Failure, FieldError,
-    text::{self, Typed},
+    text::{self, Expected, Typed},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -46,6 +46,24 @@ impl Fields {
     /// Records an error for a field.
     pub fn refuse(&mut self, pointer: &str, code: &'static str, detail: impl Display) {
         self.note(FieldError::new(pointer, code, detail.to_string()));
+    }
+
+    /// Records an error for a list that is too long or too short. Returns whether the length is right.
+    pub fn check_length(
+        &mut self,
+        pointer: &str,
+        length: usize,
+        allowed: RangeInclusive<usize>,
+        detail: impl Display,
+    ) -> bool {
+        if allowed.contains(&length) {
+            return true;
+        }
+
+        let max = *allowed.end();
+        let error = FieldError::new(pointer, "out_of_range", detail.to_string());
+        self.note(if length > max { error.expecting(Expected::AtMostItems(max)) } else { error });
+        false
     }
 
     fn note(&mut self, error: FieldError) {

@@ -97,7 +97,7 @@ impl LocalDate {
 
         // The inverse of `days_since_epoch`. The calendar repeats in eras of 400 years, or 146,097
         // days.
-        let number = self.days_since_epoch().checked_add(days)? + EPOCH_DAY_NUMBER;
+        let number = self.days_since_epoch().checked_add(days)?.checked_add(EPOCH_DAY_NUMBER)?;
         let era = number / 146_097;
         let day_of_era = number % 146_097;
         let leap_days = day_of_era / 1_460 - day_of_era / 36_524 + day_of_era / 146_096;
@@ -442,6 +442,7 @@ mod tests {
         }
         assert_eq!(last.plus_days(1), None);
         assert_eq!(last.plus_days(u32::MAX), None);
+        assert_eq!(LocalDate::from_days(u32::MAX), None);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //!
 //! This is for display only: local time becomes UTC in [`mesto_service::spaces::schedule`].
 
-use jiff::{Timestamp, ToSpan, civil::Date, tz::TimeZone};
+use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use mesto_booking::{
     Instant, Interval,
     instant::MINUTE_MS,
@@ -221,7 +221,7 @@ pub fn year(at: Instant) -> u16 {
 /// Adds a number of days, which may be negative. Returns `None` beyond the calendar.
 #[must_use]
 pub fn plus_days(date: LocalDate, days: i32) -> Option<LocalDate> {
-    let date = civil(date)?.checked_add(days.days()).ok()?;
+    let date = civil(date)?.checked_add(Span::new().try_days(days).ok()?).ok()?;
     let year = u16::try_from(date.year()).ok()?;
     LocalDate::new(year, date.month().unsigned_abs(), date.day().unsigned_abs()).ok()
 }

@@ -429,6 +429,8 @@ fn expected_format(locale: &Locale, expected: mesto_service::text::Expected) -> 
         Expected::Tag => locale.t("field-expected-tag"),
         Expected::TimeZone => locale.t("field-unknown-time-zone"),
         Expected::AtMost(max) => locale.t_with("field-expected-length", &[("max", max.into())]),
+        Expected::AtMostItems(max) => locale.t_with("field-expected-items", &[("max", max.into())]),
+        Expected::AtMostDates(max) => locale.t_with("field-expected-dates", &[("max", max.into())]),
         Expected::Number(min, max) => {
             let range = [("min", min.to_string().into()), ("max", max.to_string().into())];
             locale.t_with("field-expected-number", &range)

@@ -33,11 +33,12 @@ use super::{
     shown::ShownBooking,
 };
 use crate::{
-    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
+    Caller, Consistency, Failure, FieldError, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
     fairness::WorkKind,
     meetings::questions::{Asking, GivenAnswers},
     spaces::schedule::Schedule,
+    text::Expected,
     write::outcome,
 };
 
@@ -254,6 +255,13 @@ fn times(
     match times.len() {
         0 => Err(out_of_range("there is no such date until then".to_owned())),
         count if count <= max => Ok(times),
-        _ => Err(out_of_range(format!("a series has at most {max} bookings"))),
+        _ => Err(too_many_dates(wanted.end_field, max)),
     }
+}
+
+/// The failure for a series with more than `max` dates to come.
+pub(super) fn too_many_dates(pointer: &str, max: usize) -> Failure {
+    let detail = format!("a series has at most {max} bookings");
+    let error = FieldError::new(pointer, "out_of_range", detail);
+    Failure::Fields(vec![error.expecting(Expected::AtMostDates(max))])
 }

@@ -18,6 +18,7 @@ use mesto_booking::{
 
 use super::{
     recurrence::{MAX_SPAN_DAYS, Pattern},
+    series::too_many_dates,
     series_change::SeriesEdit,
 };
 use crate::Failure;
@@ -128,10 +129,7 @@ impl Present<'_> {
             moved.insert(going.remove(0).id, added.remove(0));
         }
         if self.reached.len() - going.len() + added.len() > MAX_OCCURRENCES {
-            return refuse(
-                "/until",
-                format!("a series has at most {MAX_OCCURRENCES} upcoming bookings"),
-            );
+            return Err(too_many_dates("/until", MAX_OCCURRENCES));
         }
         if edit.weekdays.is_some() && going.len() == self.reached.len() && added.is_empty() {
             return refuse("/weekdays", "there is no such date until the end".to_owned());

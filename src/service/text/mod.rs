@@ -65,6 +65,10 @@ pub enum Expected {
     TimeZone,
     #[error("must be at most {0} characters")]
     AtMost(usize),
+    #[error("must have at most {0} items")]
+    AtMostItems(usize),
+    #[error("a series has at most {0} dates")]
+    AtMostDates(usize),
     #[error("must be a whole number from {0} to {1}")]
     Number(u64, u64),
 }
@@ -207,10 +211,12 @@ pub fn code(typed: &str) -> String {
     names::fold(&token(typed)).replace('-', "")
 }
 
-/// Text in its composed form (NFC), trimmed, with plain spaces and without invisible marks.
+/// Text in its composed form (NFC), trimmed, with plain spaces and line breaks, and without
+/// invisible marks.
 #[must_use]
 pub fn clean(typed: &str) -> String {
-    let visible = typed.replace(is_invisible, "").replace(is_space, " ");
+    let visible =
+        typed.replace(is_invisible, "").replace(is_space, " ").replace(is_line_break, "\n");
     let composed = ComposingNormalizer::new_nfc().normalize(&visible);
     composed.trim_matches(is_trimmed).to_owned()
 }
@@ -242,6 +248,12 @@ fn is_trimmed(c: char) -> bool {
 
 fn is_space(c: char) -> bool {
     matches!(c, '\t' | '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}')
+}
+
+/// The line breaks that word processors and chats put into copied text: the vertical tab, the form
+/// feed, "next line", and the separators of lines and of paragraphs.
+fn is_line_break(c: char) -> bool {
+    matches!(c, '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
 fn field_error(error: TextError, expected: Expected) -> FieldError {

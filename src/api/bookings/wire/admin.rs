@@ -93,10 +93,8 @@ impl BulkCancelRequest {
     pub fn parse(&self) -> Result<NewBulkCancel, Failure> {
         let mut fields = Fields::new();
 
-        if self.desks.len() > MAX_BULK_CANCEL_DESKS {
-            let why = format!("name at most {MAX_BULK_CANCEL_DESKS} desks, or a hall or a zone");
-            fields.refuse("/desks", "out_of_range", why);
-        }
+        let why = format!("name at most {MAX_BULK_CANCEL_DESKS} desks, or a hall or a zone");
+        fields.check_length("/desks", self.desks.len(), 0..=MAX_BULK_CANCEL_DESKS, why);
 
         let desks: Option<BTreeSet<DeskId>> = self
             .desks

@@ -68,10 +68,8 @@ impl GroupRequest {
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
 
-        if !(1..=MAX_SEATS).contains(&self.seats.len()) {
-            let why = format!("a group has 1 to {MAX_SEATS} seats");
-            fields.refuse("/seats", "out_of_range", why);
-        }
+        let why = format!("a group has 1 to {MAX_SEATS} seats");
+        fields.check_length("/seats", self.seats.len(), 1..=MAX_SEATS, why);
 
         // All seats are parsed before the results are combined, so that each invalid one is
         // reported.

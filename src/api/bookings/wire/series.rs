@@ -305,9 +305,8 @@ impl SeriesRequest {
     }
 
     fn except(&self, fields: &mut Fields) -> Option<BTreeSet<LocalDate>> {
-        if self.except.len() > MAX_OCCURRENCES {
-            let why = format!("at most {MAX_OCCURRENCES} dates are left out");
-            fields.refuse("/except", "out_of_range", why);
+        let why = format!("at most {MAX_OCCURRENCES} dates are left out");
+        if !fields.check_length("/except", self.except.len(), 0..=MAX_OCCURRENCES, why) {
             return None;
         }
         let dates = self.except.iter().enumerate();

@@ -102,10 +102,8 @@ impl SuggestRequest {
             let why = format!("ask for 1 to {MAX_SEATS} seats");
             fields.refuse("/seats", "out_of_range", why);
         }
-        if self.features.len() > FILTER_FEATURES_MAX {
-            let why = format!("ask for at most {FILTER_FEATURES_MAX} features");
-            fields.refuse("/features", "out_of_range", why);
-        }
+        let why = format!("ask for at most {FILTER_FEATURES_MAX} features");
+        fields.check_length("/features", self.features.len(), 0..=FILTER_FEATURES_MAX, why);
 
         // All features are parsed before the results are combined, so that each invalid one is
         // reported.

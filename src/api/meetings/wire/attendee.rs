@@ -5,7 +5,7 @@ use mesto_booking::{
     meetings::attendee::{Attendee, MAX_ATTENDEES, Person},
     text::TimeZoneName,
 };
-use mesto_service::Failure;
+use mesto_service::{Failure, FieldError, text::Expected};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -61,7 +61,8 @@ impl AttendeeBody {
 pub fn parse_attendees(list: &[AttendeeRequest]) -> Result<Vec<Person>, Failure> {
     if list.len() > MAX_ATTENDEES {
         let why = format!("there are at most {MAX_ATTENDEES} attendees");
-        return Err(Failure::field("/attendees", "too_many", why));
+        let error = FieldError::new("/attendees", "too_many", why);
+        return Err(Failure::Fields(vec![error.expecting(Expected::AtMostItems(MAX_ATTENDEES))]));
     }
 
     let mut fields = Fields::new();

@@ -157,9 +157,9 @@ impl MembershipPlanChange {
         let allowances = self.allowances.map(Option::unwrap_or_default);
 
         for (pointer, list) in [("/spaces", &spaces), ("/zones", &zones), ("/kinds", &kinds)] {
-            if list.as_ref().is_some_and(|list| list.len() > MAX_PLAN_PLACES) {
+            if let Some(list) = list {
                 let why = format!("list at most {MAX_PLAN_PLACES}");
-                fields.refuse(pointer, "out_of_range", why);
+                fields.check_length(pointer, list.len(), 0..=MAX_PLAN_PLACES, why);
             }
         }
         if self.hours_per_month.flatten() > Some(MAX_HOURS_PER_MONTH) {

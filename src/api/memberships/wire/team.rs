@@ -177,8 +177,9 @@ impl TeamPatch {
 
         // `null` means the same as an empty list.
         let zones = self.zones.map(Option::unwrap_or_default);
-        if zones.as_ref().is_some_and(|zones| zones.len() > MAX_TEAM_ZONES) {
-            fields.refuse("/zones", "out_of_range", format!("list at most {MAX_TEAM_ZONES}"));
+        if let Some(zones) = &zones {
+            let why = format!("list at most {MAX_TEAM_ZONES}");
+            fields.check_length("/zones", zones.len(), 0..=MAX_TEAM_ZONES, why);
         }
 
         let allowances = self.allowances.map(Option::unwrap_or_default);

@@ -75,10 +75,8 @@ pub struct BlockMadeBody {
 impl BlockRequest {
     pub fn parse(&self) -> Result<NewBlock, Failure> {
         let mut fields = Fields::new();
-        if !(1..=MAX_DESKS_PER_BLOCK).contains(&self.desks.len()) {
-            let why = format!("a block has 1 to {MAX_DESKS_PER_BLOCK} desks");
-            fields.refuse("/desks", "out_of_range", why);
-        }
+        let why = format!("a block has 1 to {MAX_DESKS_PER_BLOCK} desks");
+        fields.check_length("/desks", self.desks.len(), 1..=MAX_DESKS_PER_BLOCK, why);
         let desks: Option<BTreeSet<DeskId>> = self
             .desks
             .iter()

@@ -70,10 +70,8 @@ impl FloorDocument {
     }
 
     fn parse_zones(&self, fields: &mut Fields) -> Option<Vec<ZoneDraft>> {
-        if self.zones.len() > MAX_ZONES {
-            let why = format!("a hall has at most {MAX_ZONES} zones");
-            fields.refuse("/zones", "out_of_range", why);
-        }
+        let why = format!("a hall has at most {MAX_ZONES} zones");
+        fields.check_length("/zones", self.zones.len(), 0..=MAX_ZONES, why);
 
         self.zones
             .iter()
