@@ -20,7 +20,7 @@ use crate::{
         group_and_series::{Seat, SeriesChange},
         info::NewInfo,
         recurrence::Recurrence,
-        waitlist::{WantedDesks, ZonePlacements},
+        waitlist::{WaitDetails, WantedDesks, ZonePlacements},
     },
     branding::{
         BrandingChange,
@@ -355,6 +355,7 @@ pub enum Command {
         hold: bool,
         /// For the booking, as far as its desk asks the questions.
         answers: Added<9, Vec<Answer>>,
+        details: Added<10, Box<WaitDetails>>,
     },
     /// Leaves the waitlist, and frees any held desk. As [`Self::JoinWaitlist`].
     LeaveWaitlist { wait: WaitId },

@@ -223,3 +223,11 @@ pub const HAS_ROOM_FEEDS: Gate = Gate(9);
 pub const HAS_PUBLIC_REQUEST_DETAILS: Gate = Gate(9);
 /// Whether an archive's segments name their hashes, and a second writer begins a branch.
 pub const ARCHIVES_BRANCH: Gate = Gate(9);
+
+// Format 10.
+
+/// Whether a waitlist entry keeps a title, a description and attendees for its booking.
+pub const KEEPS_DETAILS_OF_WAITS: Gate = Gate(10);
+/// Whether a member who was picked by name stays off the host's list of the day's recipients, so
+/// that a preview of invitations can count that list and reveal nobody's address.
+pub const REMEMBERS_ONLY_TYPED_RECIPIENTS: Gate = Gate(10);

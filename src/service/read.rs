@@ -103,7 +103,11 @@ impl ReadView<'_> {
     }
 
     /// Authenticates the caller again, by this state.
-    fn reauthenticate(&self, caller: &Caller, consistency: Consistency) -> Result<Caller, Failure> {
+    pub(crate) fn reauthenticate(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Caller, Failure> {
         // The token was checked before this node caught up.
         if consistency == Consistency::Linearizable && self.is_revoked(caller) {
             return Err(Failure::TokenExpired);

@@ -45,7 +45,8 @@ use crate::{
             description = "`slot_free` with `desk`, which can be booked; `already_waiting` with \
                 `wait`: the user's own entry for the same desk, zone or hall at an overlapping \
                 time; `user_already_booked`, `quota_exceeded`, `space_closed`; `full`: the \
-                waitlist or the user has reached the limit of entries",
+                waitlist or the user has reached the limit of entries; `over_capacity`: no room \
+                holds the attendees",
         ),
         (status = 422, description = "As for a booking, whose interval it must be"),
     ),

@@ -127,14 +127,16 @@ impl Applier<'_> {
 
     /// Stores a check-in, without any checks. That confirms a held booking.
     pub(in crate::apply) fn mark_checked_in(&mut self, mut booking: Booking) -> Booking {
-        if let Some(hold) = booking.hold.take() {
-            self.confirm_hold_implicitly(hold, booking.id);
-        }
+        let hold = booking.hold.take();
+        let invitations = hold.map(|hold| self.confirm_hold_implicitly(hold, booking.id));
         booking.checked_in_at = Some(self.now());
         self.commit(&mut booking);
 
         let Booking { id, desk, interval, .. } = booking;
         self.record(booking.space, EventKind::CheckedIn { booking: id, desk, interval });
+        if let Some(invitations) = invitations {
+            self.send_invitations(&booking, invitations);
+        }
         booking
     }
 

@@ -65,8 +65,10 @@ impl Applier<'_> {
             Command::Import { batch, .. } => self.import_batch(batch),
 
             // The waitlist.
-            Command::JoinWaitlist { for_user, wanted, placements, hold, answers } => {
-                self.join_waitlist(for_user, wanted, placements, hold, answers.into_inner())
+            Command::JoinWaitlist { for_user, wanted, placements, hold, answers, details } => {
+                let answers = answers.into_inner();
+                let details = details.into_inner().map(|details| *details);
+                self.join_waitlist(for_user, wanted, placements, hold, answers, details)
             }
             Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
             Command::ConfirmHold { wait } => self.confirm_hold(wait),

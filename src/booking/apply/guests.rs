@@ -25,12 +25,10 @@ use crate::{
     },
     ledger::EventKind,
     mail::Topic,
-    meetings::invitation::digest,
+    meetings::recipients::{RecipientKind, Recipients},
+    query,
     text::Email,
 };
-
-/// A host's list of today's recipients takes members up to this length, so that it fits one value.
-const MAX_REMEMBERED: usize = 150;
 
 impl Applier<'_> {
     /// The record of a new booking's guest. Sets the timer that erases it.
@@ -47,7 +45,7 @@ impl Applier<'_> {
             && person
                 .email
                 .as_ref()
-                .is_some_and(|email| self.admit_recipient(booking, email, false));
+                .is_some_and(|email| self.admit_recipient(booking, email, RecipientKind::Outsider));
         StoredGuest {
             emailed: emails.holds(is_within_limit),
             person,
@@ -93,33 +91,30 @@ impl Applier<'_> {
         &mut self,
         booking: &Booking,
         address: &Email,
-        is_member: bool,
+        kind: RecipientKind,
     ) -> bool {
         if !self.is_enabled(gate::COUNTS_RECIPIENTS) {
             return self.count_guest_email(booking, true);
         }
 
-        let host = booking.user;
-        let key = digest(address);
-        if !is_member && keys::OPTED_OUT.contains(self.store, key) {
+        let is_member = kind != RecipientKind::Outsider;
+        if !is_member && query::has_opted_out(self.store, address) {
             return false;
         }
 
-        let account = keys::USER.get(self.store, host);
-        let mut recipients = keys::RECIPIENTS.get(self.store, host).unwrap_or_default();
-        let is_counted = recipients.iter().any(|(recipient, _)| *recipient == key);
-        if is_counted || self.require_staff_of(booking.space).is_ok() {
+        let host = booking.user;
+        let mut recipients = Recipients::of(self.store, host);
+        if recipients.contains(address) || self.require_staff_of(booking.space).is_ok() {
             return true;
         }
 
-        let is_verified = account.is_some_and(|account| account.email_verified_at.is_some());
-        let outsiders = recipients.iter().filter(|(_, is_member)| !is_member).count();
-        let may_email = is_verified && outsiders < MAX_GUEST_EMAILS_PER_DAY.into();
+        let may_email = recipients.has_room();
+        let is_left_out = kind == RecipientKind::PickedMember
+            && self.is_enabled(gate::REMEMBERS_ONLY_TYPED_RECIPIENTS);
 
         // Remember the address until the end of the UTC day.
-        if may_email && (!is_member || recipients.len() < MAX_REMEMBERED) {
-            recipients.push((key, is_member));
-            keys::RECIPIENTS.put(self.store, host, &recipients);
+        if may_email && !is_left_out && recipients.remember(address, is_member) {
+            keys::RECIPIENTS.put(self.store, host, &recipients.listed);
             self.arm(Timer {
                 due: self.now().day().next().starts(),
                 kind: TimerKind::RecipientsExpire,

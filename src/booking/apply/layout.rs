@@ -4,6 +4,7 @@ use super::{Applier, check_version, full};
 use crate::{
     command::MAX_DESKS_PER_COMMAND,
     format::Added,
+    gate,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     instant::{Instant, Interval},
     keys,
@@ -387,8 +388,12 @@ impl Applier<'_> {
         // Offer the desk to the waitlist if it is new, back in service, or may match other entries.
         // Its position and label do not matter for that.
         let matched_by = |desk: &Desk| (desk.zone, desk.kind, desk.features.clone());
-        let may_match_more =
-            old.is_none_or(|old| !old.active || matched_by(old) != matched_by(desk));
+        let has_new_capacity = |old: &Desk| {
+            old.capacity != desk.capacity && self.is_enabled(gate::KEEPS_DETAILS_OF_WAITS)
+        };
+        let may_match_more = old.is_none_or(|old| {
+            !old.active || matched_by(old) != matched_by(desk) || has_new_capacity(old)
+        });
         if desk.active
             && may_match_more
             && let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX)

@@ -60,6 +60,7 @@ mod statistics;
 mod timers;
 mod undo;
 mod waitlist;
+mod waitlist_details;
 mod waitlist_promotion;
 mod webhooks;
 

@@ -7,16 +7,17 @@
 
 use super::{
     Applier, full,
+    waitlist_details::{DueInvitations, keep_desks_for},
     waitlist_promotion::{DeskSearchResult, PromotionCache},
 };
 use crate::{
     authorization::{authority, user_booked_for},
     bookings::{
         booking::{Booking, Hold},
-        judge::check_coherent,
+        judge::{check_coherent, guests::Party},
         waitlist::{
-            Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WantedDesks,
-            ZonePlacements, is_within_bounds,
+            Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WaitDetails,
+            WantedDesks, ZonePlacements, is_within_bounds,
         },
     },
     command::Actor,
@@ -28,7 +29,10 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::{EndOfWait, EventKind},
-    meetings::question::{Answer, check_shared_answers},
+    meetings::{
+        attendee::check_people,
+        question::{Answer, check_shared_answers},
+    },
     reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, Hall},
 };
@@ -42,7 +46,10 @@ impl Applier<'_> {
         placements: ZonePlacements,
         hold: bool,
         answers: Option<Vec<Answer>>,
+        details: Option<WaitDetails>,
     ) -> Result<Outcome, Refusal> {
+        let people = details.as_ref().map_or(&[][..], |details| &details.attendees);
+        check_people(people)?;
         check_shared_answers(answers.as_deref())?;
         placements.check()?;
         placements.all().try_for_each(check_coherent)?;
@@ -51,10 +58,11 @@ impl Applier<'_> {
         }
 
         let hall = self.hall_of(&wanted)?;
-        let desks = self.desks_of(&hall, &wanted);
+        let mut desks = self.desks_of(&hall, &wanted);
         let any_desk = desks.first().ok_or(Refusal::NotFound(RecordKind::Desk))?;
         // All the desks are in one space, which determines the users that the caller may act for.
         let user = user_booked_for(self.store, self.actor, for_user, any_desk.id)?;
+        keep_desks_for(Party::of(self.view(), user, people), &mut desks)?;
 
         // Waiting makes sense only if no desk is free, and some desk could be booked if it were.
         let DeskSearchResult { free, may_wait, passed_over, refusal, .. } =
@@ -80,11 +88,15 @@ impl Applier<'_> {
             hold,
             created_at: self.now(),
             held: None,
+            has_details: Added(details.is_some().then_some(())),
         };
 
         self.save_wait(&wait);
         if let Some(answers) = answers {
             keys::WAIT_ANSWERS.put(self.store, wait.id, &answers);
+        }
+        if let Some(details) = details {
+            keys::wait_details::put(self.store, wait.id, self.actor, details);
         }
         keys::WAIT_OF_USER.put(self.store, (user, wait.id), &passed_over);
         self.arm(ends(&wait));
@@ -195,19 +207,25 @@ impl Applier<'_> {
     }
 
     /// Moving a held booking, or checking in to it, confirms it.
-    pub(super) fn confirm_hold_implicitly(&mut self, hold: Hold, booking: BookingId) {
+    pub(super) fn confirm_hold_implicitly(
+        &mut self,
+        hold: Hold,
+        booking: BookingId,
+    ) -> DueInvitations {
         let wait = keys::WAIT
             .get(self.store, hold.wait)
             .expect("what is held names the entry for which it is held");
-        self.end_wait_as_confirmed(&wait, booking);
+        self.end_wait_as_confirmed(&wait, booking)
     }
 
-    fn end_wait_as_confirmed(&mut self, wait: &Wait, booking: BookingId) {
+    fn end_wait_as_confirmed(&mut self, wait: &Wait, booking: BookingId) -> DueInvitations {
+        let invitations = DueInvitations::of(self.store, wait);
         self.forget_wait(wait);
         self.record(
             wait.space,
             EventKind::HoldConfirmed { wait: wait.id, booking, user: wait.user },
         );
+        invitations
     }
 
     fn held_booking(&self, id: BookingId) -> Booking {
@@ -276,7 +294,8 @@ impl Applier<'_> {
     fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
         held.hold = None;
         self.commit(&mut held);
-        self.end_wait_as_confirmed(wait, held.id);
+        let invitations = self.end_wait_as_confirmed(wait, held.id);
+        self.send_invitations(&held, invitations);
         held
     }
 
@@ -300,12 +319,13 @@ impl Applier<'_> {
         keys::wait_of_space::put(self.store, wait);
     }
 
-    /// Deletes an entry with its answers, indexes and timers. The caller records why.
+    /// Deletes an entry with its answers, details, indexes and timers. The caller records why.
     pub(super) fn forget_wait(&mut self, wait: &Wait) {
         keys::WAIT.delete(self.store, wait.id);
         if self.is_enabled(gate::TAKES_ANSWERS_EVERYWHERE) {
             keys::WAIT_ANSWERS.delete(self.store, wait.id);
         }
+        keys::wait_details::delete(self.store, wait);
         keys::wait_of_space::delete(self.store, wait.space, wait.id);
         keys::WAIT_OF_USER.delete(self.store, (wait.user, wait.id));
 

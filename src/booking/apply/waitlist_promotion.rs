@@ -21,7 +21,7 @@
 //! timer that is due at once. No command is decided while a timer is due, so nobody can jump the
 //! queue.
 
-use super::{Applier, bookings::Draft, waitlist::expires};
+use super::{Applier, bookings::Draft, waitlist::expires, waitlist_details::DueInvitations};
 use crate::{
     View,
     accounts::{account::User, unproven::is_stranger},
@@ -29,11 +29,13 @@ use crate::{
     bookings::{
         admission::Admission,
         booking::Hold,
+        info::NewInfo,
         judge::{Rule, ZoneContext},
         origin::Origin,
         waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
     command::Actor,
+    format::Added,
     gate,
     ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
@@ -58,6 +60,8 @@ const MAX_CHECKS_PER_ENTRY: usize = 512;
 /// How many keys one check may read. A check that reads more, because its user has many bookings,
 /// counts as several.
 const KEYS_PER_CHECK: usize = 16;
+/// How many bytes of a description count as one check, when a booking gets it.
+const TEXT_PER_CHECK_BYTES: usize = 512;
 /// How many freed desks one record holds.
 const FREED_PER_RECORD: usize = 64;
 
@@ -512,7 +516,7 @@ impl Applier<'_> {
             return self.defer(&PendingWork::Retry(id));
         }
 
-        let desks = self.desks_for(layout, &wait);
+        let mut desks = self.desks_for(layout, &wait);
         let Some(any_desk) = desks.first() else {
             return;
         };
@@ -523,6 +527,9 @@ impl Applier<'_> {
         }
 
         let reads = ReadCache::default();
+        let party = self.party_of(&reads.reader(self.store), &wait);
+        desks.retain(|desk| party.check(desk).is_ok());
+
         let search = self.search_cached(&reads, wait.user, &wait.placements, &desks, layout);
         self.promotion.spend_checks(search.checks, reads.keys());
 
@@ -563,6 +570,10 @@ impl Applier<'_> {
         };
 
         let store = reads.reader(self.store);
+        if self.party_of(&store, wait).check(desk).is_err() {
+            return Offer::Unavailable;
+        }
+
         let by_staff = wait.by_staff.is_some() || Authority::of(&user).manages(desk.space);
         let admission = self.admission_of_wait(&store, wait.user, by_staff);
         let case = admission.case_at(desk, context, wait.placements.of(desk.zone));
@@ -581,6 +592,7 @@ impl Applier<'_> {
         let until = self.hold_until(admitted.placement.interval);
         let draft = Draft {
             hold: is_hold.then_some(Hold { wait: wait.id, until }),
+            info: self.texts_of(wait),
             ..Draft::with_shared_answers(keys::WAIT_ANSWERS.get(self.store, wait.id))
         };
         let booking = self.create(&admitted, draft);
@@ -589,12 +601,28 @@ impl Applier<'_> {
         if is_hold {
             self.hold_for(wait.clone(), Held { booking: booking.id, until });
         } else {
+            let invitations = DueInvitations::of(self.store, wait);
             self.forget_wait(wait);
             let promoted =
                 EventKind::Promoted { wait: wait.id, booking: booking.id, user: wait.user };
             self.record(desk.space, promoted);
+
+            if invitations.count() > 0 {
+                self.promotion.spend_checks(invitations.count(), 0);
+            }
+            self.send_invitations(&booking, invitations);
         }
         Offer::Done
+    }
+
+    /// The title and description of an entry's booking. Writing them counts as work.
+    fn texts_of(&mut self, wait: &Wait) -> Option<NewInfo> {
+        let text = keys::wait_details::text(self.store, wait)?;
+        let bytes = text.description.as_ref().map_or(0, |description| description.as_str().len());
+        self.promotion.spend_checks(bytes / TEXT_PER_CHECK_BYTES, 0);
+
+        let description = Added(text.description);
+        Some(NewInfo { title: text.title, description, ..NewInfo::default() })
     }
 
     /// When a hold that begins now expires.

@@ -10,9 +10,10 @@ use crate::{
     format::{Added, AddedFlag},
     ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
+    meetings::attendee::Person,
     reply::Refusal,
     spaces::layout::{Desk, DeskKind, MAX_FEATURES, MAX_ZONES},
-    text::Amenity,
+    text::{Amenity, Description, Title},
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -45,6 +46,17 @@ pub struct Wait {
     pub held: Option<Held>,
     /// Set if staff of the space made it, so that its booking needs no approval.
     pub by_staff: AddedFlag<9>,
+    /// Set if it has [`WaitDetails`].
+    pub has_details: AddedFlag<10>,
+}
+
+/// The texts and people of the booking that an entry waits for.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitDetails {
+    pub title: Option<Title>,
+    pub description: Option<Description>,
+    /// They are invited when the entry gets a booking, or its hold is confirmed.
+    pub attendees: Vec<Person>,
 }
 
 /// A desk that is held for a waitlist entry.

@@ -18,6 +18,8 @@
 //! | `0x2d` | [`wait_of_space`] | space 8, wait 8 |
 //! | `0x2f` | [`pending_work`] | kind 1, id 8 |
 //! | `0x30` | [`ledger`] | index 8, ordinal 2 |
+//! | `0x31`, `0x32` | [`wait_details`] | wait 8, and for an attendee their number 2 |
+//! | `0x33`, `0x34` | [`wait_details`] by attendee | user 8 or hash of the address 32, wait 8 |
 //! | `0x40` | [`stored_reply`] | kind of key 1, generation 4, key 16 |
 //! | `0x51` | [`desk_month`] | space 8, month 4, desk 8 |
 //! | `0x54` | [`notice`] | index 8 |
@@ -60,6 +62,7 @@ pub(crate) mod timer;
 pub(crate) mod user_by_email;
 pub(crate) mod user_by_identity;
 pub(crate) mod user_timetable;
+pub(crate) mod wait_details;
 pub(crate) mod wait_of_space;
 pub(crate) mod zone_rules;
 

@@ -5,11 +5,14 @@
 //! limit is reached. Only outsiders use that limit up.
 
 use crate::{
+    accounts::{account::User, unproven::is_stranger},
     format::AddedFlag,
     ids::UserId,
     instant::Instant,
     named::named,
+    query,
     reply::{Invalid, Refusal},
+    store::Store,
     text::{DisplayName, Email},
 };
 use serde::{Deserialize, Serialize};
@@ -38,6 +41,13 @@ impl Person {
             (None, None) => self.name == other.name,
             _ => self.name == other.name && self.is_picked.or(other.is_picked.get()).is_some(),
         }
+    }
+
+    /// Whether this is a picked member, or names one of these attendees who is.
+    #[must_use]
+    pub fn is_picked_among(&self, listed: &[Attendee]) -> bool {
+        let named = if self.email.is_none() { find_listed(listed, self) } else { None };
+        named.map_or(self, |old| old.listed_as(self)).is_picked.is_some()
     }
 
     /// The name, or else the address.
@@ -95,6 +105,19 @@ impl Attendee {
         self.state == Attendance::Invited
     }
 
+    /// The person whom it becomes when it is listed again. A picked member keeps their address, and
+    /// it stays hidden.
+    pub(crate) fn listed_as<'a>(&'a self, person: &'a Person) -> &'a Person {
+        if self.person.is_picked.is_some() { &self.person } else { person }
+    }
+
+    /// Whether listing it again as this person sends nothing. The addresses differ if a visitor's
+    /// name turns out to be a member's, who then gets an invitation.
+    pub(crate) fn needs_no_invitation_as(&self, person: &Person) -> bool {
+        self.person.email == person.email
+            && (self.state != Attendance::Removed || self.had_declined.is_some())
+    }
+
     /// `None` before a reply.
     #[must_use]
     pub fn response(&self) -> Option<Response> {
@@ -104,6 +127,26 @@ impl Attendee {
             Attendance::Removed => None,
         }
     }
+}
+
+/// The attendee who is this person, even if they were removed.
+pub(crate) fn find_listed<'a>(
+    listed: impl IntoIterator<Item = &'a Attendee>,
+    person: &Person,
+) -> Option<&'a Attendee> {
+    // A name alone does not bring back a picked member, who may have a namesake.
+    let is_gone = |attendee: &Attendee| {
+        attendee.state == Attendance::Removed
+            && attendee.person.is_picked.is_some()
+            && person.email.is_none()
+    };
+    listed.into_iter().find(|attendee| attendee.person.is(person) && !is_gone(attendee))
+}
+
+/// The account that gets a person's invitation; `None` for an outsider.
+pub(crate) fn account_of(store: &dyn Store, person: &Person) -> Option<User> {
+    let account = query::user_by_email(store, person.email.as_ref()?);
+    account.filter(|user| user.is_active() && !is_stranger(store, user))
 }
 
 /// Checks that a list of attendees is not too long, and that each has a name or an address and is

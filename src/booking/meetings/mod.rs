@@ -6,6 +6,7 @@ pub mod attendee;
 pub mod device;
 pub mod invitation;
 pub mod question;
+pub(crate) mod recipients;
 pub mod visitor;
 
 use crate::{

@@ -190,7 +190,7 @@ impl DetailsReader {
                 Audience::Attendee
             }
             Self::Invitee { is_verified }
-                if is_verified || super::is_trusted_host(store, booking.user) =>
+                if super::may_send_own_text(store, booking.user, is_verified) =>
             {
                 Audience::Attendee
             }

@@ -133,3 +133,10 @@ pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
         user.is_active() && (user.role != Role::Member || is_customer)
     })
 }
+
+/// Whether an attendee may be sent a host's own text. `to_verified` says that their address is
+/// proven to be a member's.
+#[must_use]
+pub fn may_send_own_text(store: &dyn Store, host: UserId, to_verified: bool) -> bool {
+    to_verified || is_trusted_host(store, host)
+}

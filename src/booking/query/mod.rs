@@ -11,6 +11,7 @@ mod door;
 mod events;
 mod feeds;
 mod history;
+mod invitation_outlook;
 mod invitations;
 mod listing;
 mod mail;
@@ -47,9 +48,10 @@ pub use feeds::{
     room_feed_by_token, room_feeds,
 };
 pub use history::{history, is_history_indexed};
+pub use invitation_outlook::{InvitationOutlook, invitation_outlooks};
 pub use invitations::{
     InvitedDate, dates_of, dates_with, has_accepted, has_opted_out, invitation, invitation_token,
-    is_trusted_host, recipient,
+    is_trusted_host, may_send_own_text, recipient,
 };
 pub use listing::{
     BookingFilter, StartCursor, UserCursor, UserFilter, bookings_by_start, bookings_newest,
@@ -85,6 +87,7 @@ pub use sso_lifetime::have_tokens_lapsed;
 pub(crate) use sso_lifetime::session_limit;
 pub(crate) use stored_keys::stored_key;
 pub use stored_keys::stored_keys;
+pub(crate) use waitlist::attendees_to_invite;
 pub use waitlist::{
     WaitlistPosition, outdated_lists, outdated_waits, wait, waiting, waits_of_user,
 };

@@ -1,9 +1,15 @@
 //! Waitlist queries: entries with their positions, and lists to re-resolve.
 
 use crate::{
-    bookings::waitlist::{MAX_RESOLVED, MAX_WAITS_PER_SPACE, Wait},
+    authorization::authority,
+    bookings::{
+        booking::Booking,
+        waitlist::{MAX_RESOLVED, MAX_WAITS_PER_SPACE, Wait, WaitDetails},
+    },
+    command::Actor,
     ids::{DeskId, SpaceId, UserId, WaitId},
     keys::{self, wait_of_space::ListedWait},
+    meetings::attendee::Person,
     spaces::layout::Space,
     store::Store,
     text::TimeZoneName,
@@ -17,23 +23,25 @@ pub struct WaitlistPosition {
     pub position: usize,
     /// The space's time zone today.
     pub time_zone: TimeZoneName,
+    /// As much of them as the reader may see.
+    pub details: WaitDetails,
 }
 
-/// Returns a user's waitlist entries, oldest first. A user has only a few.
+/// Returns a user's waitlist entries as they see them, oldest first. A user has only a few.
 #[must_use]
 pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<WaitlistPosition> {
     let ids = keys::WAIT_OF_USER.all_entries_of(store, user).into_iter();
-    ids.filter_map(|(id, _)| waiting(store, keys::WAIT.get(store, id)?)).collect()
+    ids.filter_map(|(id, _)| wait(store, id, Actor::Member(user))).collect()
 }
 
 #[must_use]
-pub fn wait(store: &dyn Store, id: WaitId) -> Option<WaitlistPosition> {
-    waiting(store, keys::WAIT.get(store, id)?)
+pub fn wait(store: &dyn Store, id: WaitId, reader: Actor) -> Option<WaitlistPosition> {
+    waiting(store, keys::WAIT.get(store, id)?, reader)
 }
 
 /// An entry with its position; `None` if this state does not have its space.
 #[must_use]
-pub fn waiting(store: &dyn Store, wait: Wait) -> Option<WaitlistPosition> {
+pub fn waiting(store: &dyn Store, wait: Wait, reader: Actor) -> Option<WaitlistPosition> {
     let space = keys::SPACE.get(store, wait.space)?;
 
     let zone_of = |desk: DeskId| keys::DESK.get(store, desk)?.zone;
@@ -44,7 +52,41 @@ pub fn waiting(store: &dyn Store, wait: Wait) -> Option<WaitlistPosition> {
 
     let before = keys::wait_of_space::before(store, wait.space, wait.id).into_iter();
     let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
-    Some(WaitlistPosition { position, time_zone: space.details.time_zone, wait })
+    let details = details(store, &wait, reader);
+    Some(WaitlistPosition { position, time_zone: space.details.time_zone, details, wait })
+}
+
+/// An entry's details are for its user and for staff of its space, as those of a booking are. Only
+/// staff see the address of a member who was picked by name.
+fn details(store: &dyn Store, wait: &Wait, reader: Actor) -> WaitDetails {
+    let Some(text) = keys::wait_details::text(store, wait) else {
+        return WaitDetails::default();
+    };
+    let is_staff = authority(store, reader).is_ok_and(|authority| authority.manages(wait.space));
+    if !is_staff && reader != Actor::Member(wait.user) {
+        return WaitDetails::default();
+    }
+
+    let mut attendees = keys::wait_details::attendees(store, wait);
+    for person in &mut attendees {
+        if person.is_picked.is_some() && !is_staff {
+            person.email = None;
+        }
+    }
+    WaitDetails { title: text.title, description: text.description, attendees }
+}
+
+/// The people whom confirming a held booking adds to its attendees.
+pub(crate) fn attendees_to_invite(store: &dyn Store, booking: &Booking) -> Vec<Person> {
+    let hold = if booking.info.is_some() { booking.hold } else { None };
+    let Some(wait) = hold.and_then(|hold| keys::WAIT.get(store, hold.wait)) else {
+        return Vec::new();
+    };
+
+    let invited = super::invited(store, booking);
+    let mut people = keys::wait_details::attendees(store, &wait);
+    people.retain(|person| !invited.iter().any(|attendee| attendee.person.is(person)));
+    people
 }
 
 /// The most waitlists that are re-resolved at a time.

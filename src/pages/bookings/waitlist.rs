@@ -225,8 +225,8 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
         hold: form.text("how") == "hold",
-        user: None,
         answers: form.answers(),
+        ..WaitRequest::default()
     };
     let wanted = request.parse()?;
 

@@ -78,7 +78,7 @@ impl Service {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => {
                 let replayed = self.replay_or(caller.actor(), write, failure).await?;
-                return self.show_waiting(replayed).await;
+                return self.show_waiting(caller, replayed).await;
             }
         }
 

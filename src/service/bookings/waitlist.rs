@@ -8,7 +8,11 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
-    bookings::waitlist::{Wait, WantedDesks, ZonePlacements},
+    bookings::{
+        info::NewInfo,
+        waitlist::{Wait, WaitDetails, WantedDesks, ZonePlacements},
+    },
+    format::Added,
     ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     query::{self, WaitlistPosition},
     spaces::layout::{Desk, DeskKind, Space},
@@ -40,7 +44,7 @@ pub struct NewWait {
     /// Only desks with all of these amenities.
     pub features: BTreeSet<Amenity>,
     /// The kind of desk in a zone or hall. Defaults to the first kind that exists there: desks,
-    /// then rooms, then parking.
+    /// then rooms, then parking. With attendees it defaults to rooms.
     pub kind: Option<DeskKind>,
     pub starts_at: Instant,
     /// Until when; one slot if left out.
@@ -49,6 +53,9 @@ pub struct NewWait {
     pub hold: bool,
     /// The answers of the booking, as far as its desk asks the questions.
     pub answers: GivenAnswers,
+    /// The title, description and attendees of the booking. Its own `answers` are ignored, and a
+    /// guest is refused.
+    pub info: NewInfo,
 }
 
 /// The acceptable desks.
@@ -86,7 +93,7 @@ impl Service {
         };
 
         let proposed = self.propose_booking(caller, write, channel, prepare).await.decided?;
-        self.show_waiting(proposed).await
+        self.show_waiting(caller, proposed).await
     }
 
     /// Finds the space of a request, and builds its command.
@@ -142,6 +149,7 @@ impl Service {
     /// Loads a waitlist entry that was just created, with its current position.
     pub(super) async fn show_waiting(
         &self,
+        caller: &Caller,
         proposed: Proposed,
     ) -> Result<Indexed<WaitlistPosition>, Failure> {
         let Indexed { value: wait, index } = outcome!(proposed, Waiting)?;
@@ -153,7 +161,7 @@ impl Service {
             .map_err(|error| Failure::from(error).after())?;
 
         let value = self
-            .read_local(|view| query::waiting(view.store, wait))
+            .read_local(|view| query::waiting(view.store, wait, caller.actor()))
             .map_err(Failure::after)?
             .value
             .ok_or(Failure::Internal("a waitlist entry's space is missing").after())?;
@@ -214,7 +222,7 @@ impl Service {
         wait: WaitId,
     ) -> Result<Indexed<WaitlistPosition>, Failure> {
         let find = |view: &ReadView<'_>| {
-            let waiting = query::wait(view.store, wait)?;
+            let waiting = query::wait(view.store, wait, caller.actor())?;
             let Wait { user, space, .. } = waiting.wait;
             let may_see = |caller: Caller| caller.user == user || caller.manages(space);
             view.caller.is_some_and(may_see).then_some(waiting)
@@ -319,8 +327,11 @@ fn join_command(
     let is_in_zone = |desk: &&Desk| zone.is_none() || desk.zone == zone;
     let candidates = || desks.iter().filter(is_in_zone);
 
+    let details = details_of(&new.info)?;
     let first_kind = candidates().map(Desk::kind).min().unwrap_or_default();
-    let kind = new.kind.unwrap_or(first_kind);
+    let needs_room =
+        !details.attendees.is_empty() && candidates().any(|desk| desk.kind() == DeskKind::Room);
+    let kind = new.kind.unwrap_or(if needs_room { DeskKind::Room } else { first_kind });
     if desk.is_some() && kind != first_kind {
         let why = format!("that desk is of the kind {}", first_kind.name());
         return Err(Failure::field("/kind", "out_of_range", why));
@@ -352,12 +363,29 @@ fn join_command(
     let acceptable = desks.iter().filter(|desk| wanted.takes(desk));
     let answers = asking.shared(view, acceptable, &new.answers)?;
 
+    // An entry without details keeps the bytes of the older formats.
+    let has_details = details != WaitDetails::default();
     Ok(Command::JoinWaitlist {
         for_user: new.user,
         answers,
+        details: Added(has_details.then(|| Box::new(details))),
         wanted,
         placements: place(view, space, hall, interval)?,
         hold: new.hold,
+    })
+}
+
+fn details_of(info: &NewInfo) -> Result<WaitDetails, Failure> {
+    // No `..`, so that a new field cannot be dropped silently.
+    let NewInfo { title, guest, answers: _, attendees, description } = info.clone();
+    if guest.is_some() {
+        return Err(Failure::field("/guest", "mismatch", "a guest cannot be put on a waitlist"));
+    }
+
+    Ok(WaitDetails {
+        title,
+        description: description.into_inner(),
+        attendees: attendees.into_inner().unwrap_or_default(),
     })
 }
 

@@ -136,7 +136,11 @@ fn units_by_date(view: &ReadView<'_>, command: &Command) -> Vec<usize> {
         Command::MoveBooking { booking, .. } | Command::RestoreBooking { booking, .. } => {
             vec![changed_booking(view, *booking, 0, None)]
         }
-        Command::JoinWaitlist { answers, .. } => vec![units(size(answers), 0)],
+        Command::JoinWaitlist { answers, details, .. } => {
+            // The entry pays for its booking too, which the system makes.
+            let attendees = details.as_ref().map_or(0, |details| details.attendees.len());
+            vec![units(size(&(answers, details)), attendees)]
+        }
         Command::Meeting { command, .. } => meeting_units_by_date(view, command),
         other => vec![units(size(other), 0)],
     }

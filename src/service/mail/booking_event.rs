@@ -57,9 +57,12 @@ impl Date {
 impl EventRecipient<'_> {
     /// Quotes a text of a booking's user.
     pub(super) fn quote(&self, booking: &Booking, text: impl Into<String>) -> Option<Quoted> {
-        let is_attendee = matches!(self.addressee, Addressee::Attendee(_));
-        let takes_any_text = self.is_verified
-            || is_attendee && query::is_trusted_host(self.view.store, booking.user);
+        let takes_any_text = match self.addressee {
+            Addressee::Attendee(_) => {
+                query::may_send_own_text(self.view.store, booking.user, self.is_verified)
+            }
+            _ => self.is_verified,
+        };
         UserText::new(text, has_proven_authors(self.view, booking)).quote(takes_any_text)
     }
 
@@ -155,7 +158,7 @@ impl EventRecipient<'_> {
 
 /// Whether a booking's texts are by proven authors. The authors are its user, and the account that
 /// made it.
-pub(super) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
+pub(crate) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
     let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
     let made = events.find(|event| event.kind.booking() == Some(booking.id));
     let maker = made.as_ref().and_then(cause_of);

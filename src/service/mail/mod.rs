@@ -51,6 +51,7 @@ use thiserror::Error;
 
 pub use account_email::{EMAIL_VERIFICATION_PATH, EmailKind, PASSWORD_RESET_PATH, TokenEmail};
 use booking_email::BookingEmail;
+pub(crate) use booking_event::has_proven_authors;
 pub use brand::Brand;
 pub use file::{FileTransport, FolderKind};
 pub use i18n::languages;
@@ -59,7 +60,7 @@ pub use oauth::parse_token_url;
 pub use plan::StatedOrigin;
 pub(crate) use plan::language_of;
 pub use queue::{MailQueue, QueueFull, QueueStatus};
-pub(crate) use quoting::host_name;
+pub(crate) use quoting::{host_name, is_proven, reaches_attendee};
 pub(crate) use render::when_in;
 pub use smtp::SmtpTransport;
 pub use smtp_options::{SmtpLogin, SmtpOptions, SmtpTls, helo_name};

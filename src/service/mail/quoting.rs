@@ -4,6 +4,7 @@
 use mesto_booking::{
     accounts::account::{Role, User},
     bookings::booking::Booking,
+    ids::UserId,
     query,
 };
 
@@ -21,7 +22,7 @@ pub(super) enum UserText {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Quoted(String);
 
-pub(super) fn is_proven(author: &User) -> bool {
+pub(crate) fn is_proven(author: &User) -> bool {
     author.email_verified_at.is_some() || author.role != Role::Member
 }
 
@@ -76,8 +77,21 @@ pub(crate) fn host_name(
     booking: &Booking,
     to_verified: bool,
 ) -> Option<String> {
-    let takes_any_text = to_verified || query::is_trusted_host(view.store, booking.user);
+    let takes_any_text = query::may_send_own_text(view.store, booking.user, to_verified);
     name_of(query::user(view.store, booking.user)?, false, takes_any_text).map(|name| name.0)
+}
+
+/// Whether an attendee's email has this title or description: they may see it, and it may be
+/// quoted.
+pub(crate) fn reaches_attendee(
+    view: &ReadView<'_>,
+    host: UserId,
+    text: &str,
+    is_proven: bool,
+    to_verified: bool,
+) -> bool {
+    let takes_any_text = query::may_send_own_text(view.store, host, to_verified);
+    takes_any_text && UserText::new(text, is_proven).quote(takes_any_text).is_some()
 }
 
 /// Whether a text may hold a domain name, an email address or a phone number.

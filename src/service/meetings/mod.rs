@@ -6,6 +6,7 @@ pub mod devices;
 pub mod display;
 mod door;
 pub mod invitation_link;
+pub mod invitation_preview;
 pub mod public_requests;
 pub mod questions;
 mod request_token;

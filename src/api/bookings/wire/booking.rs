@@ -2,7 +2,6 @@
 
 use mesto_booking::{
     bookings::{booking::BookingStatus, info::NewInfo},
-    format::Added,
     ids::BookingId,
     meetings::{approval::Approval, question::Answer},
     text::Email,
@@ -18,7 +17,9 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::info::{GuestBody, GuestRequest, parse_description, parse_info, parse_title};
+use super::info::{
+    GuestBody, GuestRequest, parse_description, parse_info, parse_meeting, parse_title,
+};
 use crate::{
     meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees},
     spaces::wire::given,
@@ -268,15 +269,9 @@ impl BookingRequest {
     /// Parses the attendees, the description, the title and the guest. The service checks the
     /// answers.
     pub fn info(&self) -> Result<NewInfo, Failure> {
-        let attendees = parse_attendees(&self.attendees)?;
-        let description = parse_description(self.description.as_deref())?;
-        let title_and_guest = parse_info(self.title.as_deref(), self.guest.as_ref())?;
-
-        Ok(NewInfo {
-            attendees: Added(if attendees.is_empty() { None } else { Some(attendees) }),
-            description: Added(description),
-            ..title_and_guest
-        })
+        let meeting = parse_meeting(self.description.as_deref(), &self.attendees)?;
+        let NewInfo { title, guest, .. } = parse_info(self.title.as_deref(), self.guest.as_ref())?;
+        Ok(NewInfo { title, guest, ..meeting })
     }
 
     /// The exception from the rules that staff ask for. Recording a visit includes overage.

@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     bookings::info::{Guest, NewInfo, StoredGuest},
+    format::Added,
     query::BookingDetails,
     text::{Description, Notice, Title},
 };
@@ -10,7 +11,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::booking::optional;
-use crate::wire::Fields;
+use crate::{
+    meetings::wire::attendee::{AttendeeRequest, parse_attendees},
+    wire::Fields,
+};
 
 /// A visitor without an account.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -79,6 +83,21 @@ pub fn parse_description(text: Option<&str>) -> Result<Option<Description>, Fail
     let mut fields = Fields::new();
     let description = optional(text, |text| fields.text("/description", text));
     fields.finish(description)
+}
+
+/// Parses the attendees and the description of a new booking.
+pub(super) fn parse_meeting(
+    description: Option<&str>,
+    attendees: &[AttendeeRequest],
+) -> Result<NewInfo, Failure> {
+    let attendees = parse_attendees(attendees)?;
+    let description = parse_description(description)?;
+
+    Ok(NewInfo {
+        attendees: Added(if attendees.is_empty() { None } else { Some(attendees) }),
+        description: Added(description),
+        ..NewInfo::default()
+    })
 }
 
 /// Parses the title and the guest of a new booking.

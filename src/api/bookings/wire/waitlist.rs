@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::{query::WaitlistPosition, spaces::layout::MAX_FEATURES};
+use mesto_booking::{
+    bookings::info::NewInfo, meetings::attendee::Person, query::WaitlistPosition,
+    spaces::layout::MAX_FEATURES,
+};
 use mesto_service::{
     Failure,
     bookings::waitlist::{NewWait, WaitTarget},
@@ -11,11 +14,17 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::booking::optional;
-use crate::wire::{Fields, show_instant};
+use super::{
+    booking::optional,
+    info::{parse_meeting, parse_title},
+};
+use crate::{
+    meetings::wire::attendee::AttendeeRequest,
+    wire::{Fields, show_instant},
+};
 
 /// A new waitlist entry. Exactly one of `desk`, `zone` and `hall` says where.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WaitRequest {
     /// The space, by id or slug. Defaults to the space of the desk, zone or hall; if given, it must contain them.
@@ -38,7 +47,7 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(max_items = 12)]
     pub features: Vec<String>,
-    /// The kind of desk in the zone or hall: `desk`, `room` or `parking`. Defaults to the first of these that exists there.
+    /// The kind of desk in the zone or hall: `desk`, `room` or `parking`. Defaults to the first of these that exists there, or with `attendees` to `room`.
     #[serde(default)]
     #[schema(pattern = "^(desk|room|parking)$")]
     pub kind: Option<String>,
@@ -60,6 +69,19 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(value_type = Object, required = false)]
     pub answers: GivenAnswers,
+    /// The booking's title, visible to its user and to staff.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 100)]
+    pub title: Option<String>,
+    /// An agenda or a video link, as private as the title. It may have several lines.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 1500)]
+    pub description: Option<String>,
+    /// The people to invite once a room is booked, or its hold is confirmed. Only a room that holds
+    /// them is given.
+    #[serde(default)]
+    #[schema(max_items = 50)]
+    pub attendees: Vec<AttendeeRequest>,
 }
 
 /// A waitlist entry.
@@ -106,6 +128,31 @@ pub struct WaitBody {
     /// When it was made.
     #[schema(format = DateTime)]
     pub created_at: String,
+    /// The booking's title.
+    pub title: Option<String>,
+    /// The booking's description; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// The people to invite. They have not been told yet.
+    pub attendees: Vec<WaitAttendeeBody>,
+}
+
+/// A person whom the booking of a waitlist entry will invite.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct WaitAttendeeBody {
+    /// The address, as it was given. Only staff see that of a member who was picked by name.
+    pub email: Option<String>,
+    /// The name, as it was given.
+    pub name: Option<String>,
+}
+
+impl WaitAttendeeBody {
+    fn show(person: &Person) -> Self {
+        Self {
+            email: person.email.clone().map(String::from),
+            name: person.name.clone().map(String::from),
+        }
+    }
 }
 
 impl WaitRequest {
@@ -119,17 +166,15 @@ impl WaitRequest {
                 features.insert(feature);
             }
         }
-        if self.features.len() > MAX_FEATURES {
-            let why = format!("a desk has at most {MAX_FEATURES} features");
-            fields.refuse("/features", "out_of_range", why);
-        }
+        let why = format!("a desk has at most {MAX_FEATURES} features");
+        fields.check_length("/features", self.features.len(), 0..=MAX_FEATURES, why);
 
         let kind = self.kind.as_deref().and_then(|text| fields.parse("/kind", text));
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
 
-        fields.finish_with(|| {
+        let wait = fields.finish_with(|| {
             Some(NewWait {
                 user: user?,
                 wanted: target?,
@@ -139,8 +184,13 @@ impl WaitRequest {
                 ends_at: ends_at?,
                 hold: self.hold,
                 answers: self.answers.clone(),
+                info: NewInfo::default(),
             })
-        })
+        })?;
+
+        let meeting = parse_meeting(self.description.as_deref(), &self.attendees)?;
+        let title = parse_title(self.title.as_deref())?;
+        Ok(NewWait { info: NewInfo { title, ..meeting }, ..wait })
     }
 
     /// Parses the desk, zone or hall to wait for.
@@ -161,7 +211,7 @@ impl WaitRequest {
 impl WaitBody {
     #[must_use]
     pub fn show(waiting: &WaitlistPosition) -> Self {
-        let WaitlistPosition { wait, position, time_zone } = waiting;
+        let WaitlistPosition { wait, position, time_zone, details } = waiting;
         let interval = wait.placements.interval();
         let status = if wait.held.is_some() { "held" } else { "waiting" };
 
@@ -183,6 +233,9 @@ impl WaitBody {
             booking: wait.held.map(|held| held.booking.to_string()),
             hold_expires_at: wait.held.map(|held| show_instant(held.until, time_zone)),
             created_at: show_instant(wait.created_at, time_zone),
+            title: details.title.clone().map(String::from),
+            description: details.description.clone().map(String::from),
+            attendees: details.attendees.iter().map(WaitAttendeeBody::show).collect(),
         }
     }
 }

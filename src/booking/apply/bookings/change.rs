@@ -263,10 +263,11 @@ impl Applier<'_> {
             return Ok(self.change_running(&old, new));
         }
         // To move an offer from the waitlist is to accept it.
-        if let Some(hold) = old.hold {
-            self.confirm_hold_implicitly(hold, id);
-        }
+        let invitations = old.hold.map(|hold| self.confirm_hold_implicitly(hold, id));
         self.commit(&mut new);
+        if let Some(invitations) = invitations {
+            self.send_invitations(&new, invitations);
+        }
         Ok(new)
     }
 

@@ -10,7 +10,7 @@ use crate::{
     bookings::booking::Booking,
     command::Actor,
     gate,
-    ids::{BookingId, UserId, index_of},
+    ids::{BookingId, UserId, WaitId, index_of},
     instant::{DAY_MS, Instant},
     keys::{
         self,
@@ -67,6 +67,11 @@ impl Applier<'_> {
                 self.actor == Actor::Member(user.id) && is_unproven(self.store, user);
             let after_index = if is_unvouched { index_of(user.id.number()) } else { 0 };
             self.take_over_invitations(user, after_index);
+
+            if let Some(address) = &user.email {
+                let after = is_unvouched.then(|| WaitId::from_number(user.id.number()));
+                self.erase_address_from_waits(address, after);
+            }
         } else if !is_stranger(self.store, user) {
             self.take_over_invitations(user, 0);
         }

@@ -9,9 +9,15 @@ use crate::{
     gate, keys,
     ledger::EventKind,
     mail::Topic,
-    meetings::attendee::{Attendance, Attendee, MAX_ATTENDEES_EVER, Person},
+    meetings::{
+        attendee::{
+            Attendance, Attendee, MAX_ATTENDEES, MAX_ATTENDEES_EVER, Person, account_of,
+            find_listed,
+        },
+        recipients::RecipientKind,
+    },
     query,
-    reply::Refusal,
+    reply::{Invalid, Refusal},
 };
 
 impl Applier<'_> {
@@ -43,9 +49,7 @@ impl Applier<'_> {
     ) -> Result<(), Refusal> {
         let before = query::invited(self.store, booking).len();
         self.invite(booking, people);
-        if query::attendees(self.store, booking).len() > MAX_ATTENDEES_EVER {
-            return Err(full(MAX_ATTENDEES_EVER));
-        }
+        self.check_number_of_attendees(booking)?;
 
         if query::invited(self.store, booking).len() == before {
             return Ok(());
@@ -63,6 +67,23 @@ impl Applier<'_> {
         check_room_for(self.view(), booking.desk, booking)
     }
 
+    /// Checks a booking's list, together with the people whom its waitlist entry is still to add.
+    fn check_number_of_attendees(&self, booking: &Booking) -> Result<(), Refusal> {
+        let listed = query::attendees(self.store, booking);
+        let to_invite = query::attendees_to_invite(self.store, booking).len();
+        if listed.len() + to_invite > MAX_ATTENDEES_EVER {
+            return Err(full(MAX_ATTENDEES_EVER));
+        }
+
+        let present = listed.iter().filter(|attendee| attendee.state != Attendance::Removed);
+        if self.is_enabled(gate::KEEPS_DETAILS_OF_WAITS)
+            && present.count() + to_invite > MAX_ATTENDEES
+        {
+            return Err(Refusal::Invalid(Invalid::Attendees));
+        }
+        Ok(())
+    }
+
     /// Invites those of these people who are not listed. The others only get their new names.
     pub(in crate::apply) fn invite(&mut self, booking: &Booking, people: Vec<Person>) {
         if people.is_empty() {
@@ -73,17 +94,13 @@ impl Applier<'_> {
         let mut next_number = listed.last().map_or(0, |last| last.number.wrapping_add(1));
         for person in people {
             let old = find_listed(&listed, &person);
-            // A picked member who is listed again keeps their address, and it stays hidden.
             let person = match old {
-                Some(old) if old.person.is_picked.is_some() => old.person.clone(),
-                _ => person,
+                Some(old) => old.listed_as(&person).clone(),
+                None => person,
             };
 
-            // The addresses differ if a visitor's name turns out to be a member's, who then gets an
-            // invitation.
             if let Some(old) = old
-                && old.person.email == person.email
-                && (old.state != Attendance::Removed || old.had_declined.is_some())
+                && old.needs_no_invitation_as(&person)
             {
                 self.list_attendee_again(booking, old, person);
             } else {
@@ -115,11 +132,7 @@ impl Applier<'_> {
         old: Option<&Attendee>,
         next_number: u16,
     ) {
-        let account = person
-            .email
-            .as_ref()
-            .and_then(|address| query::user_by_email(self.store, address))
-            .filter(|user| user.is_active() && !is_stranger(self.store, user));
+        let account = account_of(self.store, &person);
 
         // A person has the same number on all dates of a recurring event.
         let in_series = booking.recurring_event().map(|id| self.listed_in_series(id, &person));
@@ -198,7 +211,7 @@ impl Applier<'_> {
         match topic {
             _ if is_first => {
                 if !attendee.emailed
-                    && self.admit_recipient(booking, address, attendee.user.is_some())
+                    && self.admit_recipient(booking, address, RecipientKind::of(attendee))
                 {
                     attendee.emailed = true;
                     self.mark_emailed_in_series(booking, attendee);
@@ -271,15 +284,4 @@ impl Applier<'_> {
     pub(super) fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
         keys::ATTENDEE.put(self.store, (booking.id, attendee.number), attendee);
     }
-}
-
-/// The attendee who is this person, even if they were removed.
-fn find_listed<'a>(listed: &'a [Attendee], person: &Person) -> Option<&'a Attendee> {
-    // A name alone does not bring back a picked member, who may have a namesake.
-    let is_gone = |attendee: &Attendee| {
-        attendee.state == Attendance::Removed
-            && attendee.person.is_picked.is_some()
-            && person.email.is_none()
-    };
-    listed.iter().find(|attendee| attendee.person.is(person) && !is_gone(attendee))
 }

@@ -70,45 +70,80 @@ fn check_guest_quota(guests: usize, max: u16) -> Result<(), Refusal> {
     Ok(())
 }
 
+/// The attendees of a meeting, as far as the choice of a room depends on them.
+#[derive(Clone, Copy)]
+pub(crate) struct Party {
+    has_attendees: bool,
+    /// The number of attendees beside the organiser, who may be among them.
+    others: usize,
+}
+
+impl Party {
+    /// An empty list costs no read.
+    pub(crate) fn of<'a>(
+        View { store, format, .. }: View<'_>,
+        organiser: UserId,
+        people: impl IntoIterator<Item = &'a Person>,
+    ) -> Self {
+        let mut people = people.into_iter().peekable();
+        if people.peek().is_none() {
+            return Self { has_attendees: false, others: 0 };
+        }
+
+        let organiser_email = match keys::USER.get(store, organiser) {
+            Some(organiser) if gate::SEATS_ORGANISERS_ONCE.is_enabled(format) => organiser.email,
+            _ => None,
+        };
+        let others =
+            people.filter(|person| organiser_email.is_none() || person.email != organiser_email);
+        Self { has_attendees: true, others: others.count() }
+    }
+
+    /// Checks that a desk is a room that holds them all. Any desk does without attendees.
+    pub(crate) fn check(self, desk: &Desk) -> Result<(), Refusal> {
+        if !self.has_attendees {
+            return Ok(());
+        }
+        if desk.kind() != DeskKind::Room {
+            return Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom));
+        }
+
+        // The organiser takes one seat, so the others must be fewer than the capacity.
+        if let Some(capacity) = desk.capacity.get()
+            && self.others >= usize::from(capacity)
+        {
+            return Err(Refusal::OverCapacity { capacity });
+        }
+        Ok(())
+    }
+}
+
 /// Checks that a desk is a room, and holds these attendees beside their organiser, who may be among
 /// them.
 pub(crate) fn check_capacity<'a>(
-    View { store, format, .. }: View<'_>,
+    view: View<'_>,
     desk: DeskId,
     organiser: UserId,
     people: impl IntoIterator<Item = &'a Person>,
 ) -> Result<(), Refusal> {
-    let people = Vec::from_iter(people);
-    if people.is_empty() {
+    let party = Party::of(view, organiser, people);
+    if !party.has_attendees {
         return Ok(());
     }
 
-    let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
-    let organiser_email = match keys::USER.get(store, organiser) {
-        Some(organiser) if gate::SEATS_ORGANISERS_ONCE.is_enabled(format) => organiser.email,
-        _ => None,
-    };
-    if desk.kind() != DeskKind::Room {
-        return Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom));
-    }
-
-    // The organiser takes one seat, so the others must be fewer than the capacity.
-    let others =
-        people.iter().filter(|person| organiser_email.is_none() || person.email != organiser_email);
-    if let Some(capacity) = desk.capacity.get()
-        && others.count() >= usize::from(capacity)
-    {
-        return Err(Refusal::OverCapacity { capacity });
-    }
-    Ok(())
+    let desk = keys::DESK.get(view.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
+    party.check(&desk)
 }
 
-/// As [`check_capacity`], for those who are invited to a booking.
+/// As [`check_capacity`], for those who are invited to a booking, or will be once its hold is
+/// confirmed.
 pub(crate) fn check_room_for(
     view: View<'_>,
     desk: DeskId,
     booking: &Booking,
 ) -> Result<(), Refusal> {
     let invited = crate::query::invited(view.store, booking);
-    check_capacity(view, desk, booking.user, invited.iter().map(|attendee| &attendee.person))
+    let to_invite = crate::query::attendees_to_invite(view.store, booking);
+    let people = invited.iter().map(|attendee| &attendee.person).chain(&to_invite);
+    check_capacity(view, desk, booking.user, people)
 }

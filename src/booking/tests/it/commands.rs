@@ -58,6 +58,7 @@ pub(crate) fn join_waitlist(
 ) -> Command {
     Command::JoinWaitlist {
         answers: Default::default(),
+        details: Default::default(),
         for_user: None,
         wanted: WantedDesks {
             hall,

@@ -69,6 +69,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let placements = |hour: u64| ZonePlacements { space: place(hour), zones: Vec::new() };
     let join = |hour: u64, hold: bool| Command::JoinWaitlist {
         answers: Default::default(),
+        details: Default::default(),
         for_user: Some(user),
         wanted: WantedDesks {
             hall: HallId::from_number(0x4_0000),

@@ -29,6 +29,7 @@ impl Story {
                     self.actor(who),
                     Command::JoinWaitlist {
                         answers: Default::default(),
+                        details: Default::default(),
                         for_user: line.options.get("for").map(|name| self.user(name)),
                         wanted,
                         placements,
@@ -140,7 +141,7 @@ impl Story {
     }
 
     pub(crate) fn show_wait(&self, wait: &Wait) -> String {
-        let waiting = query::waiting(&self.world.store, wait.clone()).unwrap();
+        let waiting = query::waiting(&self.world.store, wait.clone(), Actor::Operator).unwrap();
         self.show_waiting(&waiting)
     }
 
@@ -189,7 +190,7 @@ impl Story {
         all.sort_by_key(|waiting| waiting.wait.id);
         let mut text = String::new();
         for waiting in &all {
-            let found = query::wait(store, waiting.wait.id);
+            let found = query::wait(store, waiting.wait.id, Actor::Member(waiting.wait.user));
             assert_eq!(found.as_ref(), Some(waiting));
             writeln!(text, "{}", self.show_waiting(waiting)).unwrap();
         }
