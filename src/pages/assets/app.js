@@ -3,7 +3,22 @@
 import { followStart } from "./parts.js";
 import { say, takeOver, words } from "./send.js";
 
-takeOver();
+// Safari 15 lacks this. A form without a button is sent with one that is there only for the moment.
+HTMLFormElement.prototype.requestSubmit ??= function (button) {
+  if (button) return button.click();
+  const own = this.appendChild(Object.assign(document.createElement("button"), { hidden: true }));
+  own.click();
+  own.remove();
+};
+
+// The sheet's scripts are loaded where a sheet is, was or may be. Without them it is a plain form.
+const loadSheet = () => import("./dialog.js");
+takeOver((page) => loadSheet().then(({ showSheetOf }) => showSheetOf(page), () => false));
+if (window.SubmitEvent && (document.querySelector("#sheet, .find") || history.state?.sheet)) loadSheet();
+
+document.addEventListener("submit", ({ target }) => {
+  if (target.getAttribute("action") === "/sign-out") sessionStorage.removeItem("mesto-drafts");
+});
 
 // The picker is loaded when it is first needed.
 document.addEventListener("focusin", ({ target }) => {
@@ -15,8 +30,9 @@ document.addEventListener("focusin", ({ target }) => {
 let typing = false;
 document.addEventListener("keydown", () => (typing = true));
 document.addEventListener("pointerdown", () => (typing = false));
+// The end moves before the form's own scripts see the change.
+document.addEventListener("change", ({ target }) => target.matches("select[name=starts_at]") && followStart(target), true);
 document.addEventListener("change", ({ target }) => {
-  if (target.matches("select[name=starts_at]")) followStart(target);
   const apply = target.closest(".date-bar, [data-applies]") && target.form?.querySelector("[name=apply][value=yes]");
   if (apply && (!typing || target.form.querySelector("[data-part]")) && target.validity.valid) target.form.requestSubmit(apply);
 });

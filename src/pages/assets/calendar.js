@@ -2,6 +2,7 @@
 //
 // The library hands out `Date`s in the browser's time zone, which may skip an hour that the space has. So times are read only from
 // strings and differences, and the labels are the node's.
+import { openSheet, showSheetOf } from "./dialog.js";
 import { sendsItself } from "./filter.js";
 import { live } from "./live.js";
 import { answer, say, words } from "./send.js";
@@ -29,6 +30,8 @@ let isBusy = false;
 let isPressed = false;
 let isCancelled = false;
 let isOutdated = false;
+/** @type {object[]} */
+let sheetBlocks = [];
 
 /**
  * @param {string} tag
@@ -74,7 +77,7 @@ function book(resource, start, end) {
   if (grid.view === "resourceTimelineWeek") sheet.searchParams.set("date", start.slice(0, 10));
   else sheet.searchParams.set("local_start", start);
   if (end && grid.view !== "resourceTimelineWeek") sheet.searchParams.set("local_end", end);
-  location.assign(sheet);
+  openSheet(sheet);
 }
 
 /** @param {Drag} drag */
@@ -95,16 +98,46 @@ async function move({ event, delta, startDelta, endDelta, newResource, revert })
   form.setAttribute("action", `${link}/move`);
   const { response } = /** @type {{ response: Response | null }} */ (await answer(form, body));
   const result = new DOMParser().parseFromString((await response?.text().catch(() => "")) ?? "", "text/html");
-  const [toast, data] = [result.querySelector(".toast"), result.getElementById("grid")?.dataset.grid];
-  if (response?.redirected && !data) return location.assign(response.url);
-  say(toast ? "" : (result.querySelector("#main .lead")?.textContent ?? words["gave-up"]), 0);
-  if (toast) {
-    document.querySelector(".toast")?.remove();
-    document.getElementById("main")?.prepend(toast);
-    /** @type {HTMLElement} */ (document.getElementById("say")).textContent = toast.querySelector("strong")?.textContent ?? "";
+  const data = result.getElementById("grid")?.dataset.grid;
+  // A move that needs an approval, answers or the consent to overage leads to the sheet.
+  if (response?.redirected && !data) {
+    settle(revert);
+    return showSheetOf(result) || location.assign(response.url);
   }
+  say("");
+  if (!takeMessage(result)) say(result.querySelector("#main .lead")?.textContent ?? words["gave-up"], 0);
   isOutdated = true;
   settle(data ? () => draw(JSON.parse(data)) : revert);
+}
+
+/**
+ * Shows the message of the calendar's page after an action. Returns false if it has none.
+ * @param {Document} result
+ */
+function takeMessage(result) {
+  const toast = result.querySelector(".toast");
+  if (!toast) return false;
+
+  document.querySelector(".toast")?.remove();
+  document.getElementById("main")?.prepend(toast);
+  /** @type {HTMLElement} */ (document.getElementById("say")).textContent = toast.querySelector("strong")?.textContent ?? "";
+  return true;
+}
+
+/**
+ * Draws the block of the sheet that is open over the grid, or takes it away.
+ * @param {HTMLFormElement | null} sheet
+ */
+function drawSheet(sheet) {
+  const [resourceId, start, end] = sheet?.dataset.block?.split(" ") ?? [];
+  const text = /** @type {HTMLInputElement | null | undefined} */ (sheet?.querySelector("[name=title]"))?.value ?? "";
+  const block = { resourceId, start, end, editable: false, classNames: ["sheet-block"], extendedProps: { text } };
+  const next = start ? [block] : [];
+  if (JSON.stringify(next) === JSON.stringify(sheetBlocks)) return;
+
+  sheetBlocks = next;
+  calendar?.unselect();
+  draw(grid);
 }
 
 /**
@@ -126,7 +159,7 @@ function draw(next) {
   if (JSON.stringify(before.resources) !== JSON.stringify(grid.resources)) calendar?.setOption("resources", grid.resources);
   if (before.first !== grid.first) calendar?.setOption("slotMinTime", grid.first * 60);
   if (before.last !== grid.last) calendar?.setOption("slotMaxTime", grid.last * 60);
-  calendar?.setOption("events", grid.events);
+  calendar?.setOption("events", [...grid.events, ...sheetBlocks]);
   if (focused) requestAnimationFrame(() => /** @type {HTMLElement | null | undefined} */ (frame?.querySelector(`a[href="${CSS.escape(focused)}"]`))?.focus({ preventScroll: true }));
 }
 
@@ -234,5 +267,13 @@ const ask = live(
     else if (next.table && !table.contains(document.activeElement)) table.innerHTML = next.table;
   },
 );
+document.addEventListener("sheet-shown", (event) => calendar && drawSheet(/** @type {CustomEvent} */ (event).detail));
+// The grid takes a new booking in by itself, and so stays scrolled to where it was.
+document.addEventListener("sheet-booked", (event) => {
+  if (!calendar) return;
+  event.preventDefault();
+  takeMessage(/** @type {CustomEvent} */ (event).detail);
+  ask(true);
+});
 sendsItself(document.getElementById("filter"));
 if (frame) create(frame);

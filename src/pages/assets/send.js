@@ -1,6 +1,7 @@
 // Sends forms so that a lost answer loses nothing: the form goes again, under the key that it was rendered with, until
 // there is an answer. Whoever sends it learns what is going on.
 import { replaceParts } from "./parts.js";
+import { fetchWithin } from "./request.js";
 
 export const words = JSON.parse(document.body.dataset.words);
 
@@ -11,11 +12,14 @@ export function say(text, seconds = 6) {
   document.getElementById("say").textContent = text;
   let note = document.querySelector(".note");
   if (!text) return note?.remove();
-  if (!note) {
+  // An open dialog covers the page, and keeps its status line from being read out.
+  const dialog = document.querySelector("dialog[open]");
+  if (note?.parentElement !== (dialog ?? document.body)) {
+    note?.remove();
     note = document.createElement("p");
     note.className = "note";
-    note.setAttribute("aria-hidden", "true");
-    document.body.append(note);
+    note.setAttribute(...(dialog ? ["role", "status"] : ["aria-hidden", "true"]));
+    (dialog ?? document.body).append(note);
   }
   note.textContent = text;
   clearTimeout(say.timer);
@@ -24,6 +28,17 @@ export function say(text, seconds = 6) {
 
 const wait = (ms) => new Promise((done) => setTimeout(done, ms));
 
+/**
+ * The fields of a form, with the button that sends it. Safari before 16.4 would leave the button out.
+ * @param {HTMLFormElement} form
+ * @param {HTMLElement | null} [button]
+ */
+export function fieldsOf(form, button) {
+  const fields = new URLSearchParams(new FormData(form));
+  if (button?.name) fields.append(button.name, button.value);
+  return fields;
+}
+
 /** The answer to a form, however long it takes within reason; and whether it had to be asked for again. */
 export async function answer(form, body) {
   let again = false;
@@ -31,12 +46,8 @@ export async function answer(form, body) {
     const hint = setTimeout(() => say(words.sending, 0), 400);
     let response = null;
     try {
-      response = await fetch(form.getAttribute("action") ?? location.href, {
-        method: "POST",
-        body,
-        headers: { Accept: "text/html" },
-        signal: AbortSignal.timeout(20000),
-      });
+      const request = { method: "POST", body, headers: { Accept: "text/html" } };
+      response = await fetchWithin(form.getAttribute("action") ?? location.href, request, 20000);
     } catch {
       // The node is gone, or there is no network: below it is asked again.
     }
@@ -82,23 +93,35 @@ function goBack(event) {
   before.main.querySelector("form button.main")?.focus();
 }
 
+/**
+ * Puts a page in the place of this one, at the same address.
+ * @param {Document} page
+ */
+export function showPage(page) {
+  document.title = page.title;
+  for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
+  document.querySelector("#main h1")?.setAttribute("tabindex", "-1");
+}
+
+/** Shows a page that has the booking sheet as a dialog, and says whether it did. */
+let showSheet = async () => false;
+
 /** Shows a page that is the answer to a form and has no address of its own, such as a conflict. */
 async function show(response, typed) {
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   // What a proxy says in a node's place is nothing to go on with.
   if (!page.querySelector("#main")) return say(words["gave-up"], 0);
+  if (page.querySelector("#sheet") && (await showSheet(page))) return;
   // A refused form stays on the screen, unless the response keeps its input.
-  const refused = page.querySelector('[data-code="form_refused"] .lead');
+  const refused = page.querySelector('[data-code="form_refused"] .lead, [data-code="payload_too_large"] .lead');
   if (refused && !page.querySelector("#kept-input")) return say(refused.textContent, 0);
   if (typed.has("apply") && response.ok && replaceParts(page)) return;
   // Without this script the link would lead to an empty form, so it is hidden until now.
   const back = page.querySelector("a[data-back]");
   back?.removeAttribute("hidden");
   if (back) replaced.push({ title: document.title, main: document.querySelector("#main") });
-  document.title = page.title;
-  for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
+  showPage(page);
   const heading = document.querySelector("#main h1");
-  heading?.setAttribute("tabindex", "-1");
   // The same form with other choices stays where it is.
   const stays = ["day", "apply"].find((name) => typed.has(name) && response.ok);
   if (stays) return document.querySelector(`#main [name=${stays}][value="${CSS.escape(typed.get(stays))}"]`)?.focus({ preventScroll: true });
@@ -114,7 +137,7 @@ async function show(response, typed) {
 const isRefresh = (button) => button?.name === "apply";
 
 async function send(form, submitter) {
-  const body = new URLSearchParams(new FormData(form, submitter));
+  const body = fieldsOf(form, submitter);
   const button = submitter ?? form.querySelector("button");
   button?.setAttribute("aria-busy", "true");
   const turn = (form.dataset.sending = isRefresh(submitter) ? "refresh" : "yes");
@@ -122,7 +145,7 @@ async function send(form, submitter) {
     const { response, again } = await answer(form, body);
     // What was chosen or sent meanwhile is newer than this answer.
     if (form.dataset.sending !== turn) return;
-    if (turn === "refresh" && String(new URLSearchParams(new FormData(form, submitter))) !== String(body)) return await send(form, submitter);
+    if (turn === "refresh" && String(fieldsOf(form, submitter)) !== String(body)) return await send(form, submitter);
     if (!response) return say(words["gave-up"], 0);
     if (!response.redirected) {
       say("");
@@ -149,7 +172,10 @@ function sendAgain() {
 }
 
 /** Takes over every form that says that it may be sent like this. */
-export function takeOver() {
+export function takeOver(sheetShower) {
+  // A browser that does not say which button was pressed sends its forms itself.
+  if (!window.SubmitEvent || !window.AbortController) return;
+  showSheet = sheetShower;
   document.addEventListener("submit", (event) => {
     const form = event.target;
     // The browser sends files itself: it shows their progress, and waits as long as they take.

@@ -5,7 +5,6 @@
 
 mod booking_page;
 pub(crate) mod check_in;
-mod conflict;
 pub(crate) mod group_page;
 pub(crate) mod groups;
 mod list;
@@ -18,7 +17,6 @@ pub(crate) mod terms;
 pub(crate) mod title;
 pub(crate) mod undo;
 pub(crate) mod waitlist;
-mod week;
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -33,9 +31,9 @@ use mesto_service::{Caller, Failure, bookings::my_bookings::BookingWithPlace};
 
 pub(super) use self::{
     booking_page::show,
-    conflict::conflict_page,
     list::{list, row, tabs, upcoming},
     picture::picture,
+    sheet::conflict_page,
 };
 use crate::{
     PageError, PageResult,

@@ -8,7 +8,7 @@ use mesto_api::{
 use super::series_page::{after, series_id};
 use crate::{
     PageResult,
-    meetings::{attendees, pasted_people},
+    meetings::{pasted_people, people_list::PeopleList},
     shared::{calls::with_retries, context::PageContext, form::Form},
 };
 
@@ -39,7 +39,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         // Single dates may have other people than the form has shown.
         if edit.attendees.is_some() {
             let former = parse_attendees(&pasted_people::requests(&form.text("was_attendees")))?;
-            edit.attendees = Some(attendees::of_form(&ctx, &form, &former).await?);
+            edit.attendees = Some(PeopleList::of_form(&ctx, &form, &former).await?.people()?);
             edit.former_attendees = Some(former);
         }
         with_retries(|| ctx.service().change_series(&caller, &write, form.channel(), id, &edit))

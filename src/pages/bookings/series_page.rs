@@ -20,7 +20,7 @@ use mesto_service::{
 use super::{
     group_page::is_open,
     row,
-    sheet::{later_dates, repeat::in_the_way},
+    sheet::{in_the_way, later_dates},
 };
 use crate::{
     PageError, PageResult,

@@ -1,29 +1,9 @@
 //! A booking's title and guest on the pages.
 
 use maud::{Markup, html};
-use mesto_api::problem::Problem;
 use mesto_booking::query::BookingDetails;
 
-use crate::shared::{context::PageContext, input::Input};
-
-/// The input for a booking's title. With `is_first` it has the focus when the page opens.
-pub(super) fn title_input(
-    ctx: &PageContext,
-    value: &str,
-    is_first: bool,
-    problem: Option<&Problem>,
-) -> Markup {
-    let input = Input {
-        name: "title",
-        label: ctx.locale.t("title-optional"),
-        kind: "text",
-        complete: "off",
-        value: value.to_owned(),
-        hint: None,
-        required: false,
-    };
-    html! { div.title-input { (input.show_at(ctx, problem, is_first)) } }
-}
+use crate::shared::context::PageContext;
 
 /// The guest's name, if the booking is for one; a word in its place once it is erased.
 pub(crate) fn guest_name(ctx: &PageContext, details: &BookingDetails) -> Option<String> {

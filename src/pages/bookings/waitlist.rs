@@ -4,23 +4,24 @@
 
 use std::collections::BTreeSet;
 
-use axum::{
-    body::Body,
-    extract::{Path, RawQuery},
-    http::Response,
-};
+use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::bookings::wire::waitlist::WaitRequest;
+use mesto_api::{
+    bookings::wire::waitlist::WaitRequest,
+    problem::{Code, Problem},
+};
 use mesto_booking::{
     Instant, Interval, Refusal,
+    bookings::info::NewInfo,
     ids::{DeskId, WaitId},
     spaces::layout::{Desk, DeskKind, Hall},
     text::{Amenity, Slug},
 };
 use mesto_service::{
-    Failure,
+    Failure, Write,
     bookings::my_bookings::{BookingWithPlace, WaitWithPlace},
     collation::sorted_by_name,
+    spaces::day::Day,
 };
 
 use super::{conflict_page, is_anothers, tabs};
@@ -29,7 +30,8 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
-        dates,
+        dates, errors,
+        field::Field,
         form::Form,
         layout::{NavItem, Page, icon, redirect},
         links,
@@ -37,6 +39,9 @@ use crate::{
     },
     spaces::{SelectedTime, another_desk, feature_name, features, when},
 };
+
+/// The page of a member's entries.
+pub(super) const PATH: &str = "/waitlist";
 
 /// The URL of the page that joins the list, for one desk and a time.
 pub(crate) fn wait_link(slug: &Slug, desk: &str, from: &str, to: &str) -> String {
@@ -59,12 +64,12 @@ pub(crate) async fn join_form(
     let desk_id: Option<DeskId> = links::parameter(&query, "desk").and_then(|id| id.parse().ok());
     let desk = when.day.desks.iter().map(|(desk, _)| desk).find(|desk| Some(desk.id) == desk_id);
 
-    let main = join_main(&ctx, &when, desk);
+    let main = join_main(&ctx, &when, desk, &Form::of_query(&ctx, &query));
     let page = Page::new(ctx.locale.t("wait-title"), NavItem::Find, main);
     Ok(page.at_index(when.index, when.stale).show(&ctx))
 }
 
-fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Markup {
+fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>, query: &Form) -> Markup {
     let locale = &ctx.locale;
     let day = &when.day;
     let details = &day.space.details;
@@ -100,35 +105,7 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                 input type="hidden" name="kind" value=(kind.name());
-
-                label.field {
-                    span { (locale.t("wait-which")) }
-                    select name="where" {
-                        @if let Some(desk) = desk {
-                            option value={ "desk:" (desk.id) } selected {
-                                (locale.t_of(
-                                    "wait-desk",
-                                    kind,
-                                    &[("desk", desk.label.to_string().into())],
-                                ))
-                            }
-                        }
-                        @for hall in &day.halls { (place_options(ctx, when, hall, kind)) }
-                    }
-                }
-                (amenity_choice(ctx, when, desk, kind))
-
-                fieldset {
-                    legend { (locale.t("wait-how")) }
-                    label.check {
-                        input type="radio" name="how" value="book" checked;
-                        span { (locale.t("wait-book")) }
-                    }
-                    label.check {
-                        input type="radio" name="how" value="hold";
-                        span { (locale.t("wait-hold")) }
-                    }
-                }
+                (choices(ctx, day, desk, kind, query))
 
                 (super::terms::before_booking(
                     ctx,
@@ -148,55 +125,80 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
     }
 }
 
-/// The options for a hall and its zones, as far as they have the kind that is waited for.
-fn place_options(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -> Markup {
+/// The fields that say which desks will do, and what happens when one is free. `form` has the
+/// choices so far, or the filters of the page that led here.
+pub(super) fn choices(
+    ctx: &PageContext,
+    day: &Day,
+    desk: Option<&Desk>,
+    kind: DeskKind,
+    form: &Form,
+) -> Markup {
     let locale = &ctx.locale;
-    let desks = when.day.desks.iter().map(|(desk, _)| desk);
-    let desks = desks.filter(|desk| desk.hall == hall.id && desk.kind() == kind);
-    let zones: BTreeSet<_> = desks.map(|desk| desk.zone).collect();
-    if zones.is_empty() {
-        return html! {};
-    }
+    let mut places = Vec::from_iter(desk.map(|desk| {
+        let label = [("desk", desk.label.to_string().into())];
+        (format!("desk:{}", desk.id), locale.t_of("wait-desk", kind, &label))
+    }));
+    places.extend(day.halls.iter().flat_map(|hall| places_in(ctx, day, hall, kind)));
 
-    let offered_zones = hall.zones.iter().filter(|zone| zones.contains(&Some(zone.id)));
-    let is_asked = |asked: &Option<String>, id: String| asked.as_deref() == Some(id.as_str());
-    let any = |place: &str| locale.t_of("wait-any", kind, &[("place", place.to_owned().into())]);
+    let filter = |name| form.optional(name).map(|id| format!("{name}:{id}"));
+    let chosen = form.optional("where").or_else(|| filter("zone")).or_else(|| filter("hall"));
+    let chosen = chosen.filter(|chosen| places.iter().any(|(value, _)| value == chosen));
+    let chosen = chosen.or_else(|| places.first().map(|(value, _)| value.clone()));
+    let which = Field::select("where", locale.t("wait-which"), places, &chosen.unwrap_or_default());
+    let holds = form.text("how") == "hold";
 
     html! {
-        option value={ "hall:" (hall.id) }
-            selected[is_asked(&when.params.hall, hall.id.to_string())]
-        {
-            (any(hall.name.as_str()))
-        }
-        @for zone in sorted_by_name(offered_zones, |zone| zone.name.as_str()) {
-            option value={ "zone:" (zone.id) }
-                selected[is_asked(&when.params.zone, zone.id.to_string())]
-            {
-                (any(&format!("{}, {}", zone.name, hall.name)))
+        (which.show(ctx, None))
+        @if desk.is_none() { (amenity_choice(ctx, day, kind, form.all("feature"))) }
+
+        fieldset {
+            legend { (locale.t("wait-how")) }
+            label.check {
+                input type="radio" name="how" value="book" checked[!holds];
+                span { (locale.t("wait-book")) }
+            }
+            label.check {
+                input type="radio" name="how" value="hold" checked[holds];
+                span { (locale.t("wait-hold")) }
             }
         }
     }
 }
 
-/// Renders the choice of required amenities. There is no choice when waiting for one specific desk.
-fn amenity_choice(
-    ctx: &PageContext,
-    when: &SelectedTime,
-    desk: Option<&Desk>,
-    kind: DeskKind,
-) -> Markup {
-    let desks = when.day.desks.iter().map(|(desk, _)| desk);
+/// The options for a hall and its zones, as far as they have the kind that is waited for.
+fn places_in(ctx: &PageContext, day: &Day, hall: &Hall, kind: DeskKind) -> Vec<(String, String)> {
+    let desks = day.desks.iter().map(|(desk, _)| desk);
+    let desks = desks.filter(|desk| desk.hall == hall.id && desk.kind() == kind);
+    let zones: BTreeSet<_> = desks.map(|desk| desk.zone).collect();
+    if zones.is_empty() {
+        return Vec::new();
+    }
+
+    let any = |place: String| ctx.locale.t_of("wait-any", kind, &[("place", place.into())]);
+    let mut places = vec![(format!("hall:{}", hall.id), any(hall.name.to_string()))];
+
+    let offered_zones = hall.zones.iter().filter(|zone| zones.contains(&Some(zone.id)));
+    for zone in sorted_by_name(offered_zones, |zone| zone.name.as_str()) {
+        places.push((format!("zone:{}", zone.id), any(format!("{}, {}", zone.name, hall.name))));
+    }
+    places
+}
+
+/// Renders the choice of required amenities.
+fn amenity_choice(ctx: &PageContext, day: &Day, kind: DeskKind, ticked: &[String]) -> Markup {
+    let desks = day.desks.iter().map(|(desk, _)| desk);
     let desks = desks.filter(|desk| desk.kind() == kind);
     let all: BTreeSet<&Amenity> = desks.flat_map(|desk| &desk.features).collect();
 
     html! {
-        @if desk.is_none() && !all.is_empty() {
+        @if !all.is_empty() {
             fieldset.chips {
                 legend { (ctx.locale.t("features")) }
                 @for feature in sorted_by_name(all, |feature| feature.as_str()) {
                     label.chip {
                         input type="checkbox" name="feature" value=(feature)
-                            checked[when.params.features.contains(&feature.to_string())];
+                            checked[ticked.contains(&feature.to_string())];
                         span { (icon(feature.as_str())) (feature_name(ctx, feature)) }
                     }
                 }
@@ -205,21 +207,49 @@ fn amenity_choice(
     }
 }
 
-/// Joins the list.
+/// Joins the list from its own page.
 pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
-    let caller = ctx.member()?.caller;
-
-    // The field holds `desk:ID`, `zone:ID` or `hall:ID`.
-    let place = form.text("where");
-    let place_id = |wanted_prefix: &str| {
-        let (prefix, id) = place.split_once(':')?;
-        if prefix == wanted_prefix { Some(id.to_owned()) } else { None }
+    ctx.member()?;
+    let failure = match enter(&ctx, &form, &form.write(), NewInfo::default()).await {
+        Ok(notice) => return Ok(notice.at(&ctx, PATH, "")),
+        Err(failure) => failure,
     };
+
+    // Somebody who wants to wait while a desk is free is offered that desk.
+    let problem = Problem::from(failure.clone());
+    let free = problem.member("desk").and_then(serde_json::Value::as_str).map(str::to_owned);
+    match free.or_else(|| place_id(&form, "desk")) {
+        _ if problem.code() == Code::AlreadyWaiting => {
+            Ok(Notice::refusal(errors::title(&ctx.locale, &problem)).at(&ctx, PATH, ""))
+        }
+        Some(desk) if matches!(failure, Failure::Refused(_)) => {
+            let place = (desk, form.text("starts_at"), form.text("ends_at"));
+            conflict_page(&ctx, &form, failure, &place, None).await
+        }
+        _ => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
+
+/// The id in the field `where`, which holds `desk:ID`, `zone:ID` or `hall:ID`, if it is of this
+/// kind.
+fn place_id(form: &Form, kind: &str) -> Option<String> {
+    form.text("where").strip_prefix(kind)?.strip_prefix(':').map(str::to_owned)
+}
+
+/// Joins the list for the place and the time of a form, and returns the message that says so. The
+/// booking will have the title and the people of `info`.
+pub(super) async fn enter(
+    ctx: &PageContext,
+    form: &Form,
+    write: &Write,
+    info: NewInfo,
+) -> Result<Notice, Failure> {
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let request = WaitRequest {
         space: form.optional("space"),
-        desk: place_id("desk"),
-        zone: place_id("zone"),
-        hall: place_id("hall"),
+        desk: place_id(form, "desk"),
+        zone: place_id(form, "zone"),
+        hall: place_id(form, "hall"),
         features: form.all("feature").to_vec(),
         kind: form.optional("kind"),
         starts_at: form.text("starts_at"),
@@ -228,49 +258,24 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
         answers: form.answers(),
         ..WaitRequest::default()
     };
-    let wanted = request.parse()?;
+    let mut wanted = request.parse()?;
+    wanted.info = info;
 
-    let write = form.write();
-    let call = || {
-        let service = ctx.service();
-        let space = request.space.as_deref();
-        service.join_waitlist(&caller, &write, form.channel(), space, &wanted)
-    };
-    match with_retries(call).await {
-        Ok(_) => Ok(done("joined")),
-        Err(failure) => {
-            let desk = request.desk.unwrap_or_default();
-            let from = request.starts_at;
-            let to = request.ends_at.unwrap_or_default();
-            conflict_page(&ctx, &form, failure, &(desk, from, to), None).await
-        }
-    }
-}
-
-fn done(what: &str) -> Response<Body> {
-    redirect(&format!("/waitlist?done={what}"), Vec::new())
+    let service = ctx.service();
+    let space = request.space.as_deref();
+    with_retries(|| service.join_waitlist(caller, write, form.channel(), space, &wanted)).await?;
+    Ok(Notice::new(ctx.locale.t("done-joined")).named("joined"))
 }
 
 /// Shows the member's waitlist entries.
-pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+pub(crate) async fn list(ctx: PageContext) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let read = read(|consistency| service.waits_with_places(&caller, consistency)).await?;
     let waits = &read.indexed.value;
 
     let locale = &ctx.locale;
-    let note = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="))
-        .filter(|what| matches!(*what, "joined" | "left"));
     let main = html! {
-        @if let Some(note) = note {
-            div.banner.done role="status" {
-                (icon("check"))
-                strong { (locale.t(&format!("done-{note}"))) }
-            }
-        }
-
         div.page-head { h1 { (locale.t("waitlist")) } (tabs(&ctx, "waiting")) }
         @if waits.is_empty() {
             section.empty {
@@ -379,7 +384,7 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
     let service = ctx.service();
     let call = || service.leave_waitlist(&caller, &write, id);
     match with_retries(call).await {
-        Ok(_) => Ok(done("left")),
+        Ok(_) => Ok(Notice::new(ctx.locale.t("done-left")).named("left").at(&ctx, PATH, "")),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
@@ -398,7 +403,7 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
             Ok(redirect(&format!("/bookings/{booking}?done=booked"), Vec::new()))
         }
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
-            Ok(Notice::new(ctx.locale.t("hold-over")).at(&ctx, "/waitlist", ""))
+            Ok(Notice::new(ctx.locale.t("hold-over")).at(&ctx, PATH, ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

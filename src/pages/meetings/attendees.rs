@@ -1,148 +1,33 @@
-//! Attendees on the pages: the field that lists them, and the meetings that a member is invited to.
+//! Attendees on the pages: those of a booking, and the meetings that a member is invited to.
 //!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `picker.js` and `send.js`.
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::{meetings::wire::attendee::parse_attendees, problem::Problem};
-use mesto_booking::format::Added;
 use mesto_booking::{
     Instant,
     bookings::booking::{Booking, BookingStatus},
     gate,
     ids::{DeskId, SeriesId},
     meetings::{
-        attendee::{Attendee, MAX_ATTENDEES, Person, Response},
+        attendee::{Attendee, Response},
         invitation::Meeting,
     },
     query::MAX_ATTENDED,
 };
 use mesto_service::{Failure, bookings::history::Listing, meetings::attendees::Invitation};
 
-use super::pasted_people::requests;
+use super::people_list::Chip;
 use crate::{
     PageError, PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
-        errors,
         form::Form,
         notice::Notice,
-        picker,
     },
     spaces::booking_id,
 };
-
-/// The people that a form lists. A member's name means that member, unless it is among the `listed`
-/// ones already.
-pub(crate) async fn of_form(
-    ctx: &PageContext,
-    form: &Form,
-    listed: &[Person],
-) -> Result<Vec<Person>, Failure> {
-    let mut entries = requests(&format!("{}\n{}", form.text("attendees"), form.text("colleague")));
-    let mut names = Vec::from_iter(entries.iter().filter_map(|entry| entry.name.clone()));
-
-    // Look up each new name that came without an address.
-    let mut picked = Vec::new();
-    for (number, entry) in entries.iter_mut().enumerate().take(MAX_ATTENDEES) {
-        if let Some(typed) = &entry.name
-            && listed.iter().all(|person| person.label() != typed)
-            && entry.email.is_none()
-            && ctx.service().is_enabled(gate::INVITES_BY_NAME)
-            && let Some((name, address)) =
-                picker::member_named(ctx, &format!("/attendees/{number}"), typed).await?
-        {
-            if let Some(own) = names.iter().position(|other| other == typed) {
-                names.remove(own);
-            }
-
-            // Without their addresses, namesakes are told apart by a number.
-            let numbered = (2..=MAX_ATTENDEES).map(|suffix| format!("{name} ({suffix})"));
-            let unique = std::iter::once(name.clone())
-                .chain(numbered)
-                .find(|candidate| !names.contains(candidate));
-            names.extend(unique.clone());
-
-            entry.name = unique;
-            entry.email = Some(address.to_string());
-            picked.push(address);
-        }
-    }
-
-    // Validate the entries, and keep each person once.
-    let mut people = Vec::<Person>::new();
-    for mut person in parse_attendees(&entries)? {
-        let is_picked = person.email.as_ref().is_some_and(|email| picked.contains(email));
-        person.is_picked = Added(is_picked.then_some(()));
-        if !people.iter().any(|other| other.is(&person)) {
-            people.push(person);
-        }
-    }
-    Ok(people)
-}
-
-fn line(person: &Person) -> String {
-    match (&person.name, &person.email) {
-        (Some(name), Some(email)) => format!("{name} <{email}>"),
-        _ => person.label().to_owned(),
-    }
-}
-
-/// The text that lists these attendees in the field.
-pub(crate) fn text(attendees: &[Attendee]) -> String {
-    Vec::from_iter(attendees.iter().map(|attendee| line(&attendee.person))).join("\n")
-}
-
-/// The picker, which adds a member to the list, and the list. `picking` is the text in the picker.
-pub(crate) fn input(
-    ctx: &PageContext,
-    typed: &str,
-    picking: &str,
-    problem: Option<&Problem>,
-) -> Markup {
-    let locale = &ctx.locale;
-    let entries = requests(&format!("{typed}\n{picking}"));
-    let wrong = Vec::from_iter(
-        problem
-            .iter()
-            .flat_map(|problem| problem.errors())
-            .filter(|error| error.pointer.starts_with("/attendees")),
-    );
-
-    // The pointer `/attendees/2` means the third entry.
-    let typed_at = |pointer: &str| {
-        let entry = entries.get(pointer.split('/').nth(2)?.parse::<usize>().ok()?)?;
-        entry.email.as_ref().or(entry.name.as_ref())
-    };
-
-    html! {
-        div.picker data-adds-to="attendees" {
-            label.field {
-                span { (locale.t("attendees-add")) }
-                (picker::input(ctx, "colleague", picking, false, None))
-            }
-        }
-
-        div.attendees {
-            label.field {
-                span { (locale.t("attendees-optional")) }
-                textarea name="attendees" rows="3" autocapitalize="none" spellcheck="false"
-                    aria-describedby="attendees-hint" aria-invalid=[wrong.first().map(|_| "true")]
-                {
-                    (typed)
-                }
-            }
-            @for error in &wrong {
-                p.wrong.user-text {
-                    @if let Some(text) = typed_at(&error.pointer) { (text) ": " }
-                    (errors::field(locale, error))
-                }
-            }
-            p.hint #attendees-hint { (locale.t("attendees-hint")) }
-        }
-    }
-}
 
 /// The attendees of a booking, for its organiser and staff.
 pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
@@ -154,13 +39,14 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
             Some("attendee-not-emailed")
         }
         _ if attendee.person.is_picked.is_some() => Some("attendee-member"),
+        _ if attendee.person.email.is_none() => Some("chip-no-address"),
         _ => None,
     };
 
     html! {
         @for attendee in attendees {
             div {
-                (line(&attendee.person))
+                (Chip::of_listed(&attendee.person).text())
                 @if let Some(id) = note(attendee) { " " span.fine { "(" (ctx.locale.t(id)) ")" } }
             }
         }

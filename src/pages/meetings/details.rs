@@ -5,10 +5,8 @@
 
 use axum::{extract::Path, http::header, response::IntoResponse};
 use maud::{Markup, html};
-use mesto_api::problem::Problem;
 use mesto_booking::{
     bookings::booking::Booking,
-    gate,
     ids::DeskId,
     meetings::question::{Answer, Question},
     query::BookingDetails,
@@ -65,32 +63,6 @@ impl Asked {
             details.answers.iter().any(|answer| question.is_answered_by(answer))
         };
         self.questions.iter().any(|question| question.is_required && !is_answered(question))
-    }
-}
-
-pub(crate) fn description_input(
-    ctx: &PageContext,
-    typed: &str,
-    problem: Option<&Problem>,
-) -> Markup {
-    let wrong = problem
-        .iter()
-        .flat_map(|problem| problem.errors())
-        .find(|error| error.pointer == "/description");
-    html! {
-        @if ctx.service().is_enabled(gate::HAS_DESCRIPTIONS) {
-            div {
-                label.field {
-                    span { (ctx.locale.t("description-optional")) }
-                    textarea name="description" rows="2" aria-invalid=[wrong.map(|_| "true")] {
-                        (typed)
-                    }
-                }
-                @if let Some(error) = wrong {
-                    p.wrong { (crate::shared::errors::field(&ctx.locale, error)) }
-                }
-            }
-        }
     }
 }
 

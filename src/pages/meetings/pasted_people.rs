@@ -83,9 +83,12 @@ fn people_in(entry: &str) -> Vec<AttendeeRequest> {
         let next = found.get(number + 1);
         let mut after = next.map_or(rest, |next| next.before);
 
-        // Several whole names before a comma are people without an address.
+        // Several whole names before a comma are people without an address. Two of them before an
+        // address in brackets are one person, as in `García López, Ana María <ana@example.org>`.
         let names = Vec::from_iter(before.split(',').filter_map(name));
-        if names.len() > 1 && names.iter().all(|name| name.contains(' ')) && !before.contains('"') {
+        let ends_with_comma = before.trim_end_matches([' ', '<']).ends_with(',');
+        let is_one = names.len() == 2 && own.is_bracketed && !ends_with_comma;
+        if are_whole(&names) && !is_one && !before.contains('"') {
             let (others, last) = before.rsplit_once(',').unwrap_or_default();
             people.extend(others.split(',').filter_map(without_address));
             before = last;
@@ -102,8 +105,29 @@ fn people_in(entry: &str) -> Vec<AttendeeRequest> {
         before = after;
     }
 
-    people.extend(without_address(before));
+    people.extend(names_in(before).iter().filter_map(|name| without_address(name)));
     people
+}
+
+/// The names in a text without an address. One comma between single words lies within a name, as in
+/// `Doe, Jo`.
+fn names_in(text: &str) -> Vec<String> {
+    if text.contains('"') {
+        return vec![text.to_owned()];
+    }
+
+    let split_at_conjunction = |part: String| {
+        let split = CONJUNCTIONS.split('|').find_map(|word| part.split_once(&format!(" {word} ")));
+        let halves = split.map(|(one, other)| vec![one.to_owned(), other.to_owned()]);
+        halves.filter(|halves| are_whole(halves)).unwrap_or_else(|| vec![part.clone()])
+    };
+    let names = Vec::from_iter(text.split(',').filter_map(name).flat_map(split_at_conjunction));
+    if names.len() > 2 || are_whole(&names) { names } else { vec![text.to_owned()] }
+}
+
+/// Whether these are several names of more than one word each.
+fn are_whole(names: &[String]) -> bool {
+    names.len() > 1 && names.iter().all(|name| name.contains(' '))
 }
 
 fn without_address(text: &str) -> Option<AttendeeRequest> {
@@ -215,6 +239,20 @@ mod tests {
             ("Ann Lee; a@x.org", "Ann Lee| |a@x.org"),
             ("Ann Lee, Bob Ray, c@x.org", "Ann Lee| Bob Ray| |c@x.org"),
             ("To: Ann <a@x.org> and b@x.org", "Ann|a@x.org |b@x.org"),
+            ("Ann Lee, Bob Ray", "Ann Lee| Bob Ray|"),
+            ("Ann Lee, Bob Ray and Cy Fox", "Ann Lee| Bob Ray| Cy Fox|"),
+            ("Ann, Bo, Cy", "Ann| Bo| Cy|"),
+            ("José Ortega y Gasset", "José Ortega y Gasset|"),
+            ("a@x.org, Ann Lee, Bob Ray", "|a@x.org Ann Lee| Bob Ray|"),
+            ("Ann Lee, Bob Ray, Cy Fox <c@x.org>", "Ann Lee| Bob Ray| Cy Fox|c@x.org"),
+            (
+                "García López, Ana María <a@x.org>; de Wit, Jan <j@x.org>",
+                "García López, Ana María|a@x.org de Wit, Jan|j@x.org",
+            ),
+            (
+                "García López, Ana María <a@x.org>, de Wit, Jan <j@x.org>",
+                "García López, Ana María|a@x.org de Wit, Jan|j@x.org",
+            ),
             ("Una @ Acme <a@x.org>", "Una @ Acme|a@x.org"),
         ] {
             let read = requests(typed).into_iter().map(|it| {

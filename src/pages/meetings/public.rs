@@ -216,7 +216,7 @@ fn request_form(
         form.stack method="post" action=(path(space)) data-send {
             (ctx.hidden_fields())
             input type="hidden" name="desk" value=(room.desk.id);
-            (date_bar::show(ctx, (all.date, all.today), false, &html! {}))
+            (date_bar::show(ctx, all.date, all.today))
             div #request-day data-part {
                 (about(ctx, room, &all.time_zone))
                 div.day-choices {

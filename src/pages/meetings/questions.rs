@@ -92,12 +92,18 @@ pub(crate) fn differ(
     given.any(|(key, value)| as_text(locale, Some(&value)) != as_text(locale, stored.get(&key)))
 }
 
-/// The answers to these questions as their fields show them, each with its key.
-pub(crate) fn as_lines(locale: &Locale, questions: &[Question], answers: &GivenAnswers) -> String {
-    let line = |question: &Question| {
-        format!("{}={}\n", question.key, as_text(locale, answers.get(question.key.as_str())))
+/// The name and the value of the field of each question, for these stored answers.
+pub(crate) fn as_fields(
+    locale: &Locale,
+    questions: &[Question],
+    answers: &[Answer],
+) -> Vec<(String, String)> {
+    let stored = as_given(questions, answers);
+    let value = |question: &Question| match stored.get(question.key.as_str()) {
+        Some(Value::Bool(true)) => "yes".to_owned(),
+        answer => as_text(locale, answer),
     };
-    questions.iter().map(line).collect()
+    questions.iter().map(|question| (field_name(question), value(question))).collect()
 }
 
 fn as_text(locale: &Locale, answer: Option<&Value>) -> String {

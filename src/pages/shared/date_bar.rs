@@ -1,58 +1,37 @@
-//! The date bar: a date field with the next days one click away.
+//! The date bar: a date field with the button that applies it.
 //!
 //! It lies inside the form that books, so the date that is shown is the date that is sent, with or
-//! without scripts. Its buttons send that form too, and ask only for the form of another day.
+//! without scripts. Its button sends that form too, and asks only for the form of another day.
 
 use maud::{Markup, html};
 use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
 use mesto_service::spaces::{local_time::LocalTime, schedule::at_clock};
 
-use super::{context::PageContext, dates};
-
-/// The days that have a button: a week from today, and the same weekday once more.
-const DAYS_SHOWN: i32 = 8;
+use super::{context::PageContext, dates, field::Field};
 
 /// The date that a form or a query names.
 pub(crate) fn date_in(value: &dyn Fn(&str) -> String) -> Option<LocalDate> {
     value("day").parse().or_else(|_| value("date").parse()).ok()
 }
 
-/// Whether a form was sent by one of the bar's buttons, and books nothing.
+/// Whether a form was sent only to be shown again, and books nothing.
 pub(crate) fn is_browsing(value: &dyn Fn(&str) -> String) -> bool {
     !value("day").is_empty() || !value("apply").is_empty()
 }
 
-/// Renders the bar. With `has_days` the next days have buttons. `more` holds further fields that
-/// the Apply button applies.
-pub(crate) fn show(
-    ctx: &PageContext,
-    (date, today): (LocalDate, LocalDate),
-    has_days: bool,
-    more: &Markup,
-) -> Markup {
-    let locale = &ctx.locale;
-    let days = (0..DAYS_SHOWN).filter_map(|ahead| dates::plus_days(today, ahead));
+/// Renders the bar.
+pub(crate) fn show(ctx: &PageContext, date: LocalDate, today: LocalDate) -> Markup {
+    let field = Field::input("date", "date", ctx.locale.t("date"))
+        .value(date.to_string())
+        .attribute("min", today.min(date))
+        .required(true);
 
     html! {
         // Enter in a field presses the first button, which must be the one that books.
         button.vh tabindex="-1" aria-hidden="true" {}
         div.date-bar {
-            @if has_days {
-                div.day-buttons #day-buttons data-part role="group" aria-label=(locale.t("date")) {
-                    @for day in days {
-                        button name="day" value=(day) formnovalidate aria-pressed=(day == date) {
-                            (near(ctx, day, today))
-                        }
-                    }
-                }
-            }
-
-            label.field {
-                span { (locale.t("date")) }
-                input type="date" name="date" value=(date) min=(today.min(date)) required;
-            }
-            (more)
-            button name="apply" value="yes" formnovalidate { (locale.t("show")) }
+            (field.show(ctx, None))
+            button name="apply" value="yes" formnovalidate { (ctx.locale.t("show")) }
         }
     }
 }

@@ -113,6 +113,10 @@ impl Form {
         self.fields.insert(name.to_owned(), vec![value.into()]);
     }
 
+    pub(crate) fn set_all(&mut self, name: &str, values: Vec<String>) {
+        self.fields.insert(name.to_owned(), values);
+    }
+
     pub(crate) fn add(&mut self, name: &str, value: impl Into<String>) {
         self.fields.entry(name.to_owned()).or_default().push(value.into());
     }

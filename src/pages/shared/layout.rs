@@ -371,6 +371,8 @@ fn script_messages(locale: &Locale) -> String {
         "js-changed",
         "js-live",
         "js-not-live",
+        "js-not-booked",
+        "js-reopen",
     ];
     let messages =
         messages.map(|id| (id.trim_start_matches("js-").to_owned(), locale.t(id).into()));

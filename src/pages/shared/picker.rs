@@ -6,7 +6,7 @@
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::{ids::UserId, text::Email};
+use mesto_booking::ids::UserId;
 use mesto_service::{
     Failure, Staff,
     accounts::directory::SuggestedPerson,
@@ -14,8 +14,8 @@ use mesto_service::{
 };
 use serde_json::json;
 
-use super::{calls::read, context::PageContext, errors, links};
-use crate::PageResult;
+use super::{calls::read, context::PageContext, field::Field, links};
+use crate::{PageResult, meetings::people_list::Chip};
 
 const SUGGESTIONS_MAX: usize = 8;
 
@@ -29,43 +29,20 @@ pub(crate) struct Picker<'a> {
 
 impl Picker<'_> {
     pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-        let pointer = format!("/{}", self.name);
-        let wrong = problem
-            .and_then(|problem| problem.errors().iter().find(|error| error.pointer == pointer));
-        let id = format!("wrong-{}", self.name.replace('/', "-"));
-        html! {
-            div.picker {
-                label.field {
-                    span { (self.label) }
-                    (input(ctx, self.name, self.value, self.required, wrong.map(|_| id.as_str())))
-                }
-                @if let Some(error) = wrong {
-                    p.wrong id=(id) { (errors::field(&ctx.locale, error)) }
-                }
-            }
-        }
-    }
-}
+        // A front desk that may not search members would find only the few who have agreed to be
+        // shown.
+        let by_name = ctx.staff().is_err()
+            || ctx.caller().is_some_and(|caller| ctx.service().shows_members_to(caller));
+        let placeholder = ctx.locale.t(if by_name { "picker-placeholder" } else { "email" });
 
-/// The bare field, for the inside of an element with the class `picker`. `error` is the id of its
-/// error's text.
-pub(crate) fn input(
-    ctx: &PageContext,
-    name: &str,
-    value: &str,
-    required: bool,
-    error: Option<&str>,
-) -> Markup {
-    // A front desk that may not search members would find only the few who have agreed to be shown.
-    let by_name = ctx.staff().is_err()
-        || ctx.caller().is_some_and(|caller| ctx.service().shows_members_to(caller));
-    html! {
-        input type="text" name=(name) value=(value) required[required]
-            maxlength=(PersonSearch::MAX_CHARS)
-            placeholder=(ctx.locale.t(if by_name { "picker-placeholder" } else { "email" }))
-            autocomplete="off" autocapitalize="none" spellcheck="false"
-            data-picker=(ctx.locale.t("picker-nobody")) aria-invalid=[error.map(|_| "true")]
-            aria-describedby=[error];
+        let field = Field::text(self.name, self.label.clone())
+            .value(self.value)
+            .required(self.required)
+            .attribute("placeholder", placeholder)
+            .attribute("autocapitalize", "none")
+            .attribute("spellcheck", "false")
+            .attribute("data-picker", ctx.locale.t("picker-nobody"));
+        html! { div.picker { (field.show(ctx, problem)) } }
     }
 }
 
@@ -96,8 +73,8 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
 }
 
 /// One of the suggested `people`. `value` is what the picker sends back: staff send an address, and
-/// members a name, or an id if several people have that name. `line` names the person in a list of
-/// attendees.
+/// members a name, or an id if several people have that name. `chip` is the person's field in a
+/// list of attendees, and `line` names them in the text of one.
 fn suggestion(person: &SuggestedPerson, people: &[SuggestedPerson]) -> serde_json::Value {
     let names = people.iter().map(|other| (other.name.as_str(), ()));
     let has_namesake = text::named(&person.name, names).len() > 1;
@@ -123,6 +100,7 @@ fn suggestion(person: &SuggestedPerson, people: &[SuggestedPerson]) -> serde_jso
         "name": person.name,
         "email": email,
         "line": line,
+        "chip": Chip::of_member(&person.name, person.id).value(),
         "value": value,
     })
 }
@@ -186,39 +164,26 @@ pub(crate) async fn booked_for(
     }
 }
 
-/// The name and the address of the member whom a line of a list names exactly, if it names one.
-/// `pointer` is that of the line. The address is for the service, as that of [`resolve`].
+/// The name and the id of the member whom a line of a list names exactly, if it names one.
+/// `pointer` is that of the list.
 pub(crate) async fn member_named(
     ctx: &PageContext,
     pointer: &str,
     line: &str,
-) -> Result<Option<(String, Email)>, Failure> {
-    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
-
-    // `suggestion` writes "Name (id)" where the name alone would not do.
+) -> Result<Option<(String, UserId)>, Failure> {
+    // A suggestion's `line` is "Name (id)" where the name alone would not do.
     let with_id = line
         .strip_suffix(')')
         .and_then(|rest| rest.rsplit_once(" ("))
         .and_then(|(name, id)| Some((name.to_owned(), id.parse::<UserId>().ok()?)));
+    if with_id.is_some() {
+        return Ok(with_id);
+    }
 
-    let (name, id) = match with_id {
-        Some(named) => named,
-        None => {
-            let people = find(ctx, line).await?;
-            match text::named(line, people.iter().map(|person| (person.name.as_str(), person)))[..]
-            {
-                [] => return Ok(None),
-                [person] => (person.name.clone(), person.id),
-                _ => {
-                    return Err(Failure::field(
-                        pointer,
-                        "several_people",
-                        "several people have this name",
-                    ));
-                }
-            }
-        }
-    };
-
-    Ok(ctx.service().address_of_suggested(caller, id)?.map(|address| (name, address)))
+    let people = find(ctx, line).await?;
+    match text::named(line, people.iter().map(|person| (person.name.as_str(), person)))[..] {
+        [] => Ok(None),
+        [person] => Ok(Some((person.name.clone(), person.id))),
+        _ => Err(Failure::field(pointer, "several_people", "several people have this name")),
+    }
 }

@@ -1,8 +1,9 @@
-//! The sheet's choice between one date of a series and all dates from it on, and the change of those.
+//! The sheet's choice between one date of a series and all dates from it on, and the change of
+//! those.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::series::SeriesChangeRequest, problem::Problem};
+use mesto_api::bookings::wire::series::SeriesChangeRequest;
 use mesto_booking::{
     Refusal,
     bookings::{group_and_series::Series, recurrence::Frequency},
@@ -10,12 +11,11 @@ use mesto_booking::{
     gate,
     ids::BookingId,
     meetings::attendee::Person,
-    spaces::calendar::LocalDate,
+    spaces::calendar::{DAY_MINUTES, LocalDate},
 };
 use mesto_service::{
-    Caller, Failure,
+    Failure,
     bookings::{
-        booking::NewBooking,
         my_bookings::BookingWithPlace,
         series_change::{Bound, SeriesEdit},
     },
@@ -23,12 +23,16 @@ use mesto_service::{
 };
 
 use super::{
-    BACK, Sheet,
-    repeat::{WEEKDAYS, weekday_chips},
+    Sheet,
+    repeat::{WEEKDAYS, weekday_chips, weekday_of},
+    submit::Order,
+    view::Shown,
 };
 use crate::{
     meetings::{details::Asked, questions},
-    shared::{calls::with_retries, dates, input::Input, layout::redirect, links, notice::Notice},
+    shared::{
+        calls::with_retries, dates, draft::first, field::Field, layout::redirect, notice::Notice,
+    },
 };
 
 const SCOPE: &str = "scope";
@@ -41,7 +45,7 @@ pub(crate) fn link(booking: BookingId) -> String {
 
 fn weekdays_of(series: &Series) -> Vec<String> {
     let days = series.rule.weekdays.iter();
-    Vec::from_iter(days.map(|it| WEEKDAYS[usize::from(it)].to_owned()))
+    Vec::from_iter(days.map(|day| WEEKDAYS[usize::from(day)].to_owned()))
 }
 
 fn is_monthly(series: &Series) -> bool {
@@ -51,16 +55,23 @@ fn is_monthly(series: &Series) -> bool {
 impl Sheet<'_> {
     /// The series, if the form changes its later dates too.
     pub(super) fn changed_series(&self) -> Option<&Series> {
-        self.series.as_ref().filter(|_| self.form.text(SCOPE) == LATER)
+        if self.form.text(SCOPE) == LATER { self.series.as_ref() } else { None }
     }
 
-    /// The series' weekdays and end, as the fields show them.
-    pub(super) fn present_dates(&self) -> String {
-        let shown = |series: &Series| {
-            let weekdays = Some(weekdays_of(series)).filter(|_| !is_monthly(series));
-            format!("{} {}", weekdays.unwrap_or_default().join(" "), series.rule.until)
-        };
-        self.series.as_ref().map(shown).unwrap_or_default()
+    /// The series' weekdays and end, as the fields hold them.
+    pub(super) fn series_fields(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
+        self.series.iter().flat_map(|series| {
+            let weekdays = if is_monthly(series) { Vec::new() } else { weekdays_of(series) };
+            [("weekday", weekdays), ("until", vec![series.rule.until.to_string()])]
+        })
+    }
+
+    /// Whether the series has other weekdays or another end than when the sheet was opened. That
+    /// gives the booking no new version.
+    fn has_stale_dates(&self) -> bool {
+        let mut fields = self.series_fields();
+        self.form.has(&first("until"))
+            && fields.any(|(name, values)| self.form.all(&first(name)) != values)
     }
 
     /// The ticked weekdays, or else the series' own.
@@ -71,135 +82,156 @@ impl Sheet<'_> {
         }
     }
 
-    /// The style shows the weekdays and the end only if the later dates change.
-    pub(super) fn scope_fields(&self, problem: Option<&Problem>) -> Markup {
-        let (ctx, locale) = (self.ctx, &self.ctx.locale);
+    /// The style hides the weekdays and the end unless the later dates change.
+    pub(super) fn scope_fields(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let locale = &ctx.locale;
         let Some(series) = &self.series else {
             return html! {};
         };
-        let until = Input {
-            name: "until",
-            label: locale.t("series-until"),
-            kind: "date",
-            complete: "off",
-            value: self.form.optional("until").unwrap_or_else(|| series.rule.until.to_string()),
-            hint: None,
-            required: false,
-        };
-        let (is_later, weekdays) = (self.changed_series().is_some(), self.weekdays(series));
+
+        let options = [("one", "series-scope-one"), (LATER, "series-scope-later")];
+        let options = options.map(|(value, id)| (value.to_owned(), locale.t(id)));
+        let chosen = if self.changed_series().is_some() { LATER } else { "one" };
+        let scope = Field::select(SCOPE, locale.t("series-scope"), options, chosen);
+        let has_dates = ctx.service().is_enabled(gate::HAS_SERIES_DETAILS);
+
         html! {
-            fieldset.chips data-applies { legend { (locale.t("series-scope")) }
-                @for (value, id, is_chosen) in [("one", "series-scope-one", !is_later), (LATER, "series-scope-later", is_later)] {
-                    label.chip { input type="radio" name=(SCOPE) value=(value) checked[is_chosen]; span { (locale.t(id)) } }
-                }
+            div.sheet-pair {
+                (scope.errors_at("/weekdays").errors_at("/from").show(ctx, shown.problem()))
+                @if has_dates { (self.until_field(shown)) }
             }
-            @if ctx.service().is_enabled(gate::HAS_SERIES_DETAILS) { div.later-dates {
-                @if !is_monthly(series) { (weekday_chips(ctx, |number| weekdays.iter().any(|it| it == WEEKDAYS[number]))) }
-                (until.show(ctx, problem))
-            } }
+            @if has_dates && !is_monthly(series) { (weekday_chips(ctx, &self.weekdays(series))) }
         }
     }
 
-    /// The new weekdays, if they change. Another date in the same week takes the place of its weekday, as in a calendar app.
+    /// The new weekdays, if they change. Another date in the same week takes the place of its
+    /// weekday, as in a calendar app.
     fn new_weekdays(
         &self,
         series: &Series,
-        [old, new]: [LocalDate; 2],
+        old: LocalDate,
+        new: LocalDate,
     ) -> Result<Option<Vec<String>>, Failure> {
+        let present = weekdays_of(series);
         let mut weekdays = self.weekdays(series);
+
         if old != new {
+            let from = weekday_of(old).to_owned();
+            let to = weekday_of(new).to_owned();
             let apart = i32::from(new.weekday()) - i32::from(old.weekday());
-            let [from, to] = [old, new].map(|it| WEEKDAYS[usize::from(it.weekday())].to_owned());
-            let present = weekdays_of(series);
+            let is_same_week = dates::days_between(old, new) == Some(apart);
             let is_free = present.contains(&from) && !present.contains(&to);
-            if is_monthly(series) || !is_free || dates::days_between(old, new) != Some(apart) {
+            if is_monthly(series) || !is_free || !is_same_week {
                 let why = "later dates move only to a free weekday of their week";
                 return Err(Failure::field("/date", "series_date", why));
             }
-            weekdays.retain(|it| *it != from && *it != to);
+
+            weekdays.retain(|day| *day != from && *day != to);
             weekdays.push(to);
         }
-        Ok(Some(weekdays).filter(|it| *it != weekdays_of(series)))
+        Ok((weekdays != present).then_some(weekdays))
+    }
+
+    /// The edit of the dates and the times that the form asks for.
+    fn edit_of_times(
+        &self,
+        order: &Order<'_>,
+        old: &BookingWithPlace,
+        series: &Series,
+    ) -> Result<SeriesEdit, Failure> {
+        let details = &old.shown.details;
+        let interval = details.booking.interval;
+        let local = |at| LocalTime::of(at, &details.time_zone);
+        let start = local(interval.starts());
+        let end = local(interval.ends());
+        let new_start = order.wanted.map_or(start, |wanted| local(wanted.starts_at));
+        let new_end = order.wanted.and_then(|wanted| wanted.ends_at).map_or(end, local);
+
+        let request = SeriesChangeRequest {
+            weekdays: self.new_weekdays(series, start.date, new_start.date)?,
+            until: self
+                .form
+                .optional("until")
+                .filter(|until| *until != series.rule.until.to_string()),
+            ..SeriesChangeRequest::default()
+        };
+        let has_new_dates = request.weekdays.is_some() || request.until.is_some();
+        let mut edit = if has_new_dates { request.parse()? } else { SeriesEdit::default() };
+
+        edit.from = Some(Bound::At(interval.starts()));
+        if new_start.minute != start.minute || new_end.minute != end.minute {
+            edit.start_minute = Some(new_start.minute);
+            edit.end_minute = Some(if new_end.minute == 0 { DAY_MINUTES } else { new_end.minute });
+        }
+        Ok(edit)
     }
 
     /// Returns the edit that the form asks for. Each date keeps the fields that were not edited.
     async fn series_edit(
         &self,
-        series: &Series,
+        order: &Order<'_>,
         old: &BookingWithPlace,
-        wanted: Option<NewBooking>,
+        series: &Series,
     ) -> Result<SeriesEdit, Failure> {
-        let (ctx, form, details) = (self.ctx, &self.form, &old.shown.details);
-        let (desk, interval) = (details.booking.desk, details.booking.interval);
-        let new_desk = wanted.map_or(desk, |it| it.desk);
-        let [starts, ends, new_starts, new_ends] = [
-            interval.starts(),
-            interval.ends(),
-            wanted.map_or(interval.starts(), |it| it.starts_at),
-            wanted.and_then(|it| it.ends_at).unwrap_or(interval.ends()),
-        ]
-        .map(|it| LocalTime::of(it, &details.time_zone));
-        let has_new_time = (starts.minute, ends.minute) != (new_starts.minute, new_ends.minute);
-        let request = SeriesChangeRequest {
-            weekdays: self.new_weekdays(series, [starts.date, new_starts.date])?,
-            until: form.optional("until").filter(|it| *it != series.rule.until.to_string()),
-            ..SeriesChangeRequest::default()
-        };
-        let has_new_dates = request.weekdays.is_some() || request.until.is_some();
-        let dates = has_new_dates.then(|| request.parse()).transpose()?;
-        let edit = self.edit(old, new_desk).await?;
-        let mut in_both = Asked::at(ctx, desk).await.questions;
+        let ctx = self.ctx;
+        let details = &old.shown.details;
+        let desk = details.booking.desk;
+        let new_desk = order.wanted.map_or(desk, |wanted| wanted.desk);
+        let times = self.edit_of_times(order, old, series)?;
+        let edit = self.edit(order, old, new_desk).await?;
+
+        // Answers replace those of the other dates only if one that both desks ask for is new.
+        let mut asked_by_both = Asked::at(ctx, desk).await.questions;
         let asked_now = Asked::at(ctx, new_desk).await.questions;
-        in_both.retain(|it| asked_now.iter().any(|new| new.key == it.key));
-        // As the lines of the form give them back.
-        let people = details
-            .attendees
-            .iter()
-            .map(|it| Person { is_picked: Added(None), ..it.person.clone() });
+        asked_by_both.retain(|question| asked_now.iter().any(|new| new.key == question.key));
+        let replaces_answers = edit.answers.is_some()
+            && questions::differ(&ctx.locale, &self.form, &asked_by_both, &details.answers);
+
+        // As the form's chips give them back.
+        let as_sent = |person| Person { is_picked: Added(None), ..person };
+        let former = self.listed_people().into_iter().map(as_sent);
+
         Ok(SeriesEdit {
-            from: Some(Bound::At(interval.starts())),
-            desk: Some(new_desk).filter(|it| *it != desk),
-            start_minute: has_new_time.then_some(new_starts.minute),
-            end_minute: has_new_time.then_some(if new_ends.minute == 0 {
-                24 * 60
-            } else {
-                new_ends.minute
-            }),
+            desk: (new_desk != desk).then_some(new_desk),
             title: edit.title,
             description: edit.description,
-            former_attendees: edit.attendees.is_some().then(|| people.collect()),
+            former_attendees: edit.attendees.is_some().then(|| former.collect()),
             attendees: edit.attendees,
-            replaces_answers: edit.answers.is_some()
-                && questions::differ(&ctx.locale, form, &in_both, &details.answers),
+            replaces_answers,
             answers: edit.answers,
-            ..dates.unwrap_or_default()
+            ..times
         })
     }
 
     pub(super) async fn change_series(
         &self,
-        caller: &Caller,
-        series: &Series,
+        order: &Order<'_>,
         old: &BookingWithPlace,
-        wanted: Option<NewBooking>,
+        series: &Series,
     ) -> Result<Response<Body>, Failure> {
-        let (ctx, form, write) = (self.ctx, &self.form, self.form.write());
-        let edit = self.series_edit(series, old, wanted).await?;
+        let ctx = self.ctx;
+        let edit = self.series_edit(order, old, series).await?;
+
         let unchanged = SeriesEdit { from: edit.from, ..SeriesEdit::default() };
         if edit != unchanged {
             // The fields of an old form would take back what others have changed since.
             let current = old.shown.details.booking.version;
-            let version = form.optional("version");
-            if version.is_some_and(|it| it != current.to_string()) || self.has_stale_dates() {
+            let version = self.form.optional("version");
+            if version.is_some_and(|sent| sent != current.to_string()) || self.has_stale_dates() {
                 return Err(Failure::refused(Refusal::VersionMismatch { current }, 0));
             }
+
+            let service = ctx.service();
+            let channel = self.form.channel();
             with_retries(|| {
-                ctx.service().change_series(caller, &write, form.channel(), series.id, &edit)
+                service.change_series(&order.caller, &self.write, channel, series.id, &edit)
             })
             .await?;
         }
-        Ok(match links::own(&form.text(BACK)) {
-            Some(back) => Notice::new(ctx.locale.t("done-series-changed")).at(ctx, back, ""),
+
+        Ok(match self.back() {
+            Some(back) => Notice::new(ctx.locale.t("done-series-changed")).at(ctx, &back, ""),
             None => redirect(&format!("/series/{}?done=changed", series.id), Vec::new()),
         })
     }

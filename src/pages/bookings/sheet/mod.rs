@@ -1,44 +1,52 @@
-//! The booking sheet: the one form that makes or changes a booking. It asks for whom, where, when, the details and the repetition,
-//! as far as each applies, and says what the booking uses.
+//! The booking sheet: the one form that makes or changes a booking. It asks for whom, when, where,
+//! how often and with whom, as far as each applies, and its button names the result.
 //!
-//! Several addresses lead to it, and differ only in what it starts with. Every field is in one form, so nothing typed is lost on the way.
+//! Several addresses lead to it, and differ only in what it starts with. Every field is in one
+//! form, and every refusal shows that form again, so nothing typed is lost on the way. With scripts,
+//! `sheet.js` shows it as a dialog and sends it with `apply` after each change.
 
+mod change;
+mod create;
+mod footer;
+pub(crate) mod handlers;
 pub(crate) mod later_dates;
+mod people;
 mod place;
-pub(crate) mod repeat;
-mod stale;
+mod place_fields;
+mod preview;
+mod refusal;
+mod repeat;
+mod stored;
 mod submit;
+mod time;
 mod view;
+mod week;
 mod whom;
 
-use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::problem::Problem;
 use mesto_booking::{
-    bookings::group_and_series::Series,
+    bookings::{booking::Booking, group_and_series::Series},
     ids::BookingId,
+    memberships::balance::AllowanceUse,
     spaces::layout::{Desk, Space},
 };
-use mesto_service::{Failure, bookings::my_bookings::BookingWithPlace};
+use mesto_service::{Failure, RefusedPart, Write, bookings::my_bookings::BookingWithPlace};
 
-pub(crate) use self::whom::{guest_inputs, info_of};
+pub(crate) use self::{
+    refusal::in_the_way,
+    whom::{guest_inputs, info_of},
+};
 use crate::{
     PageError, PageResult,
-    shared::{
-        calls::read,
-        context::PageContext,
-        dates,
-        form::{ANSWER_PREFIX, Form},
-        links, picker,
-    },
-    spaces::{TimeRange, booking_id},
+    shared::{calls::read, context::PageContext, dates, form::Form, links, picker},
+    spaces::TimeRange,
 };
 
-/// The value of the button `apply` that opens the choice of place and time.
-pub(super) const CHANGE_PLACE: &str = "place";
 /// The field with the page to return to afterwards.
 pub(crate) const BACK: &str = "back";
-/// The fields of free text.
-const TEXTS: [&str; 4] = ["title", "attendees", "colleague", "description"];
+/// The name of the buttons that only show the sheet again. Its value may ask for one change.
+const APPLY: &str = "apply";
 
 /// The way by which the sheet was opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -69,182 +77,173 @@ impl OpenedFrom {
 /// One request for the sheet, or from it.
 struct Sheet<'a> {
     ctx: &'a PageContext,
-    entry: OpenedFrom,
+    opened_from: OpenedFrom,
     /// By id or slug.
     space: String,
     form: Form,
+    /// The idempotency data of the form as it arrived. The sheet changes `form` as it reads it.
+    write: Write,
     /// The booking that is changed.
     old: Option<BookingWithPlace>,
     /// Its series, if that can be changed from this booking on.
     series: Option<Series>,
 }
 
+/// The reason why a sent sheet is shown again, and was not booked.
+#[derive(Default)]
+struct Feedback {
+    problem: Option<Problem>,
+    /// The dates of a series that were refused.
+    parts: Vec<RefusedPart>,
+    /// The overage that the sheet had not shown.
+    overage: Vec<AllowanceUse>,
+    /// Whether somebody would not be invited as typed, and the sheet had not said so.
+    has_news_of_people: bool,
+    /// For each field that somebody else has changed too: its name, and their value.
+    clashes: Vec<(&'static str, String)>,
+}
+
 impl<'a> Sheet<'a> {
     /// Without `space`, it is that of the form's desk.
     async fn new(
         ctx: &'a PageContext,
-        entry: OpenedFrom,
+        opened_from: OpenedFrom,
         space: Option<String>,
         form: Form,
     ) -> Result<Self, PageError> {
-        let (caller, service) = (ctx.member()?.caller, ctx.service());
-        let old = match entry {
-            OpenedFrom::Change(id) => Some(
-                read(|consistency| service.booking_with_place(&caller, consistency, id))
-                    .await?
-                    .indexed
-                    .value,
-            ),
-            _ => None,
+        ctx.member()?;
+        let mut sheet = Self {
+            ctx,
+            opened_from,
+            space: String::new(),
+            write: form.write(),
+            form,
+            old: None,
+            series: None,
         };
-        let booking = old.as_ref().map(|it| &it.shown.details.booking);
-        let upcoming = booking.filter(|it| it.interval.starts().as_ms() > service.now_ms());
-        let series = match upcoming.and_then(|it| it.series) {
-            Some(id) => match read(|consistency| service.series(&caller, consistency, id)).await {
+        sheet.read_old().await?;
+
+        let mut space = space.or_else(|| sheet.form.optional("space"));
+        if space.is_none()
+            && let Ok(desk) = sheet.form.text("desk").parse()
+        {
+            let place = ctx.service().desk_with_space(ctx.viewer(), desk).await.ok().flatten();
+            space = place.map(|(_, space)| space.id.to_string());
+        }
+        let space_of_old = sheet.old.as_ref().map(|old| old.space.id.to_string());
+        sheet.space = space.or(space_of_old).unwrap_or_default();
+        Ok(sheet)
+    }
+
+    /// Reads the booking that is changed, and its series if the booking has not started.
+    async fn read_old(&mut self) -> Result<(), PageError> {
+        let OpenedFrom::Change(id) = self.opened_from else {
+            return Ok(());
+        };
+        let caller = self.ctx.member()?.caller;
+        let service = self.ctx.service();
+        let old = read(|consistency| service.booking_with_place(&caller, consistency, id)).await?;
+        let old = old.indexed.value;
+
+        let booking = &old.shown.details.booking;
+        if let Some(id) = booking.series
+            && booking.interval.starts().as_ms() > service.now_ms()
+        {
+            self.series = match read(|consistency| service.series(&caller, consistency, id)).await {
                 Ok(found) => Some(found.indexed.value.series),
                 Err(Failure::NotFound(_)) => None,
                 Err(failure) => return Err(failure.into()),
-            },
-            None => None,
-        };
-        let mut space = space.or_else(|| form.optional("space"));
-        if let (None, Ok(desk)) = (&space, form.text("desk").parse()) {
-            let place = service.desk_with_space(ctx.viewer(), desk).await.ok().flatten();
-            space = place.map(|(_, space)| space.id.to_string());
+            };
         }
-        let space = space.or_else(|| Some(old.as_ref()?.space.id.to_string())).unwrap_or_default();
-        Ok(Self { ctx, entry, space, form, old, series })
+        self.old = Some(old);
+        Ok(())
+    }
+
+    async fn read_space(&self) -> Result<Space, Failure> {
+        let ctx = self.ctx;
+        let whole = read(|consistency| ctx.service().space(ctx.viewer(), consistency, &self.space));
+        Ok(whole.await?.indexed.value.space.clone())
+    }
+
+    fn old_booking(&self) -> Option<&Booking> {
+        self.old.as_ref().map(|old| &old.shown.details.booking)
+    }
+
+    /// The page to return to, if the sheet was opened over one.
+    fn back(&self) -> Option<String> {
+        links::own(&self.form.text(BACK)).map(str::to_owned)
     }
 }
 
+/// Shows the sheet that a link asks for.
 pub(crate) async fn open(
     ctx: &PageContext,
-    entry: OpenedFrom,
+    opened_from: OpenedFrom,
     space: String,
     query: Option<String>,
 ) -> PageResult {
     let mut form = Form::of_query(ctx, &query.unwrap_or_default());
     form.set("user", picker::in_query(&form.text("user")));
-    let moving = form.text("moving").parse().ok().filter(|_| entry == OpenedFrom::Book);
-    Sheet::new(ctx, moving.map_or(entry, OpenedFrom::Change), Some(space), form)
-        .await?
-        .show(None)
-        .await
+
+    let opened_from = match (opened_from, form.text("moving").parse()) {
+        (OpenedFrom::Book, Ok(moving)) => OpenedFrom::Change(moving),
+        _ => opened_from,
+    };
+    Sheet::new(ctx, opened_from, Some(space), form).await?.show(Feedback::default()).await
 }
 
+/// Handles a sent sheet, or a shorter form with some of its fields.
 pub(crate) async fn send(
     ctx: &PageContext,
-    entry: OpenedFrom,
+    opened_from: OpenedFrom,
     space: Option<String>,
     form: Form,
 ) -> PageResult {
-    Sheet::new(ctx, entry, space, form).await?.submit().await
+    Sheet::new(ctx, opened_from, space, form).await?.submit().await
 }
 
-pub(crate) async fn book(
-    ctx: PageContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
+/// Shows the sheet for a desk and a time that another page's form could not book, with the reason
+/// and the ways out. `place` is the desk, the start and the end.
+pub(crate) async fn conflict_page(
+    ctx: &PageContext,
+    form: &Form,
+    failure: Failure,
+    place: &(String, String, String),
+    moving: Option<BookingId>,
 ) -> PageResult {
-    open(&ctx, OpenedFrom::Book, space, query).await
+    let (desk, from, to) = place;
+    let mut sent = form.clone();
+    sent.remove("date");
+    sent.set("desk", desk);
+    sent.set("starts_at", from);
+    sent.set("ends_at", to);
+
+    let opened_from = moving.map_or(OpenedFrom::Book, OpenedFrom::Change);
+    Sheet::new(ctx, opened_from, None, sent).await?.refuse(failure, None).await
 }
 
-pub(crate) async fn repeat(
-    ctx: PageContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    open(&ctx, OpenedFrom::Repeat, space, query).await
-}
-
-pub(crate) async fn for_guest(
-    ctx: PageContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    open(&ctx, OpenedFrom::Guest, space, query).await
-}
-
-pub(crate) async fn for_team(
-    ctx: PageContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    open(&ctx, OpenedFrom::Team, space, query).await
-}
-
-pub(crate) async fn edit(
-    ctx: PageContext,
-    Path(id): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    let sheet = Sheet::new(
-        &ctx,
-        OpenedFrom::Change(booking_id(&id)?),
-        None,
-        Form::of_query(&ctx, &query.unwrap_or_default()),
-    );
-    sheet.await?.show(None).await
-}
-
-pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
-    send(&ctx, OpenedFrom::Book, None, form).await
-}
-
-pub(crate) async fn create_series(ctx: PageContext, form: Form) -> PageResult {
-    send(&ctx, OpenedFrom::Repeat, None, form).await
-}
-
-pub(crate) async fn create_for_guest(
-    ctx: PageContext,
-    Path(space): Path<String>,
-    form: Form,
-) -> PageResult {
-    send(&ctx, OpenedFrom::Guest, Some(space), form).await
-}
-
-pub(crate) async fn create_for_team(
-    ctx: PageContext,
-    Path(space): Path<String>,
-    form: Form,
-) -> PageResult {
-    send(&ctx, OpenedFrom::Team, Some(space), form).await
-}
-
-/// Changes what the form has fields for.
-pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    send(&ctx, OpenedFrom::Change(booking_id(&id)?), None, form).await
-}
-
-/// The link to the sheet for a guest, for those who may host one. It starts with this desk and time.
+/// The link to the sheet for a guest, for those who may host one. It starts with this desk and
+/// time.
 pub(crate) fn guest_link(
     ctx: &PageContext,
     space: &Space,
     desk: Option<&Desk>,
     time: Option<TimeRange>,
 ) -> Markup {
-    let may = |caller| ctx.service().may_host_in(caller, space.id);
+    let may_host = ctx.caller().is_some_and(|caller| ctx.service().may_host_in(caller, space.id));
+
     let mut pairs = Vec::from_iter(desk.map(|desk| ("desk", desk.id.to_string())));
     if let Some(time) = time {
         pairs.push(("date", dates::local_date(time.from, &space.details.time_zone).to_string()));
         pairs.push(("starts_at", links::instant(time.from)));
         pairs.push(("ends_at", links::instant(time.to)));
     }
-    html! { @if ctx.caller().is_some_and(may) {
-        a href=(links::with_query(&OpenedFrom::Guest.action(space), pairs)) { (ctx.locale.t("guest-book")) }
-    } }
-}
 
-pub(super) fn has_typed_text(form: &Form) -> bool {
-    TEXTS.iter().any(|it| form.optional(it).is_some()) || !form.answers().is_empty()
-}
-
-/// The fields of a sent sheet that do not name its place, hidden, for a page that sends it again with another.
-pub(super) fn typed_fields(form: &Form) -> Markup {
-    let is_kept = |name: &str| {
-        TEXTS.contains(&name)
-            || ["version", "answered", "for", "every", stale::WAS, BACK].contains(&name)
-            || name.starts_with(ANSWER_PREFIX)
-    };
-    html! { @for (name, value) in form.pairs().filter(|(name, _)| is_kept(name)) { input type="hidden" name=(name) value=(value); } }
+    html! {
+        @if may_host {
+            a href=(links::with_query(&OpenedFrom::Guest.action(space), pairs)) {
+                (ctx.locale.t("guest-book"))
+            }
+        }
+    }
 }

@@ -1,28 +1,23 @@
-//! The sheet's repetition: its fields, its total, and the series that a form asks for.
+//! The sheet's repetition: its fields, and the series that a form asks for.
 
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::series::SeriesRequest, problem::Problem};
+use mesto_api::bookings::wire::series::SeriesRequest;
 use mesto_booking::{
-    bookings::group_and_series::MAX_OCCURRENCES,
-    ids::DeskId,
-    spaces::{
-        calendar::LocalDate,
-        layout::{Desk, Space},
-    },
+    bookings::group_and_series::MAX_OCCURRENCES, spaces::calendar::LocalDate, text::TimeZoneName,
 };
 use mesto_service::{
-    Failure, RefusedPart,
-    bookings::{booking::NewBooking, series::NewSeries},
+    Failure,
+    bookings::{booking::NewBooking, recurrence::MAX_SPAN_DAYS, series::NewSeries},
     spaces::day::Day,
 };
 
-use super::{OpenedFrom, Sheet};
-use crate::{
-    shared::{context::PageContext, dates, errors, input::Input, links},
-    spaces::TimeRange,
-};
+use super::{OpenedFrom, Sheet, view::Shown, whom::Whom};
+use crate::shared::{context::PageContext, dates, field::Field, links};
 
-pub(crate) const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+pub(super) const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+/// The field with the dates that the sheet has shown as skipped.
+pub(super) const SKIPPED: &str = "skipped";
+
 const ONCE: &str = "once";
 /// The repeat options: the name in forms and messages, the frequency and the interval.
 const FREQUENCIES: [(&str, &str, u8); 5] = [
@@ -34,182 +29,182 @@ const FREQUENCIES: [(&str, &str, u8); 5] = [
 ];
 /// The number of days from the first date to the suggested end.
 const DAYS_OFFERED: i32 = 27;
+/// The field with the weekday of the date as it was shown.
+const DATE_WEEKDAY: &str = "date_weekday";
+/// The field with the suggested end as it was shown.
+const USUAL_UNTIL: &str = "usual_until";
 
 impl Sheet<'_> {
     /// The name of the form's repeat option; `None` for a single booking.
     pub(super) fn every(&self) -> Option<String> {
-        let usual = (self.entry == OpenedFrom::Repeat).then(|| "week".to_owned());
-        self.form.optional("every").or(usual).filter(|it| {
-            it != ONCE && self.old.is_none() && self.whom() != super::whom::Whom::Guest
-        })
+        if self.old.is_some() || self.whom() == Whom::Guest {
+            return None;
+        }
+        let usual = (self.opened_from == OpenedFrom::Repeat).then(|| "week".to_owned());
+        self.form.optional("every").or(usual).filter(|every| every != ONCE)
     }
 
-    /// Whether a weekday, counted from Monday, is ticked in a series that begins on `first`. While only the weekday of the date is
-    /// ticked, the tick follows the date.
-    fn has_weekday(&self, first: LocalDate, number: usize) -> bool {
+    /// The ticked weekdays of a series that begins on `first`. While only the weekday of the date
+    /// is ticked, the tick follows the date.
+    fn ticked_weekdays(&self, first: LocalDate) -> Vec<String> {
+        let own = vec![weekday_of(first).to_owned()];
         match self.form.all("weekday") {
-            [only] if *only == self.form.text("date_weekday") => {
-                usize::from(first.weekday()) == number
-            }
-            [] => usize::from(first.weekday()) == number,
-            ticked => ticked.iter().any(|it| it == WEEKDAYS[number]),
+            [] => own,
+            [only] if *only == self.form.text(DATE_WEEKDAY) => own,
+            ticked => ticked.to_vec(),
         }
     }
 
-    fn until(&self, day: &Day) -> String {
-        let usual =
-            dates::plus_days(day.date, DAYS_OFFERED).map_or(day.last, |date| date.min(day.last));
-        let typed = self.form.optional("until").filter(|it| *it != self.form.text("usual_until"));
-        typed.unwrap_or_else(|| usual.to_string())
-    }
-
-    /// The dates that the form asks for. Days on which the desk is closed may make them fewer.
-    pub(super) fn dates(&self, day: &Day, time: TimeRange) -> Vec<LocalDate> {
-        let Some(every) = self.every() else {
-            return vec![day.date];
-        };
-        let until = self.until(day);
-        let request = SeriesRequest {
-            desk: DeskId::from_number(0).to_string(),
-            starts_at: links::instant(time.from),
-            until: Some(until.clone()),
-            ..repeating(&every, day.date, |number| self.has_weekday(day.date, number))
-        };
-        let mut dates = request.parse().map(|it| it.pattern.dates(day.date)).unwrap_or_default();
-        dates.retain(|date| {
-            until.parse().is_ok_and(|until| *date <= until)
-                && !self.form.all("except").contains(&date.to_string())
-        });
-        dates
-    }
-
-    /// The style shows the weekdays and the end only for a booking that repeats.
-    pub(super) fn repeat_fields(&self, day: &Day, problem: Option<&Problem>) -> Markup {
-        let (ctx, locale) = (self.ctx, &self.ctx.locale);
-        let chosen = self.every().unwrap_or_else(|| ONCE.to_owned());
-        let until = Input {
-            name: "until",
-            label: locale.t("series-until"),
-            kind: "date",
-            complete: "off",
-            value: self.until(day),
-            hint: Some(locale.t_with("series-until-hint", &[("max", MAX_OCCURRENCES.into())])),
-            required: false,
-        };
-        let is_usual =
-            self.form.optional("until").is_none_or(|it| it == self.form.text("usual_until"));
-        html! { @if self.old.is_none() {
-            fieldset.chips.every data-applies { legend { (locale.t("series-every")) }
-                @for name in [ONCE].into_iter().chain(FREQUENCIES.map(|(name, ..)| name)) {
-                    label.chip { input type="radio" name="every" value=(name) checked[name == chosen]; span { (locale.t(&format!("series-every-{name}"))) } }
-                }
-            }
-            div.repeats #sheet-repeats data-part data-applies {
-                input type="hidden" name="date_weekday" value=(WEEKDAYS[usize::from(day.date.weekday())]);
-                @if is_usual { input type="hidden" name="usual_until" value=(until.value); }
-                (weekday_chips(ctx, |number| self.has_weekday(day.date, number)))
-                (until.show(ctx, problem))
-            }
-        } }
-    }
-
-    /// The number of bookings that the form asks for, their length together, and what is left of the member's allowance.
-    pub(super) fn total(&self, day: &Day, desk: &Desk, time: TimeRange) -> String {
-        let (locale, count) = (&self.ctx.locale, self.dates(day, time).len());
-        let length = locale.length(time.to.ms_since(time.from) * count as u64);
-        let total =
-            locale.t_with("series-total", &[("count", count.into()), ("time", length.into())]);
-        match day.allowance_ms.get(&desk.kind()).filter(|_| self.whom() == super::whom::Whom::Me) {
-            Some(left) => format!(
-                "{total} {}",
-                locale.t_with("series-left", &[("time", locale.length(*left).into())])
-            ),
-            None => total,
+    /// Suggests an end, which follows the date until somebody chooses another.
+    pub(super) fn suggest_until(&mut self, day: &Day) {
+        let typed = self.form.optional("until");
+        if self.old.is_some() || typed.is_some_and(|typed| typed != self.form.text(USUAL_UNTIL)) {
+            return;
         }
+
+        let usual = dates::plus_days(day.date, DAYS_OFFERED).unwrap_or(day.last);
+        let usual = usual.min(day.last).max(day.date).to_string();
+        self.form.set("until", &usual);
+        self.form.set(USUAL_UNTIL, usual);
     }
 
-    /// The series of a sent form, without its details.
-    pub(super) async fn series(
+    /// The series that the form asks for, without its details; `None` for a single booking.
+    pub(super) async fn wanted_series(
         &self,
-        every: &str,
-        space: &Space,
         first: NewBooking,
-    ) -> Result<NewSeries, Failure> {
-        let date = dates::local_date(first.starts_at, &space.details.time_zone);
-        let mut request = SeriesRequest {
+        zone: &TimeZoneName,
+    ) -> Result<Option<NewSeries>, Failure> {
+        let Some(every) = self.every() else {
+            return Ok(None);
+        };
+        let date = dates::local_date(first.starts_at, zone);
+
+        let mut closures = Vec::new();
+        let weekdays = match every.as_str() {
+            "month" => Vec::new(),
+            "month-weekday" => vec![weekday_of(date).to_owned()],
+            "day" => {
+                // That is each day on which the desk can be booked. Its zone may have other hours
+                // and closures than the space.
+                let space = self.ctx.service().rules_at(self.ctx.viewer(), first.desk).await?;
+                closures.extend(space.details.closures.iter().map(|closure| closure.date));
+                let hours = &space.details.opening_hours;
+                let open = (0..WEEKDAYS.len()).filter(|day| !hours.of_weekday(*day).is_empty());
+                Vec::from_iter(open.map(|day| WEEKDAYS[day].to_owned()))
+            }
+            _ => self.ticked_weekdays(date),
+        };
+
+        let frequency = FREQUENCIES.iter().find(|(name, ..)| *name == every);
+        let request = SeriesRequest {
             desk: first.desk.to_string(),
             starts_at: links::instant(first.starts_at),
             ends_at: first.ends_at.map(links::instant),
+            every: frequency.map(|(_, unit, _)| (*unit).to_owned()),
+            interval: frequency.map(|(.., interval)| *interval),
+            weekdays: (!weekdays.is_empty()).then_some(weekdays),
             except: self.form.all("except").to_vec(),
             until: self.form.optional("until"),
-            ..repeating(every, date, |number| self.has_weekday(date, number))
+            ..SeriesRequest::default()
         };
-        let mut closures = Vec::new();
-        if every == "day" {
-            // "Every day" is each day on which the desk can be booked. Its zone may have other hours and closures than the space.
-            let details =
-                &self.ctx.service().rules_at(self.ctx.viewer(), first.desk).await?.details;
-            let open =
-                (0..WEEKDAYS.len()).filter(|it| !details.opening_hours.of_weekday(*it).is_empty());
-            request.weekdays = Some(Vec::from_iter(open.map(|it| WEEKDAYS[it].to_owned())))
-                .filter(|it| !it.is_empty());
-            closures.extend(details.closures.iter().map(|it| it.date));
+        let mut series = NewSeries { user: first.user, ..request.parse()? };
+        series.except.extend(closures);
+        Ok(Some(series))
+    }
+
+    /// The dates of a series up to the form's end, before any is skipped.
+    pub(super) fn dates_of(&self, series: &NewSeries, zone: &TimeZoneName) -> Vec<LocalDate> {
+        let until: Option<LocalDate> = self.form.text("until").parse().ok();
+        let mut dates = series.pattern.dates(dates::local_date(series.starts_at, zone));
+        dates.retain(|date| Some(*date) <= until && !series.except.contains(date));
+        dates
+    }
+
+    /// Says why a series that begins on `first` cannot have the form's end, and names the limit.
+    pub(super) fn until_error(&self, first: LocalDate, dates: &[LocalDate]) -> Option<String> {
+        let locale = &self.ctx.locale;
+        let with_date = |id, date| locale.t_with(id, &[("date", locale.short_date(date).into())]);
+        let until: Option<LocalDate> = self.form.text("until").parse().ok();
+
+        if dates.len() > MAX_OCCURRENCES {
+            let last = locale.short_date(dates[MAX_OCCURRENCES - 1]);
+            let limit = [("max", MAX_OCCURRENCES.into()), ("date", last.into())];
+            return Some(locale.t_with("sheet-until-too-many", &limit));
         }
-        let mut wanted = NewSeries { user: first.user, ..request.parse()? };
-        wanted.except.extend(closures);
-        Ok(wanted)
+        let furthest = first.plus_days(MAX_SPAN_DAYS)?;
+        if until.is_none_or(|until| until > furthest) {
+            return Some(with_date("sheet-until-too-far", furthest));
+        }
+        dates.is_empty().then(|| with_date("sheet-until-no-date", first))
+    }
+
+    /// The style hides the end and the weekdays where the chosen option has none.
+    pub(super) fn repeat_fields(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let locale = &ctx.locale;
+        let date = shown.place.day().date;
+        let weekdays = self.ticked_weekdays(date);
+        let has_own_weekday = weekdays == [weekday_of(date)];
+
+        // "Every Tuesday" is true only while the date is a Tuesday, so only a script shows it.
+        let weekday = [("weekday", weekday_of(date).into())];
+        let exact = |name| match name {
+            "week" if has_own_weekday => Some(locale.t_with("sheet-every-weekday", &weekday)),
+            _ => None,
+        };
+        let chosen = self.every().unwrap_or_else(|| ONCE.to_owned());
+        let options = html! {
+            @for name in [ONCE].into_iter().chain(FREQUENCIES.map(|(name, ..)| name)) {
+                option value=(name) selected[name == chosen] data-exact=[exact(name)] {
+                    (locale.t(&format!("series-every-{name}")))
+                }
+            }
+        };
+        let every = Field::select_of("every", locale.t("series-every"), options);
+
+        html! {
+            div.sheet-pair {
+                (every.errors_at("/weekdays").show(ctx, shown.problem()))
+                (self.until_field(shown))
+            }
+            input type="hidden" name=(DATE_WEEKDAY) value=(weekday_of(date));
+            @for name in [USUAL_UNTIL, "except"] {
+                @for value in self.form.all(name) { input type="hidden" name=(name) value=(value); }
+            }
+            details.sheet-weekdays open[!has_own_weekday] {
+                summary.sheet-aside { (locale.t("sheet-more-weekdays")) }
+                (weekday_chips(ctx, &weekdays))
+            }
+        }
+    }
+
+    pub(super) fn until_field(&self, shown: &Shown) -> Markup {
+        Field::input("date", "until", self.ctx.locale.t("sheet-until"))
+            .value(self.form.text("until"))
+            .attribute("autocomplete", "on")
+            .error(shown.preview.until_error.clone())
+            .hint(shown.clash("until"))
+            .class("until")
+            .show(self.ctx, shown.problem())
     }
 }
 
-/// `is_ticked` takes a weekday's number from Monday.
-pub(crate) fn weekday_chips(ctx: &PageContext, is_ticked: impl Fn(usize) -> bool) -> Markup {
-    html! { fieldset.chips.weekdays { legend { (ctx.locale.t("series-weekdays")) }
-        @for (number, name) in WEEKDAYS.iter().enumerate() {
-            label.chip {
-                input type="checkbox" name="weekday" value=(name) checked[is_ticked(number)];
-                span { (ctx.locale.t(&format!("weekday-{}-short", number + 1))) }
-            }
-        }
-    } }
+/// A date's weekday, as forms name it.
+pub(super) fn weekday_of(date: LocalDate) -> &'static str {
+    WEEKDAYS[usize::from(date.weekday())]
 }
 
-/// Renders every refused occurrence with its reason and alternatives.
-pub(crate) fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
-    let locale = &ctx.locale;
+pub(super) fn weekday_chips(ctx: &PageContext, ticked: &[String]) -> Markup {
     html! {
-        @if !parts.is_empty() {
-            ul.in-the-way {
-                @for part in parts {
-                    li {
-                        @if let Some((interval, zone)) = &part.when {
-                            strong { (locale.short_date(dates::local_date(interval.starts(), zone))) } " "
-                        }
-                        (errors::of_part(locale, part))
-                        @if !part.alternatives.is_empty() {
-                            @let labels: Vec<&str> = part.alternatives.iter().map(|(_, label)| label.as_str()).collect();
-                            span.fine { " " (locale.t_with("series-free-then", &[("desks", labels.join(", ").into())])) }
-                        }
-                    }
+        fieldset.chips.weekdays {
+            legend.vh { (ctx.locale.t("series-weekdays")) }
+            @for (number, name) in WEEKDAYS.iter().enumerate() {
+                label.chip {
+                    input type="checkbox" name="weekday" value=(name)
+                        checked[ticked.iter().any(|day| day == name)];
+                    span { (ctx.locale.t(&format!("weekday-{}-short", number + 1))) }
                 }
             }
         }
-    }
-}
-
-/// The part of a request that says how it repeats. `is_ticked` takes a weekday's number from Monday.
-fn repeating(every: &str, first: LocalDate, is_ticked: impl Fn(usize) -> bool) -> SeriesRequest {
-    let frequency = FREQUENCIES.iter().find(|(name, ..)| *name == every);
-    let is_wanted = |number: &usize| match every {
-        "day" | "month" => false,
-        "month-weekday" => *number == usize::from(first.weekday()),
-        _ => is_ticked(*number),
-    };
-    let weekdays =
-        Vec::from_iter((0..WEEKDAYS.len()).filter(is_wanted).map(|it| WEEKDAYS[it].to_owned()));
-    SeriesRequest {
-        every: frequency.map(|(_, unit, _)| (*unit).to_owned()),
-        interval: frequency.map(|(.., interval)| *interval),
-        weekdays: (!weekdays.is_empty()).then_some(weekdays),
-        ..SeriesRequest::default()
     }
 }

@@ -10,15 +10,17 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, Staff};
 
-use super::{OpenedFrom, Sheet};
+use super::{
+    OpenedFrom, Sheet,
+    view::{Shown, row},
+};
 use crate::{
     PageError,
     shared::{
         calls::read,
         context::PageContext,
-        errors,
+        field::Field,
         form::Form,
-        input::{Input, choice},
         picker::{self, Picker},
     },
 };
@@ -43,18 +45,27 @@ impl Whom {
 
 /// For whom the visitor may book in a space.
 pub(super) struct Rights {
-    may_host: bool,
-    is_staff: bool,
+    pub(super) may_host: bool,
+    pub(super) is_staff: bool,
     /// The active members of the team that they manage.
     team: Vec<User>,
 }
 
+impl Rights {
+    pub(super) fn name_in_team(&self, user: UserId) -> Option<&str> {
+        self.team.iter().find(|member| member.id == user).map(User::name)
+    }
+
+    fn may_book_member(&self) -> bool {
+        self.is_staff || !self.team.is_empty()
+    }
+}
+
 impl Sheet<'_> {
     pub(super) fn whom(&self) -> Whom {
-        let named = [Whom::Me, Whom::Guest, Whom::Member]
-            .into_iter()
-            .find(|it| it.name() == self.form.text("for"));
-        match self.entry {
+        let all = [Whom::Me, Whom::Guest, Whom::Member];
+        let named = all.into_iter().find(|whom| whom.name() == self.form.text("for"));
+        match self.opened_from {
             OpenedFrom::Change(_) => Whom::Me,
             OpenedFrom::Book | OpenedFrom::Repeat => named.unwrap_or(Whom::Me),
             OpenedFrom::Guest => named.unwrap_or(Whom::Guest),
@@ -63,22 +74,19 @@ impl Sheet<'_> {
     }
 
     pub(super) async fn rights(&self, space: &Space) -> Result<Rights, PageError> {
-        let (caller, service) = (self.ctx.member()?.caller, self.ctx.service());
+        let caller = self.ctx.member()?.caller;
+        let service = self.ctx.service();
         let is_staff = caller.manages(space.id);
+
+        // Staff can find every member, so their own team matters only on the team's sheet.
         let mut team = Vec::new();
-        if service.manages_team(&caller) && (!is_staff || self.entry == OpenedFrom::Team) {
-            let mine = read(|consistency| service.my_team(&caller, consistency, None))
-                .await?
-                .indexed
-                .value;
-            team.extend(
-                mine.into_iter()
-                    .flat_map(|it| it.members)
-                    .map(|it| it.user)
-                    .filter(User::is_active),
-            );
+        if service.manages_team(&caller) && (!is_staff || self.opened_from == OpenedFrom::Team) {
+            let own = read(|consistency| service.my_team(&caller, consistency, None)).await?;
+            let members = own.indexed.value.into_iter().flat_map(|team| team.members);
+            team.extend(members.map(|member| member.user).filter(User::is_active));
         }
-        match self.entry {
+
+        match self.opened_from {
             OpenedFrom::Staff if !is_staff => Err(Failure::Forbidden.into()),
             OpenedFrom::Team if team.is_empty() => Err(Failure::NotFound("page").into()),
             _ => Ok(Rights { may_host: service.may_host_in(&caller, space.id), is_staff, team }),
@@ -94,87 +102,84 @@ impl Sheet<'_> {
         if typed.trim().is_empty() {
             return Err(Failure::field("/user", "missing", "choose a member"));
         }
+
         if rights.is_staff && rights.team.is_empty() {
-            return picker::booked_for(
-                self.ctx,
-                &Staff::User(*caller),
-                &self.space,
-                "user",
-                &typed,
-            )
-            .await
-            .map(Some);
+            let staff = Staff::User(*caller);
+            let user = picker::booked_for(self.ctx, &staff, &self.space, "user", &typed).await?;
+            return Ok(Some(user));
         }
-        let member = rights.team.iter().find(|it| it.id.to_string() == typed);
-        member
-            .map(|it| Some(it.id))
-            .ok_or_else(|| Failure::field("/user", "unknown_user", "this is no member of the team"))
+
+        match rights.team.iter().find(|member| member.id.to_string() == typed) {
+            Some(member) => Ok(Some(member.id)),
+            None => Err(Failure::field("/user", "unknown_user", "this is no member of the team")),
+        }
     }
 
-    /// Nothing for a visitor who can book only for themselves. The style shows the fields of the choice that is ticked.
-    pub(super) fn whom_fields(&self, rights: &Rights, problem: Option<&Problem>) -> Markup {
-        let (ctx, locale, chosen) = (self.ctx, &self.ctx.locale, self.whom());
-        let may_book_member = rights.is_staff || !rights.team.is_empty();
-        let may_host = rights.may_host || chosen == Whom::Guest;
-        let options = [
-            (Whom::Me, "sheet-for-me", true),
-            (Whom::Member, "sheet-for-member", may_book_member),
-            (Whom::Guest, "sheet-for-guest", may_host),
-        ];
-        let wrong = problem.iter().flat_map(|it| it.errors()).find(|it| it.pointer == "/user");
-        html! { @if self.old.is_none() && (may_host || may_book_member) {
-            fieldset.chips data-applies { legend { (locale.t("sheet-for")) }
-                @for (whom, id, _) in options.into_iter().filter(|(.., is_offered)| *is_offered) {
-                    label.chip { input type="radio" name="for" value=(whom.name()) checked[whom == chosen]; span { (locale.t(id)) } }
-                }
+    fn offers_guest(&self, rights: &Rights) -> bool {
+        self.old.is_none() && (rights.may_host || self.whom() == Whom::Guest)
+    }
+
+    /// The choice in the sheet's head; nothing for a visitor who can book only for themselves.
+    pub(super) fn whom_choice(&self, shown: &Shown) -> Markup {
+        let rights = &shown.rights;
+        let locale = &self.ctx.locale;
+        let mut options = vec![(Whom::Me, "sheet-for-me")];
+        if self.old.is_none() && rights.may_book_member() {
+            options.push((Whom::Member, "sheet-for-member"));
+        }
+        if self.offers_guest(rights) {
+            options.push((Whom::Guest, "sheet-for-guest"));
+        }
+        if options.len() == 1 {
+            return html! {};
+        }
+
+        let options = options.into_iter().map(|(whom, id)| (whom.name().to_owned(), locale.t(id)));
+        let field = Field::select("for", locale.t("sheet-for"), options, self.whom().name());
+        field.hide_label().class("sheet-for").show(self.ctx, shown.problem())
+    }
+
+    /// The fields of every choice. The style hides those of the choices that are not made.
+    pub(super) fn whom_rows(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let rights = &shown.rights;
+        let typed = self.form.text("user");
+        let label = ctx.locale.t("who");
+
+        let member = if rights.team.is_empty() {
+            Picker { name: "user", label, value: &typed, required: false }
+                .show(ctx, shown.problem())
+        } else {
+            let members =
+                rights.team.iter().map(|user| (user.id.to_string(), user.name().to_owned()));
+            let options = [(String::new(), "–".to_owned())].into_iter().chain(members);
+            Field::select("user", label, options, &typed).show(ctx, shown.problem())
+        };
+        let guest = guest_inputs(ctx, &|name| self.form.text(name), false, shown.problem());
+
+        html! {
+            @if self.old.is_none() && rights.may_book_member() {
+                (row("sheet-member", "person", &member))
             }
-            @if !rights.team.is_empty() {
-                @let members = rights.team.iter().map(|it| (it.id.to_string(), it.name().to_owned()));
-                div.for-member data-applies {
-                    (choice("user", &locale.t("who"), [(String::new(), "–".to_owned())].into_iter().chain(members), &self.form.text("user")))
-                    @if let Some(error) = wrong { p.wrong { (errors::field(locale, error)) } }
-                }
-            } @else if rights.is_staff {
-                div.for-member data-applies { (Picker { name: "user", label: locale.t("who"), value: &self.form.text("user"), required: false }.show(ctx, problem)) }
+            @if self.offers_guest(rights) {
+                (row("sheet-guest", "person", &html! { div.sheet-pair { (guest) } }))
             }
-            @if may_host { div.for-guest { (guest_inputs(ctx, &|name| self.form.text(name), false, problem)) } }
-        } }
+        }
     }
 }
 
-impl Rights {
-    pub(super) const fn may_host(&self) -> bool {
-        self.may_host
-    }
-
-    pub(super) const fn is_staff(&self) -> bool {
-        self.is_staff
-    }
-
-    pub(super) fn name_in_team(&self, user: UserId) -> Option<&str> {
-        self.team.iter().find(|it| it.id == user).map(User::name)
-    }
-}
-
-/// The inputs for a guest's name and address. `value` returns a field's value.
+/// The fields for a guest's name and address. `value` returns a field's value.
 pub(crate) fn guest_inputs(
     ctx: &PageContext,
     value: &dyn Fn(&str) -> String,
     is_required: bool,
     problem: Option<&Problem>,
 ) -> Markup {
-    let input = |name, label, kind, required| Input {
-        name,
-        label: ctx.locale.t(label),
-        kind,
-        complete: "off",
-        value: value(name),
-        hint: None,
-        required,
-    };
+    let name = Field::text("guest/name", ctx.locale.t("guest-name")).required(is_required);
+    let email = Field::email("guest/email", ctx.locale.t("guest-email"));
     html! {
-        div { (input("guest/name", "guest-name", "text", is_required).show(ctx, problem)) }
-        div { (input("guest/email", "guest-email", "email", false).show(ctx, problem)) }
+        (name.value(value("guest/name")).show(ctx, problem))
+        (email.value(value("guest/email")).show(ctx, problem))
     }
 }
 

@@ -15,7 +15,6 @@ calendar-count = { $count ->
     }
 sheet-edit = Titel, Zeit oder Ort bearbeiten
 sheet-edit-meeting = Titel, Personen, Zeit oder Raum bearbeiten
-attendees-add = Mitglied hinzufügen
 attendee-member = Mitglied
 undone = Buchung kostenlos rückgängig gemacht
 undo-too-late = Diese Buchung lässt sich nicht mehr rückgängig machen. Sie kann noch storniert oder beendet werden, soweit die Regeln es erlauben.

@@ -1,18 +1,8 @@
 # The booking sheet and the waitlist. Model-translated: no native speaker has reviewed it.
 
-confirm-title = { $kind ->
-    [room] Diesen Raum buchen?
-    [parking] Diesen Parkplatz buchen?
-   *[desk] Diesen Arbeitsplatz buchen?
-}
-confirm-move-title = Ihre Buchung ändern?
-confirm-move-title-of-guest = Diese Buchung ändern?
-book-confirm = Buchung bestätigen
-move-confirm = Änderung bestätigen
 instead-of = Ersetzt
 guest-book = Für einen Gast buchen
 guest-ends-first = Das Ende muss nach dem Beginn liegen.
-book-instead = { $desk } buchen
 waitlist = Warteliste
 waitlist-empty = Sie stehen auf keiner Warteliste. Ist ein Platz gebucht, können Sie sich auf seine Warteliste setzen.
 wait-why = Es geht der Reihe nach: Wird ein Platz frei, erhält ihn die erste Person auf der Warteliste.
@@ -45,38 +35,108 @@ series-every-week = Jede Woche
 series-every-fortnight = Alle 2 Wochen
 series-every-day = An jedem Öffnungstag
 series-weekdays = Wochentage
-series-until = Enddatum
-series-until-hint = Bis zu { $max } Termine. Ist ein Termin nicht buchbar, wird keiner gebucht.
-series-book = Alle Termine buchen
-series-without = Übrige Termine buchen
 series-free-then = stattdessen frei: { $desks }
-book-what-fits = Stattdessen { $when } buchen
-series-total = Bis zu { $count ->
-        [one] { $count } Buchung
-       *[other] { $count } Buchungen
-    } mit { $time } insgesamt.
-series-left = In dem Monat sind noch höchstens { $time } buchbar, auch über das Kontingent hinaus.
 hold-over = Dieses Angebot ist abgelaufen. Suchen Sie einen freien Platz oder setzen Sie sich erneut auf die Warteliste.
-move-instead = Zu { $desk } wechseln
 series-every-month = Jeden Monat an diesem Datum
 series-every-month-weekday = Jeden Monat an diesem Wochentag
 series-change-confirm = Diese Termine ändern
 done-series-changed = Buchungen geändert
 approval-again = Mehr Zeit oder ein anderer Raum muss bestätigt werden. Bis zur Entscheidung und bei einer Ablehnung bleibt Ihre Buchung, wie sie ist.
-request-confirm-booking = Anfragen
 day-nothing-free = An diesem Tag ist nichts frei. Wählen Sie einen anderen.
 sheet-for = Für
-sheet-for-me = Mich
-sheet-for-member = Ein Mitglied
-sheet-for-guest = Einen Gast
-sheet-more = Titel, Wiederholung und mehr
-sheet-more-change = Titel und mehr
-sheet-change-place = Zeit oder Ort ändern
-sheet-except = Nicht am: { $dates }.
-series-every-once = Einmal
+sheet-for-me = Für mich
+sheet-for-member = Für ein Mitglied
+sheet-for-guest = Für einen Gast
+series-every-once = Keine Wiederholung
 notice-made = Gebucht: { $desk }, { $when }
 notice-requested = Angefragt: { $desk }, { $when }
 notice-moved = Geändert: { $desk }, { $when }
 series-scope = Gilt für
 series-scope-one = Diesen Termin
 series-scope-later = Diesen und spätere Termine
+sheet-title = { $kind ->
+    [room] Raum buchen
+    [parking] Parkplatz buchen
+   *[desk] Arbeitsplatz buchen
+}
+sheet-title-change = Buchung ändern
+sheet-add-title = Titel hinzufügen
+sheet-add-agenda = Agenda oder Videolink hinzufügen
+sheet-agenda = Agenda oder Videolink
+sheet-second-time = { $time } (zum zweiten Mal)
+sheet-date-range = Wählen Sie ein Datum von { $first } bis { $last }.
+sheet-local-time = Ortszeit { $city }
+sheet-about-room = Über diesen Raum
+sheet-not-free = Zu dieser Zeit nicht frei
+sheet-free-at = frei { $times }
+sheet-at-least = Buchungen dauern hier mindestens { $time }.
+sheet-at-most = Buchungen dauern hier höchstens { $time }.
+sheet-open-until = Der letzte jetzt buchbare Tag ist { $date }.
+sheet-seats = { $count ->
+    [one] { $desk } hat { $count } Platz, die einladende Person mitgezählt.
+   *[other] { $desk } hat { $count } Plätze, die einladende Person mitgezählt.
+}
+sheet-shorten = Auf { $when } kürzen
+sheet-every-weekday = { $weekday ->
+    [mon] Jeden Montag
+    [tue] Jeden Dienstag
+    [wed] Jeden Mittwoch
+    [thu] Jeden Donnerstag
+    [fri] Jeden Freitag
+    [sat] Jeden Samstag
+   *[sun] Jeden Sonntag
+}
+sheet-more-weekdays = Weitere Wochentage
+sheet-until = Bis
+sheet-until-too-many = Eine Serie hat höchstens { $max } Termine. Diese kann also bis { $date } dauern.
+sheet-until-too-far = Wählen Sie ein Ende bis spätestens { $date }.
+sheet-until-no-date = Zwischen { $date } und diesem Ende liegt kein Termin. Wählen Sie ein späteres.
+sheet-skipped-date = { $date } entfällt:
+sheet-skipped-dates = { $dates } entfallen:
+sheet-skipped-range = { $count } Termine von { $first } bis { $last } entfallen:
+sheet-skip-taken = { $desk } ist { $time } schon gebucht.
+sheet-people = Personen
+sheet-people-label = Personen einladen
+sheet-people-add = Name oder E-Mail
+sheet-people-add-button = Hinzufügen
+sheet-people-nobody = Niemand gefunden. Für eine Einladung geben Sie eine E-Mail-Adresse ein.
+sheet-invited = Einladungen: { $count } von { $all }
+sheet-check-people = Noch ist nichts gespeichert. Nicht alle bekämen eine vollständige Einladung: Prüfen Sie die Personen unten und drücken Sie dann erneut.
+sheet-withheld-unverified = Bis die E-Mail-Adresse der einladenden Person bestätigt ist, fehlt in Einladungen Text mit Link, Adresse oder Telefonnummer.
+sheet-withheld-no-plan = Ohne Tarif oder Team fehlt in Einladungen an Externe Text mit Link, Adresse oder Telefonnummer. Senden Sie ihn selbst.
+chip-emailed = bekommt eine Einladung
+chip-invited = eingeladen
+chip-host = lädt ein
+chip-no-address = nicht eingeladen: keine Adresse
+chip-mail-off = keine E-Mail: hier nicht eingerichtet
+chip-over-limit = evtl. keine E-Mail: Tageslimit
+chip-without-title = Einladung ohne Titel
+chip-without-agenda = Einladung ohne Agenda und Link
+chip-without-both = Einladung ohne Titel, Agenda und Link
+chip-remove = { $name } entfernen
+sheet-check = Verfügbarkeit prüfen
+sheet-book = Buchen
+sheet-book-when = { $when } buchen
+sheet-book-dates = { $count ->
+    [one] { $count } Termin buchen
+   *[other] { $count } Termine buchen
+}
+sheet-request = Anfragen
+sheet-request-when = { $when } anfragen
+sheet-request-dates = { $count ->
+    [one] { $count } Termin anfragen
+   *[other] { $count } Termine anfragen
+}
+sheet-save = Speichern
+sheet-move-when = Auf { $when } ändern
+notice-made-dates = { $count ->
+    [one] { $count } Termin gebucht: { $desk }, { $when }
+   *[other] { $count } Termine gebucht: { $desk }, ab { $when }
+}
+notice-requested-dates = { $count ->
+    [one] { $count } Termin angefragt: { $desk }, { $when }
+   *[other] { $count } Termine angefragt: { $desk }, ab { $when }
+}
+field-not-waitable = Warten können Sie nur auf eine einzelne eigene Buchung.
+js-not-booked = Ohne Speichern geschlossen.
+js-reopen = Wieder öffnen

@@ -15,7 +15,6 @@ calendar-count = { $count ->
     }
 sheet-edit = Edit title, time or place
 sheet-edit-meeting = Edit title, people, time or room
-attendees-add = Add a colleague
 attendee-member = member
 undone = Booking undone, at no charge
 undo-too-late = This booking can no longer be undone. It can still be cancelled or ended as the rules allow.

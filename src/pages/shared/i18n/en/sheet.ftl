@@ -1,18 +1,8 @@
 # The booking sheet and the waitlist.
 
-confirm-title = { $kind ->
-    [room] Book this room?
-    [parking] Book this parking space?
-   *[desk] Book this desk?
-}
-confirm-move-title = Change your booking?
-confirm-move-title-of-guest = Change this booking?
-book-confirm = Confirm booking
-move-confirm = Confirm change
 instead-of = Replaces
 guest-book = Book for a guest
 guest-ends-first = The end must be after the start.
-book-instead = Book { $desk }
 waitlist = Waitlist
 waitlist-empty = You're not on any waitlist. If a desk is booked, you can join its waitlist.
 wait-why = First come, first served: a place that becomes available goes to the first person on the waitlist.
@@ -45,38 +35,108 @@ series-every-week = Every week
 series-every-fortnight = Every 2 weeks
 series-every-day = Every day the space is open
 series-weekdays = Repeat on
-series-until = End date
-series-until-hint = Up to { $max } dates. If any date can't be booked, none will be.
-series-book = Book all dates
-series-without = Book remaining dates
 series-free-then = available instead: { $desks }
-book-what-fits = Book { $when } instead
-series-total = Up to { $count ->
-        [one] { $count } booking
-       *[other] { $count } bookings
-    }, { $time } in all.
-series-left = You can book at most { $time } more in that month, including any overage.
 hold-over = This offer has ended. Look for a free place, or join the waitlist again.
-move-instead = Move to { $desk }
 series-every-month = Every month, on this date
 series-every-month-weekday = Every month, on this weekday
 series-change-confirm = Change these dates
 done-series-changed = Bookings changed
 approval-again = More time or another room needs approval. Until staff decide, and if they decline, your booking stays as it is.
-request-confirm-booking = Request
 day-nothing-free = Nothing is available on this day. Choose another one.
 sheet-for = For
-sheet-for-me = Me
-sheet-for-member = A member
-sheet-for-guest = A guest
-sheet-more = Title, repeat and more
-sheet-more-change = Title and more
-sheet-change-place = Change time or place
-sheet-except = Not on: { $dates }.
-series-every-once = Once
+sheet-for-me = For me
+sheet-for-member = For a member
+sheet-for-guest = For a guest
+series-every-once = Does not repeat
 notice-made = Booked: { $desk }, { $when }
 notice-requested = Requested: { $desk }, { $when }
 notice-moved = Changed: { $desk }, { $when }
 series-scope = Applies to
 series-scope-one = This date
 series-scope-later = This and later dates
+sheet-title = { $kind ->
+    [room] Book a room
+    [parking] Book a parking space
+   *[desk] Book a desk
+}
+sheet-title-change = Change booking
+sheet-add-title = Add a title
+sheet-add-agenda = Add an agenda or video link
+sheet-agenda = Agenda or video link
+sheet-second-time = { $time } (the second time)
+sheet-date-range = Choose a date from { $first } to { $last }.
+sheet-local-time = { $city } time
+sheet-about-room = About this room
+sheet-not-free = Not available at this time
+sheet-free-at = free { $times }
+sheet-at-least = Bookings here last at least { $time }.
+sheet-at-most = Bookings here last at most { $time }.
+sheet-open-until = The last date that can be booked now is { $date }.
+sheet-seats = { $count ->
+    [one] { $desk } has { $count } seat, and the organiser takes one.
+   *[other] { $desk } has { $count } seats, and the organiser takes one.
+}
+sheet-shorten = Shorten to { $when }
+sheet-every-weekday = { $weekday ->
+    [mon] Every Monday
+    [tue] Every Tuesday
+    [wed] Every Wednesday
+    [thu] Every Thursday
+    [fri] Every Friday
+    [sat] Every Saturday
+   *[sun] Every Sunday
+}
+sheet-more-weekdays = More weekdays
+sheet-until = Until
+sheet-until-too-many = A repeating booking has at most { $max } dates, so this one can last until { $date }.
+sheet-until-too-far = Choose an end no later than { $date }.
+sheet-until-no-date = No date falls between { $date } and this end. Choose a later one.
+sheet-skipped-date = { $date } is skipped:
+sheet-skipped-dates = { $dates } are skipped:
+sheet-skipped-range = { $count } dates from { $first } to { $last } are skipped:
+sheet-skip-taken = { $desk } is already booked { $time }.
+sheet-people = People
+sheet-people-label = People to invite
+sheet-people-add = Add a name or email
+sheet-people-add-button = Add
+sheet-people-nobody = Nobody found. Type an email address to invite them.
+sheet-invited = Invitations: { $count } of { $all }
+sheet-check-people = Nothing is saved yet. Not everybody would get a full invitation: check the people below, then press the button again.
+sheet-withheld-unverified = Until the organiser's email address is verified, invitations leave out text with a link, an address or a phone number.
+sheet-withheld-no-plan = Without a membership plan or a team, invitations to people from outside leave out text with a link, an address or a phone number. Send it to them yourself.
+chip-emailed = gets an invitation
+chip-invited = invited
+chip-host = organiser
+chip-no-address = not invited: no address
+chip-mail-off = no email: not set up here
+chip-over-limit = may get no email: daily limit
+chip-without-title = invited without the title
+chip-without-agenda = invited without the agenda or link
+chip-without-both = invited without the title, agenda or link
+chip-remove = Remove { $name }
+sheet-check = Check availability
+sheet-book = Book
+sheet-book-when = Book { $when }
+sheet-book-dates = { $count ->
+    [one] Book { $count } date
+   *[other] Book { $count } dates
+}
+sheet-request = Request
+sheet-request-when = Request { $when }
+sheet-request-dates = { $count ->
+    [one] Request { $count } date
+   *[other] Request { $count } dates
+}
+sheet-save = Save
+sheet-move-when = Change to { $when }
+notice-made-dates = { $count ->
+    [one] Booked { $count } date: { $desk }, { $when }
+   *[other] Booked { $count } dates: { $desk }, from { $when }
+}
+notice-requested-dates = { $count ->
+    [one] Requested { $count } date: { $desk }, { $when }
+   *[other] Requested { $count } dates: { $desk }, from { $when }
+}
+field-not-waitable = You can wait only for a single booking of your own.
+js-not-booked = Closed without saving.
+js-reopen = Reopen

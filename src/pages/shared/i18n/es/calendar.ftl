@@ -15,7 +15,6 @@ calendar-count = { $count ->
     }
 sheet-edit = Editar título, hora o lugar
 sheet-edit-meeting = Editar título, personas, hora o sala
-attendees-add = Añadir a un colega
 attendee-member = miembro
 undone = Reserva deshecha, sin cargo
 undo-too-late = Esta reserva ya no se puede deshacer. Aún se puede cancelar o terminar según las reglas.

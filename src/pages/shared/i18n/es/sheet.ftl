@@ -1,18 +1,8 @@
 # The booking sheet and the waitlist. Model-translated: no native speaker has reviewed it.
 
-confirm-title = { $kind ->
-    [room] ¿Reservar esta sala de reuniones?
-    [parking] ¿Reservar esta plaza de aparcamiento?
-   *[desk] ¿Reservar este puesto?
-}
-confirm-move-title = ¿Cambiar su reserva?
-confirm-move-title-of-guest = ¿Cambiar esta reserva?
-book-confirm = Confirmar reserva
-move-confirm = Confirmar cambio
 instead-of = Sustituye a
 guest-book = Reservar para un invitado
 guest-ends-first = El fin debe ser posterior al inicio.
-book-instead = Reservar { $desk }
 waitlist = Lista de espera
 waitlist-empty = No está en ninguna lista de espera. Si un puesto está reservado, puede apuntarse a su lista.
 wait-why = Por orden de llegada: el puesto que queda libre es para la primera persona de la lista.
@@ -45,38 +35,108 @@ series-every-week = Cada semana
 series-every-fortnight = Cada 2 semanas
 series-every-day = Todos los días de apertura
 series-weekdays = Días de la semana
-series-until = Fecha de fin
-series-until-hint = Hasta { $max } fechas. Si alguna no se puede reservar, no se reservará ninguna.
-series-book = Reservar todas las fechas
-series-without = Reservar las demás fechas
 series-free-then = libres en su lugar: { $desks }
-book-what-fits = Reservar { $when } en su lugar
-series-total = Hasta { $count ->
-        [one] { $count } reserva
-       *[other] { $count } reservas
-    }, { $time } en total.
-series-left = Ese mes se pueden reservar como máximo { $time } más, incluido el exceso.
 hold-over = Esta oferta ha terminado. Busque un puesto libre o vuelva a la lista de espera.
-move-instead = Cambiar a { $desk }
 series-every-month = Cada mes, en esta fecha
 series-every-month-weekday = Cada mes, este día de la semana
 series-change-confirm = Cambiar estas fechas
 done-series-changed = Reservas cambiadas
 approval-again = Más tiempo u otra sala necesita aprobación. Hasta la decisión, y si se rechaza, su reserva sigue como está.
-request-confirm-booking = Solicitar
 day-nothing-free = No hay nada disponible este día. Elige otro.
 sheet-for = Para
-sheet-for-me = Mí
-sheet-for-member = Un miembro
-sheet-for-guest = Un invitado
-sheet-more = Título, repetición y más
-sheet-more-change = Título y más
-sheet-change-place = Cambiar hora o lugar
-sheet-except = Excepto: { $dates }.
-series-every-once = Una vez
+sheet-for-me = Para mí
+sheet-for-member = Para un miembro
+sheet-for-guest = Para un invitado
+series-every-once = No se repite
 notice-made = Reservado: { $desk }, { $when }
 notice-requested = Solicitado: { $desk }, { $when }
 notice-moved = Cambiado: { $desk }, { $when }
 series-scope = Se aplica a
 series-scope-one = Esta fecha
 series-scope-later = Esta fecha y las siguientes
+sheet-title = { $kind ->
+    [room] Reservar una sala
+    [parking] Reservar una plaza
+   *[desk] Reservar un puesto
+}
+sheet-title-change = Cambiar la reserva
+sheet-add-title = Añadir un título
+sheet-add-agenda = Añadir orden del día o enlace de vídeo
+sheet-agenda = Orden del día o enlace de vídeo
+sheet-second-time = { $time } (la segunda vez)
+sheet-date-range = Elija una fecha entre el { $first } y el { $last }.
+sheet-local-time = hora de { $city }
+sheet-about-room = Sobre esta sala
+sheet-not-free = No disponible a esta hora
+sheet-free-at = libre { $times }
+sheet-at-least = Aquí las reservas duran al menos { $time }.
+sheet-at-most = Aquí las reservas duran como máximo { $time }.
+sheet-open-until = La última fecha que se puede reservar ahora es el { $date }.
+sheet-seats = { $count ->
+    [one] { $desk } tiene { $count } plaza, contando a quien organiza.
+   *[other] { $desk } tiene { $count } plazas, contando a quien organiza.
+}
+sheet-shorten = Acortar a { $when }
+sheet-every-weekday = { $weekday ->
+    [mon] Cada lunes
+    [tue] Cada martes
+    [wed] Cada miércoles
+    [thu] Cada jueves
+    [fri] Cada viernes
+    [sat] Cada sábado
+   *[sun] Cada domingo
+}
+sheet-more-weekdays = Más días de la semana
+sheet-until = Hasta
+sheet-until-too-many = Una serie tiene como máximo { $max } fechas, así que esta puede durar hasta el { $date }.
+sheet-until-too-far = Elija un final no posterior al { $date }.
+sheet-until-no-date = No hay ninguna fecha entre el { $date } y este final. Elija uno posterior.
+sheet-skipped-date = Se omite el { $date }:
+sheet-skipped-dates = Se omiten { $dates }:
+sheet-skipped-range = Se omiten { $count } fechas del { $first } al { $last }:
+sheet-skip-taken = { $desk } ya tiene una reserva { $time }.
+sheet-people = Personas
+sheet-people-label = Personas a las que invitar
+sheet-people-add = Nombre o correo
+sheet-people-add-button = Añadir
+sheet-people-nobody = No se encontró a nadie. Escriba un correo para invitar.
+sheet-invited = Invitaciones: { $count } de { $all }
+sheet-check-people = Aún no se ha guardado nada. No todos recibirían una invitación completa: revise las personas y pulse de nuevo.
+sheet-withheld-unverified = Hasta que se verifique el correo de quien organiza, las invitaciones omiten el texto con un enlace, un correo o un teléfono.
+sheet-withheld-no-plan = Sin plan ni equipo, las invitaciones a personas externas omiten el texto con un enlace, un correo o un teléfono. Envíeselo usted.
+chip-emailed = recibe una invitación
+chip-invited = ya tiene invitación
+chip-host = organiza
+chip-no-address = sin invitación: falta el correo
+chip-mail-off = sin correo: no está configurado
+chip-over-limit = quizá sin correo: límite diario
+chip-without-title = invitación sin el título
+chip-without-agenda = invitación sin orden del día ni enlace
+chip-without-both = invitación sin título, orden del día ni enlace
+chip-remove = Quitar a { $name }
+sheet-check = Comprobar disponibilidad
+sheet-book = Reservar
+sheet-book-when = Reservar { $when }
+sheet-book-dates = { $count ->
+    [one] Reservar { $count } fecha
+   *[other] Reservar { $count } fechas
+}
+sheet-request = Solicitar
+sheet-request-when = Solicitar { $when }
+sheet-request-dates = { $count ->
+    [one] Solicitar { $count } fecha
+   *[other] Solicitar { $count } fechas
+}
+sheet-save = Guardar
+sheet-move-when = Cambiar a { $when }
+notice-made-dates = { $count ->
+    [one] { $count } fecha reservada: { $desk }, { $when }
+   *[other] { $count } fechas reservadas: { $desk }, desde { $when }
+}
+notice-requested-dates = { $count ->
+    [one] { $count } fecha solicitada: { $desk }, { $when }
+   *[other] { $count } fechas solicitadas: { $desk }, desde { $when }
+}
+field-not-waitable = Solo puede esperar por una reserva propia y única.
+js-not-booked = Cerrado sin guardar.
+js-reopen = Volver a abrir

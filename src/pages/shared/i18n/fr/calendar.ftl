@@ -15,7 +15,6 @@ calendar-count = { $count ->
     }
 sheet-edit = Modifier le titre, l’heure ou le lieu
 sheet-edit-meeting = Modifier le titre, les personnes, l’heure ou la salle
-attendees-add = Ajouter un collègue
 attendee-member = membre
 undone = Réservation annulée, sans frais
 undo-too-late = Cette réservation ne peut plus être retirée. Elle peut encore être annulée ou terminée selon les règles.

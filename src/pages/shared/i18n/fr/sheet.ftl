@@ -1,18 +1,8 @@
 # The booking sheet and the waitlist. Model-translated: no native speaker has reviewed it.
 
-confirm-title = { $kind ->
-    [room] Réserver cette salle de réunion ?
-    [parking] Réserver cette place de parking ?
-   *[desk] Réserver ce poste ?
-}
-confirm-move-title = Modifier votre réservation ?
-confirm-move-title-of-guest = Modifier cette réservation ?
-book-confirm = Confirmer la réservation
-move-confirm = Confirmer la modification
 instead-of = Remplace
 guest-book = Réserver pour un invité
 guest-ends-first = La fin doit être postérieure au début.
-book-instead = Réserver { $desk }
 waitlist = Liste d’attente
 waitlist-empty = Vous n’êtes sur aucune liste d’attente. Si un poste est réservé, vous pouvez rejoindre sa liste d’attente.
 wait-why = Premier arrivé, premier servi : une place qui se libère revient à la première personne de la liste.
@@ -45,38 +35,108 @@ series-every-week = Chaque semaine
 series-every-fortnight = Toutes les 2 semaines
 series-every-day = Chaque jour d’ouverture
 series-weekdays = Jours de la semaine
-series-until = Date de fin
-series-until-hint = Jusqu’à { $max } dates. Si une date ne peut pas être réservée, aucune ne le sera.
-series-book = Réserver toutes les dates
-series-without = Réserver les autres dates
 series-free-then = libres à la place : { $desks }
-book-what-fits = Réserver plutôt { $when }
-series-total = Jusqu’à { $count ->
-        [one] { $count } réservation
-       *[other] { $count } réservations
-    }, { $time } au total.
-series-left = Vous pouvez encore réserver au plus { $time } ce mois-là, dépassement compris.
 hold-over = Cette offre a pris fin. Cherchez une place libre ou réinscrivez-vous sur la liste d’attente.
-move-instead = Passer à { $desk }
 series-every-month = Chaque mois, à cette date
 series-every-month-weekday = Chaque mois, ce jour de la semaine
 series-change-confirm = Modifier ces dates
 done-series-changed = Réservations modifiées
 approval-again = Plus de temps ou une autre salle demande une approbation. D’ici là, et en cas de refus, votre réservation reste telle quelle.
-request-confirm-booking = Demander
 day-nothing-free = Rien n’est disponible ce jour-là. Choisissez-en un autre.
 sheet-for = Pour
-sheet-for-me = Moi
-sheet-for-member = Un membre
-sheet-for-guest = Un invité
-sheet-more = Titre, répétition et plus
-sheet-more-change = Titre et plus
-sheet-change-place = Modifier l’heure ou le lieu
-sheet-except = Sauf : { $dates }.
-series-every-once = Une fois
+sheet-for-me = Pour moi
+sheet-for-member = Pour un membre
+sheet-for-guest = Pour un invité
+series-every-once = Ne se répète pas
 notice-made = Réservé : { $desk }, { $when }
 notice-requested = Demandé : { $desk }, { $when }
 notice-moved = Modifié : { $desk }, { $when }
 series-scope = S’applique à
 series-scope-one = Cette date
 series-scope-later = Cette date et les suivantes
+sheet-title = { $kind ->
+    [room] Réserver une salle
+    [parking] Réserver une place
+   *[desk] Réserver un poste
+}
+sheet-title-change = Modifier la réservation
+sheet-add-title = Ajouter un titre
+sheet-add-agenda = Ajouter un ordre du jour ou un lien vidéo
+sheet-agenda = Ordre du jour ou lien vidéo
+sheet-second-time = { $time } (la seconde fois)
+sheet-date-range = Choisissez une date entre le { $first } et le { $last }.
+sheet-local-time = heure de { $city }
+sheet-about-room = À propos de cette salle
+sheet-not-free = Indisponible à cette heure
+sheet-free-at = libre { $times }
+sheet-at-least = Ici, une réservation dure au moins { $time }.
+sheet-at-most = Ici, une réservation dure au plus { $time }.
+sheet-open-until = La dernière date réservable pour le moment est le { $date }.
+sheet-seats = { $count ->
+    [one] { $desk } a { $count } place, organisateur compris.
+   *[other] { $desk } a { $count } places, organisateur compris.
+}
+sheet-shorten = Raccourcir à { $when }
+sheet-every-weekday = { $weekday ->
+    [mon] Chaque lundi
+    [tue] Chaque mardi
+    [wed] Chaque mercredi
+    [thu] Chaque jeudi
+    [fri] Chaque vendredi
+    [sat] Chaque samedi
+   *[sun] Chaque dimanche
+}
+sheet-more-weekdays = Autres jours
+sheet-until = Jusqu’au
+sheet-until-too-many = Une série compte au plus { $max } dates. Celle-ci peut donc durer jusqu’au { $date }.
+sheet-until-too-far = Choisissez une fin au plus tard le { $date }.
+sheet-until-no-date = Aucune date ne tombe entre le { $date } et cette fin. Choisissez-en une plus tardive.
+sheet-skipped-date = Le { $date } est ignoré :
+sheet-skipped-dates = { $dates } sont ignorés :
+sheet-skipped-range = { $count } dates du { $first } au { $last } sont ignorées :
+sheet-skip-taken = { $desk } a déjà une réservation { $time }.
+sheet-people = Personnes
+sheet-people-label = Personnes à inviter
+sheet-people-add = Nom ou e-mail
+sheet-people-add-button = Ajouter
+sheet-people-nobody = Personne n’a été trouvé. Saisissez une adresse e-mail pour inviter.
+sheet-invited = Invitations : { $count } sur { $all }
+sheet-check-people = Rien n’est encore enregistré. Tout le monde ne recevrait pas une invitation complète : vérifiez les personnes, puis appuyez à nouveau.
+sheet-withheld-unverified = Tant que l’adresse de l’organisateur n’est pas vérifiée, les invitations omettent le texte qui contient un lien, une adresse ou un numéro.
+sheet-withheld-no-plan = Sans formule ni équipe, les invitations aux personnes extérieures omettent le texte qui contient un lien, une adresse ou un numéro. Envoyez-le vous-même.
+chip-emailed = reçoit une invitation
+chip-invited = a déjà une invitation
+chip-host = organise
+chip-no-address = sans invitation : pas d’adresse
+chip-mail-off = pas d’e-mail : non configuré
+chip-over-limit = peut-être sans e-mail : limite du jour
+chip-without-title = invitation sans le titre
+chip-without-agenda = invitation sans ordre du jour ni lien
+chip-without-both = invitation sans titre, ordre du jour ni lien
+chip-remove = Retirer { $name }
+sheet-check = Vérifier la disponibilité
+sheet-book = Réserver
+sheet-book-when = Réserver { $when }
+sheet-book-dates = { $count ->
+    [one] Réserver { $count } date
+   *[other] Réserver { $count } dates
+}
+sheet-request = Demander
+sheet-request-when = Demander { $when }
+sheet-request-dates = { $count ->
+    [one] Demander { $count } date
+   *[other] Demander { $count } dates
+}
+sheet-save = Enregistrer
+sheet-move-when = Passer au { $when }
+notice-made-dates = { $count ->
+    [one] { $count } date réservée : { $desk }, { $when }
+   *[other] { $count } dates réservées : { $desk }, à partir de { $when }
+}
+notice-requested-dates = { $count ->
+    [one] { $count } date demandée : { $desk }, { $when }
+   *[other] { $count } dates demandées : { $desk }, à partir de { $when }
+}
+field-not-waitable = Vous ne pouvez attendre que pour une seule réservation à votre nom.
+js-not-booked = Fermé sans enregistrer.
+js-reopen = Rouvrir

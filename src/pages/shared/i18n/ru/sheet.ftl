@@ -1,18 +1,8 @@
 # The booking sheet and the waitlist.
 
-confirm-title = { $kind ->
-    [room] Занять эту переговорную?
-    [parking] Занять это парковочное место?
-   *[desk] Занять этот стол?
-}
-confirm-move-title = Изменить бронь?
-confirm-move-title-of-guest = Изменить бронь?
-book-confirm = Да, занять
-move-confirm = Сохранить изменения
 instead-of = Вместо
 guest-book = Забронировать для гостя
 guest-ends-first = Конец должен быть позже начала.
-book-instead = Занять { $desk }
 waitlist = Лист ожидания
 waitlist-empty = Вы не стоите в очереди. Если нужный стол занят, можно встать в очередь на него.
 wait-why = Места достаются в порядке очереди: как только одно освободится, его получит первый в списке.
@@ -45,35 +35,105 @@ series-every-week = Каждую неделю
 series-every-fortnight = Раз в две недели
 series-every-day = Каждый день, когда коворкинг открыт
 series-weekdays = Дни недели
-series-until = Дата окончания
-series-until-hint = Не больше { $max } дат; бронируются все или ни одна.
-series-book = Занять на все даты
-series-without = Занять на остальные даты
 series-free-then = в это время свободны: { $desks }
-book-what-fits = Забронировать { $when }
-series-total = Броней: до { $count }, всего { $time }.
-series-left = В том месяце можно забронировать ещё не больше { $time }, включая перерасход.
 hold-over = Предложение больше не действует. Найдите свободное место или снова встаньте в лист ожидания.
-move-instead = Перенести на { $desk }
 series-every-month = Каждый месяц в это число
 series-every-month-weekday = Каждый месяц в этот день недели
 series-change-confirm = Изменить эти даты
 done-series-changed = Брони изменены
 approval-again = Дополнительное время или другую переговорную нужно согласовать. До решения и при отказе ваша бронь остаётся прежней.
-request-confirm-booking = Запросить
 day-nothing-free = В этот день свободных мест нет. Выберите другой.
 sheet-for = Для кого
 sheet-for-me = Для меня
 sheet-for-member = Для участника
 sheet-for-guest = Для гостя
-sheet-more = Название, повтор и другое
-sheet-more-change = Название и другое
-sheet-change-place = Изменить время или место
-sheet-except = Кроме: { $dates }.
-series-every-once = Один раз
+series-every-once = Не повторять
 notice-made = Забронировано: { $desk }, { $when }
 notice-requested = Запрошено: { $desk }, { $when }
 notice-moved = Изменено: { $desk }, { $when }
 series-scope = Что изменить
 series-scope-one = Эту дату
 series-scope-later = Эту и следующие даты
+sheet-title = { $kind ->
+    [room] Бронь переговорной
+    [parking] Бронь парковки
+   *[desk] Бронь стола
+}
+sheet-title-change = Изменить бронь
+sheet-add-title = Добавить название
+sheet-add-agenda = Добавить повестку или ссылку на звонок
+sheet-agenda = Повестка или ссылка на звонок
+sheet-second-time = { $time } (второй раз)
+sheet-date-range = Выберите дату в пределах: { $first } – { $last }.
+sheet-local-time = местное время ({ $city })
+sheet-about-room = О переговорной
+sheet-not-free = В это время недоступно
+sheet-free-at = свободно { $times }
+sheet-at-least = Бронь здесь длится не меньше { $time }.
+sheet-at-most = Бронь здесь длится не больше { $time }.
+sheet-open-until = Последний день, доступный сейчас для брони: { $date }.
+sheet-seats = { $count ->
+    [one] { $desk }: { $count } место, включая организатора.
+    [few] { $desk }: { $count } места, включая организатора.
+   *[many] { $desk }: { $count } мест, включая организатора.
+}
+sheet-shorten = Сократить до { $when }
+sheet-every-weekday = { $weekday ->
+    [mon] Каждый понедельник
+    [tue] Каждый вторник
+    [wed] Каждую среду
+    [thu] Каждый четверг
+    [fri] Каждую пятницу
+    [sat] Каждую субботу
+   *[sun] Каждое воскресенье
+}
+sheet-more-weekdays = Другие дни недели
+sheet-until = По
+sheet-until-too-many = Дат в серии может быть не больше { $max }. Последний возможный день: { $date }.
+sheet-until-too-far = Выберите дату окончания не позже, чем { $date }.
+sheet-until-no-date = От начала ({ $date }) до этой даты нет ни одного повтора. Выберите более позднюю.
+sheet-skipped-date = { $date } — пропуск:
+sheet-skipped-dates = { $dates } — пропуск:
+sheet-skipped-range = Пропущено дат: { $count } ({ $first } – { $last }).
+sheet-skip-taken = { $desk }: время { $time } уже занято.
+sheet-people = Участники
+sheet-people-label = Кого пригласить
+sheet-people-add = Имя или адрес почты
+sheet-people-add-button = Добавить
+sheet-people-nobody = Никого не нашли. Чтобы пригласить, введите адрес почты.
+sheet-invited = Приглашения: { $count } из { $all }
+sheet-check-people = Пока ничего не сохранено. Полное приглашение получат не все: проверьте участников и нажмите кнопку ещё раз.
+sheet-withheld-unverified = Пока адрес организатора не подтверждён, текст со ссылкой, адресом или телефоном не попадает в приглашения.
+sheet-withheld-no-plan = Без тарифа или команды текст со ссылкой, адресом или телефоном не попадает в приглашения внешним гостям. Отправьте его сами.
+chip-emailed = получит приглашение
+chip-invited = приглашение отправлено
+chip-host = организатор
+chip-no-address = без приглашения: нет адреса
+chip-mail-off = без письма: почта не настроена
+chip-over-limit = возможно, без письма: дневной лимит
+chip-without-title = приглашение без названия
+chip-without-agenda = приглашение без повестки и ссылки
+chip-without-both = приглашение без названия, повестки и ссылки
+chip-remove = Убрать: { $name }
+sheet-check = Проверить доступность
+sheet-book = Забронировать
+sheet-book-when = Забронировать: { $when }
+sheet-book-dates = { $count ->
+    [one] Забронировать { $count } дату
+    [few] Забронировать { $count } даты
+   *[many] Забронировать { $count } дат
+}
+sheet-request = Запросить
+sheet-request-when = Запросить: { $when }
+sheet-request-dates = { $count ->
+    [one] Запросить { $count } дату
+    [few] Запросить { $count } даты
+   *[many] Запросить { $count } дат
+}
+sheet-save = Сохранить
+sheet-move-when = Перенести: { $when }
+notice-made-dates = Забронировано дат: { $count }. { $desk }, первая: { $when }
+notice-requested-dates = Запрошено дат: { $count }. { $desk }, первая: { $when }
+field-not-waitable = В лист ожидания можно встать только с разовой бронью для себя.
+js-not-booked = Закрыто без сохранения.
+js-reopen = Открыть снова

@@ -16,25 +16,53 @@ use mesto_service::{
     spaces::day::{Cell, Day, WhichDay},
 };
 
+use super::{Sheet, repeat::weekday_of};
 use crate::{
-    shared::{context::PageContext, dates},
+    shared::{context::PageContext, dates, links},
     spaces::{DayParams, DeskState, TimeRange},
 };
 
 const FRIDAY: u8 = 4;
 
+impl Sheet<'_> {
+    /// Fills in a working day until Friday, if a link asks for that.
+    pub(super) async fn offer_working_week(&mut self) -> Result<(), Failure> {
+        if !self.form.has("week") || self.form.has("starts_at") {
+            return Ok(());
+        }
+
+        let ctx = self.ctx;
+        let which = self.typed_date().map_or(WhichDay::Next, WhichDay::On);
+        let day = ctx.service().day(ctx.caller(), Consistency::LOCAL, &self.space, which, None);
+        let day = day.await?.value;
+        let Some(week) = Week::from(ctx, &day, self.form.text("desk").parse().ok()).await? else {
+            return Ok(());
+        };
+
+        self.form.set("desk", week.desk.to_string());
+        self.form.set("date", day.date.to_string());
+        self.form.set("starts_at", links::instant(week.time.from));
+        self.form.set("ends_at", links::instant(week.time.to));
+        for date in &week.dates {
+            self.form.add("weekday", weekday_of(*date));
+            self.form.set("until", date.to_string());
+        }
+        Ok(())
+    }
+}
+
 /// The open days from a date to the Friday of its week.
-pub(super) struct Week {
-    pub(super) dates: Vec<LocalDate>,
+struct Week {
+    dates: Vec<LocalDate>,
     /// Within the hours that all these days have, on the first of them.
-    pub(super) time: TimeRange,
+    time: TimeRange,
     /// Of the desks that are free on the most days: the viewer's own, the usual one, or the first.
-    pub(super) desk: DeskId,
+    desk: DeskId,
 }
 
 impl Week {
     /// `None` if the space is closed on the first day, or has no desk.
-    pub(super) async fn from(
+    async fn from(
         ctx: &PageContext,
         first: &Day,
         usual: Option<DeskId>,

@@ -1,0 +1,180 @@
+//! The sheet's change of one booking, and the shorter forms that move one: a drag on the calendar,
+//! the buttons of a running booking, and a desk's code.
+
+use axum::{body::Body, http::Response};
+use mesto_api::bookings::wire::info::{parse_description, parse_title};
+use mesto_booking::{bookings::booking::Booking, ids::DeskId};
+use mesto_service::{
+    Caller, Failure, Write,
+    bookings::{
+        booking::{DetailsEdit, Move, NewBooking},
+        my_bookings::BookingWithPlace,
+        shown::ShownBooking,
+    },
+};
+
+use super::{BACK, Sheet, submit::Order};
+use crate::{
+    bookings::done,
+    meetings::{
+        details::Asked,
+        people_list::{Chip, PeopleList},
+        questions,
+    },
+    shared::{
+        calls::{with_retries, with_timed_retries},
+        layout::redirect,
+        links,
+        notice::Notice,
+    },
+};
+
+/// The field of a move by dragging, which is answered on the calendar.
+pub(super) const DRAGGED: &str = "dragged";
+
+impl Sheet<'_> {
+    /// The details in which the form differs from the booking. One that the form has no field for
+    /// stays.
+    pub(super) async fn edit(
+        &self,
+        order: &Order<'_>,
+        old: &BookingWithPlace,
+        desk: DeskId,
+    ) -> Result<DetailsEdit, Failure> {
+        let form = &self.form;
+        let old = &old.shown.details;
+        let mut edit = DetailsEdit::default();
+
+        if form.has("title") {
+            let title = parse_title(form.optional("title").as_deref())?;
+            edit.title = (title != old.title).then_some(title);
+        }
+        if form.has("description") {
+            let description = parse_description(form.optional("description").as_deref())?;
+            edit.description = (description != old.description).then_some(description);
+        }
+
+        if PeopleList::is_in(form) {
+            let list = &order.people.list;
+            let people = list.people()?;
+            let listed = old.attendees.iter().map(|attendee| Chip::of_listed(&attendee.person));
+            let is_same = list.chips.iter().map(|(chip, _)| chip.clone()).eq(listed);
+            edit.attendees = (!is_same).then_some(people);
+        }
+
+        if form.has(questions::ANSWERED) || !form.answers().is_empty() {
+            let asked = Asked::at(self.ctx, desk).await;
+            let are_new = desk != old.booking.desk
+                || questions::differ(&self.ctx.locale, form, &asked.questions, &old.answers);
+            edit.answers = are_new.then(|| asked.answers(form));
+        }
+        Ok(edit)
+    }
+
+    pub(super) async fn change(
+        &self,
+        order: &Order<'_>,
+        old: &BookingWithPlace,
+    ) -> Result<Response<Body>, Failure> {
+        let ctx = self.ctx;
+        let form = &self.form;
+        let booking = &old.shown.details.booking;
+        let desk = order.wanted.map_or(booking.desk, |wanted| wanted.desk);
+        let edit = self.edit(order, old, desk).await?;
+
+        // A form that is sent again finds its booking already moved, under a newer version.
+        let version = form.text("version").parse().ok();
+        let stays = |wanted: &NewBooking| {
+            wanted.desk == booking.desk
+                && wanted.starts_at == booking.interval.starts()
+                && wanted.ends_at == Some(booking.interval.ends())
+                && version.is_none_or(|version| version == booking.version)
+        };
+        let wanted = order.wanted.filter(|wanted| !stays(wanted));
+        let only_title = DetailsEdit { title: edit.title.clone(), ..DetailsEdit::default() };
+        let what = match wanted {
+            Some(_) => "moved",
+            None if edit.title.is_some() && edit == only_title => "titled",
+            None => "details",
+        };
+        if wanted.is_none() && edit == DetailsEdit::default() {
+            let back = self.back().map(|back| redirect(&back, Vec::new()));
+            return Ok(back.unwrap_or_else(|| done(booking.id, what, false)));
+        }
+
+        if let Some(wanted) = wanted
+            && form.has(DRAGGED)
+            && Asked::at(ctx, wanted.desk).await.needs_approval
+        {
+            return Ok(self.to_sheet(old, wanted));
+        }
+
+        let to = Move {
+            desk: wanted.map(|wanted| wanted.desk),
+            starts_at: wanted.map(|wanted| wanted.starts_at),
+            ends_at: wanted.and_then(|wanted| wanted.ends_at),
+            ..Move::none(booking.id, version)
+        };
+        let call =
+            || ctx.service().change_booking(&order.caller, &self.write, form.channel(), to, &edit);
+        let (changed, waited) = with_timed_retries(call).await;
+        let changed = changed?.value;
+        if form.has("arrived") {
+            self.check_in(&order.caller, &changed.details.booking).await;
+        }
+
+        Ok(match self.back() {
+            Some(back) => self.change_notice(old, &changed, &back).at(ctx, &back, ""),
+            None => done(booking.id, what, waited),
+        })
+    }
+
+    /// The message on the page `back`. After a drag it has an Undo, which moves the booking back.
+    fn change_notice(&self, old: &BookingWithPlace, changed: &ShownBooking, back: &str) -> Notice {
+        let before = &old.shown.details.booking;
+        let after = &changed.details.booking;
+        let id = if after.is_pending() { "notice-requested" } else { "notice-moved" };
+        let notice = self.notice(id, "", changed);
+
+        let has_moved = after.desk != before.desk || after.interval != before.interval;
+        if !self.form.has(DRAGGED) || !has_moved {
+            return notice;
+        }
+        let fields = [
+            ("desk", before.desk.to_string()),
+            ("starts_at", links::instant(before.interval.starts())),
+            ("ends_at", links::instant(before.interval.ends())),
+            ("version", after.version.to_string()),
+            (BACK, back.to_owned()),
+        ];
+        notice.undo(self.opened_from.action(&old.space), fields)
+    }
+
+    /// A member who moves by a desk's code is there. If this fails, the booking's page offers
+    /// Check in.
+    async fn check_in(&self, caller: &Caller, booking: &Booking) {
+        if booking.check_in.is_none() || booking.checked_in_at.is_some() {
+            return;
+        }
+
+        let unkeyed = Write::unkeyed(&self.ctx.context);
+        let call = || self.ctx.service().check_in(caller, &unkeyed, booking.id);
+        if let Err(failure) = with_retries(call).await {
+            tracing::debug!(?failure, "a move by a desk's code did not check in");
+        }
+    }
+
+    /// Opens the sheet for a drag that needs more than a drag: an approval, answers, or the consent
+    /// to overage.
+    pub(super) fn to_sheet(&self, old: &BookingWithPlace, wanted: NewBooking) -> Response<Body> {
+        let pairs = [
+            ("moving", old.shown.details.booking.id.to_string()),
+            ("desk", wanted.desk.to_string()),
+            ("starts_at", links::instant(wanted.starts_at)),
+            ("ends_at", wanted.ends_at.map(links::instant).unwrap_or_default()),
+            (BACK, self.form.text(BACK)),
+        ];
+        let path = format!("/spaces/{}/book", old.space.details.slug);
+        redirect(&links::with_given(&path, pairs), Vec::new())
+    }
+}

@@ -1,0 +1,150 @@
+//! The sheet's footer: what the booking uses, its terms, and the button that names the result.
+//!
+//! Words that name a date are true only for the fields as they were shown. They have the class
+//! `exact`, and `assets/sheet.js` shows them for as long as that holds.
+
+use maud::{Markup, html};
+use mesto_api::problem::Code;
+use mesto_booking::{Interval, gate, spaces::layout::Desk};
+
+use super::{Sheet, view::Shown};
+use crate::{
+    bookings::terms,
+    memberships::{allowances, overage},
+    shared::{field::Field, layout::icon},
+    spaces::TimeRange,
+};
+
+/// The box by which staff book past a member's limit.
+pub(super) const ALLOW_OVERAGE: &str = "allow_overage";
+
+impl Sheet<'_> {
+    pub(super) fn footer(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let day = shown.place.day();
+        let Some((desk, time)) = &shown.place.chosen else {
+            return html! {};
+        };
+
+        let old = self.old_booking();
+        let only_shrinks = old.is_some_and(|old| {
+            let present = TimeRange::from(old.interval);
+            old.desk == desk.id && present.from <= time.from && time.to <= present.to
+        });
+        let has_terms = old.is_none_or(|old| old.interval.starts() > day.now) && !only_shrinks;
+        let is_request = shown.asked.needs_approval && !only_shrinks;
+        let approval = if old.is_some() { "approval-again" } else { "approval-needed" };
+
+        let (plain, exact) = self.button_labels(shown, desk, *time, is_request);
+        // A desk that was picked elsewhere needs one more key.
+        let is_next = shown.place.is_named
+            && !shown.asked.is_room
+            && shown.asked.questions.is_empty()
+            && self.is_plain()
+            && shown.refusal().is_none();
+
+        html! {
+            div.sheet-foot {
+                div #sheet-summary {
+                    (self.summary_line(shown, desk, *time))
+                    (allowances::uses(&ctx.locale, &shown.preview.uses))
+                    (overage::accepted(&shown.preview.uses))
+                    @if has_terms {
+                        (terms::before_booking(ctx, day.space.id, &[desk.id], Some(time.from)))
+                    }
+                    @if is_request { (shown.asked.approval_note(ctx, approval)) }
+                    (self.overage_box(shown))
+                }
+                button.main #sheet-book autofocus[is_next] {
+                    span.plain { (icon("check")) (plain) }
+                    span.exact { (icon("check")) (exact.as_ref().unwrap_or(&plain)) }
+                }
+            }
+        }
+    }
+
+    /// The button's verb alone, and with its result if that is known.
+    fn button_labels(
+        &self,
+        shown: &Shown,
+        desk: &Desk,
+        time: TimeRange,
+        is_request: bool,
+    ) -> (String, Option<String>) {
+        let locale = &self.ctx.locale;
+        if self.changed_series().is_some() {
+            return (locale.t("series-change-confirm"), None);
+        }
+        let (plain, single) = match (is_request, &self.old) {
+            (true, _) => ("sheet-request", "sheet-request-when"),
+            (false, Some(_)) => ("sheet-save", "sheet-move-when"),
+            (false, None) => ("sheet-book", "sheet-book-when"),
+        };
+
+        let count = shown.preview.dates.len();
+        let exact = if !self.has_valid_time(&shown.place) || self.stays(desk.id, time) {
+            None
+        } else if self.every().is_some() {
+            let id = if is_request { "sheet-request-dates" } else { "sheet-book-dates" };
+            let is_known = count > 0 && shown.preview.until_error.is_none();
+            is_known.then(|| locale.t_with(id, &[("count", count.into())]))
+        } else {
+            let zone = &shown.place.day().space.details.time_zone;
+            let interval = Interval::new(time.from, time.to).ok();
+            let when = interval.map(|interval| locale.short_interval(interval, zone));
+            when.map(|when| locale.t_with(single, &[("when", when.into())]))
+        };
+        (locale.t(plain), exact)
+    }
+
+    /// The dates and the time of a series, or the place that a moved booking leaves. It names the
+    /// space's city where not all spaces keep the same time.
+    fn summary_line(&self, shown: &Shown, desk: &Desk, time: TimeRange) -> Markup {
+        let ctx = self.ctx;
+        let locale = &ctx.locale;
+        let details = &shown.place.day().space.details;
+        let mut parts = Vec::new();
+
+        if let (Some(first), Some(last)) = (shown.preview.dates.first(), shown.preview.dates.last())
+            && let Ok(interval) = Interval::new(time.from, time.to)
+            && shown.preview.until_error.is_none()
+        {
+            let mut dates = vec![locale.short_date(*first), locale.short_date(*last)];
+            dates.dedup();
+            let span = locale.span(interval, &details.time_zone);
+            parts.push(format!("{}, {span}", dates.join(" – ")));
+        }
+        if let Some(old) = self.old.as_ref().map(|old| &old.shown.details)
+            && !self.stays(desk.id, time)
+        {
+            let when = locale.short_interval(old.booking.interval, &old.time_zone);
+            parts.push(format!("{}: {}, {when}", locale.t("instead-of"), old.desk_label));
+        }
+        let has_time_zones = ctx.service().has_time_zones(ctx.is_stranger()).unwrap_or(false);
+
+        html! {
+            @if !parts.is_empty() { p.exact #total { (parts.join(" · ")) } }
+            @if has_time_zones {
+                @let city = [("city", locale.city(&details.time_zone).into())];
+                p.fine { (details.name) " · " (locale.t_with("sheet-local-time", &city)) }
+            }
+        }
+    }
+
+    /// For staff whose booking is over the member's limit, the box that allows it.
+    fn overage_box(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let may_exceed = shown.rights.is_staff
+            && self.old.is_none()
+            && self.every().is_none()
+            && ctx.service().is_enabled(gate::HAS_STATEMENTS);
+        let is_over = shown.refusal().is_some_and(|problem| problem.code() == Code::QuotaExceeded);
+        let is_ticked = self.form.optional(ALLOW_OVERAGE).is_some();
+
+        html! {
+            @if may_exceed && (is_over || is_ticked) {
+                (Field::checkbox(ALLOW_OVERAGE, ctx.locale.t("allow-overage"), is_ticked).show(ctx, None))
+            }
+        }
+    }
+}

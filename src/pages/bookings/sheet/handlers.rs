@@ -1,0 +1,81 @@
+//! The addresses that show the sheet, and those that it is sent to.
+
+use axum::extract::{Path, RawQuery};
+
+use super::{Feedback, OpenedFrom, Sheet, open, send};
+use crate::{
+    PageResult,
+    shared::{context::PageContext, form::Form},
+    spaces::booking_id,
+};
+
+pub(crate) async fn book(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    open(&ctx, OpenedFrom::Book, space, query).await
+}
+
+pub(crate) async fn repeat(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    open(&ctx, OpenedFrom::Repeat, space, query).await
+}
+
+pub(crate) async fn for_guest(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    open(&ctx, OpenedFrom::Guest, space, query).await
+}
+
+pub(crate) async fn for_team(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    open(&ctx, OpenedFrom::Team, space, query).await
+}
+
+pub(crate) async fn edit(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let opened_from = OpenedFrom::Change(booking_id(&id)?);
+    let form = Form::of_query(&ctx, &query.unwrap_or_default());
+    Sheet::new(&ctx, opened_from, None, form).await?.show(Feedback::default()).await
+}
+
+pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
+    send(&ctx, OpenedFrom::Book, None, form).await
+}
+
+pub(crate) async fn create_series(ctx: PageContext, form: Form) -> PageResult {
+    send(&ctx, OpenedFrom::Repeat, None, form).await
+}
+
+pub(crate) async fn create_for_guest(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> PageResult {
+    send(&ctx, OpenedFrom::Guest, Some(space), form).await
+}
+
+pub(crate) async fn create_for_team(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> PageResult {
+    send(&ctx, OpenedFrom::Team, Some(space), form).await
+}
+
+/// Changes what the form has fields for.
+pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    send(&ctx, OpenedFrom::Change(booking_id(&id)?), None, form).await
+}

@@ -1,0 +1,216 @@
+//! The sheet's people: a chip for each, which says whether they get an invitation and what it lacks.
+//!
+//! The `data-*` attributes are for `assets/chips.js`.
+
+use maud::{Markup, html};
+use mesto_booking::{ids::UserId, meetings::attendee::Person, spaces::layout::Desk};
+use mesto_service::{
+    Failure,
+    meetings::invitation_preview::{Delivery, InvitationDraft, InvitationPreview, WithheldBecause},
+};
+
+use super::{APPLY, Sheet, view::Shown};
+use crate::{
+    meetings::people_list::{Chip, PERSON, PeopleList, TYPED},
+    shared::{errors, field::Field, layout::icon},
+};
+
+/// The field with a hash of each warning about a person that the sheet has shown.
+const WARNED: &str = "warned";
+/// The most characters of a wrong entry that its error repeats.
+const QUOTED_CHARS_MAX: usize = 60;
+
+/// The form's people, and the invitation that each would get.
+pub(super) struct People {
+    pub(super) list: PeopleList,
+    /// In the order of the chips.
+    previews: Vec<InvitationPreview>,
+    withheld_because: Option<WithheldBecause>,
+}
+
+impl People {
+    fn each(&self) -> impl Iterator<Item = (&(Chip, Person), &InvitationPreview)> {
+        self.list.chips.iter().zip(&self.previews)
+    }
+
+    /// Whether a desk has seats for these people and their host.
+    pub(super) fn fit_into(&self, desk: &Desk) -> bool {
+        let is_coming = |preview: &&InvitationPreview| {
+            !matches!(preview.delivery, Delivery::Declined | Delivery::IsHost)
+        };
+        let coming = self.previews.iter().filter(is_coming).count();
+        desk.capacity.get().is_none_or(|seats| coming < usize::from(seats))
+    }
+
+    /// A hash for each person who gets no invitation for lack of an address, or a partial one.
+    fn warnings(&self) -> impl Iterator<Item = String> {
+        self.each().filter_map(|((chip, _), preview)| {
+            let lacks_address = preview.delivery == Delivery::NoAddress;
+            let warning = [lacks_address, preview.withholds_title, preview.withholds_description];
+            let text = format!("{} {warning:?}", chip.value());
+            warning.contains(&true).then(|| blake3::hash(text.as_bytes()).to_hex()[..8].to_owned())
+        })
+    }
+}
+
+impl Sheet<'_> {
+    /// The people whom the changed booking lists.
+    pub(super) fn listed_people(&self) -> Vec<Person> {
+        let attendees = self.old.iter().flat_map(|old| &old.shown.details.attendees);
+        attendees.map(|attendee| attendee.person.clone()).collect()
+    }
+
+    /// Reads the form's people. `member` is the one whom it books for, if that is not the visitor.
+    pub(super) async fn people(&self, member: Option<UserId>) -> Result<People, Failure> {
+        let caller = self.ctx.caller().ok_or(Failure::Unauthenticated)?;
+        let list = PeopleList::of_form(self.ctx, &self.form, &self.listed_people()).await?;
+        if list.chips.is_empty() {
+            return Ok(People { list, previews: Vec::new(), withheld_because: None });
+        }
+
+        let old = self.old_booking();
+        let people = Vec::from_iter(list.chips.iter().map(|(_, person)| person.clone()));
+        let draft = InvitationDraft {
+            host: member.or(old.map(|old| old.user)).unwrap_or(caller.user),
+            booking: old.map(|old| old.id),
+            people: &people,
+            title: &self.form.text("title"),
+            description: &self.form.text("description"),
+        };
+        let previews = self.ctx.service().preview_invitations(caller, &draft)?;
+        Ok(People { list, previews: previews.people, withheld_because: previews.withheld_because })
+    }
+
+    /// Whether there is a warning about these people that the sent sheet had not shown.
+    pub(super) fn has_news_of(&self, people: &People) -> bool {
+        let warned = self.form.all(WARNED);
+        self.is_whole_sheet() && people.warnings().any(|warning| !warned.contains(&warning))
+    }
+
+    pub(super) fn people_fields(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let locale = &ctx.locale;
+        let people = &shown.people;
+
+        let error = people.list.error.as_ref().map(|(entry, error)| {
+            let entry = String::from_iter(entry.chars().take(QUOTED_CHARS_MAX));
+            format!("{entry}: {}", errors::field(locale, error))
+        });
+        // A text area, because an input would join the lines of a pasted list.
+        let typed = Field::textarea(TYPED[0], locale.t("sheet-people-label"), 1)
+            .value(&people.list.left_over)
+            .attribute("placeholder", locale.t("sheet-people-add"))
+            .attribute("autocapitalize", "none")
+            .attribute("spellcheck", "false")
+            .attribute("enterkeyhint", "done")
+            .attribute("data-picker", locale.t("sheet-people-nobody"))
+            .flag("data-typing", true)
+            .error(error)
+            .hide_label();
+
+        html! {
+            p.sheet-label aria-hidden="true" { (locale.t("sheet-people")) }
+            p.sheet-aside #people-count role="status" { (self.invitation_count(people)) }
+            div.people-box.picker {
+                ul.people-chips aria-label=(locale.t("sheet-people")) {
+                    @for (number, ((chip, person), preview)) in people.each().enumerate() {
+                        (self.chip(number, chip, person, *preview))
+                    }
+                }
+                (typed.show(ctx, shown.problem()))
+                button.small.without-script name=(APPLY) value="yes" formnovalidate {
+                    (locale.t("sheet-people-add-button"))
+                }
+            }
+
+            @for warning in people.warnings() { input type="hidden" name=(WARNED) value=(warning); }
+            @if let Some(because) = people.withheld_because {
+                @let id = match because {
+                    WithheldBecause::HostUnverified => "sheet-withheld-unverified",
+                    WithheldBecause::HostHasNoPlan => "sheet-withheld-no-plan",
+                };
+                p.sheet-note #withheld role="status" { (icon("no-mail")) span { (locale.t(id)) } }
+            }
+        }
+    }
+
+    fn invitation_count(&self, people: &People) -> String {
+        let is_invited = |preview: &&InvitationPreview| {
+            matches!(preview.delivery, Delivery::Emailed | Delivery::AlreadyInvited)
+        };
+        let invited = people.previews.iter().filter(is_invited).count();
+        let all = people.previews.len();
+        if all == 0 {
+            return String::new();
+        }
+        self.ctx.locale.t_with("sheet-invited", &[("count", invited.into()), ("all", all.into())])
+    }
+
+    fn chip(
+        &self,
+        number: usize,
+        chip: &Chip,
+        person: &Person,
+        preview: InvitationPreview,
+    ) -> Markup {
+        let locale = &self.ctx.locale;
+        let name = [("name", person.label().into())];
+        let is_left_out = matches!(
+            preview.delivery,
+            Delivery::NoAddress | Delivery::MailIsOff | Delivery::OverLimit
+        );
+        let is_member = chip.email.is_none() && preview.delivery != Delivery::NoAddress;
+
+        let withheld = match (preview.withholds_title, preview.withholds_description) {
+            (true, true) => Some("chip-without-both"),
+            (true, false) => Some("chip-without-title"),
+            (false, true) => Some("chip-without-agenda"),
+            (false, false) => None,
+        };
+        let delivery = match preview.delivery {
+            Delivery::Emailed => "chip-emailed",
+            Delivery::AlreadyInvited => "chip-invited",
+            Delivery::Declined => "attendee-declined",
+            Delivery::IsHost => "chip-host",
+            Delivery::NoAddress => "chip-no-address",
+            Delivery::MailIsOff => "chip-mail-off",
+            Delivery::OverLimit => "chip-over-limit",
+        };
+        // The usual case needs no words for those who see the chip's colour and the count.
+        let is_usual = withheld.is_none()
+            && matches!(preview.delivery, Delivery::Emailed | Delivery::AlreadyInvited);
+        let is_warning = is_left_out || withheld.is_some();
+        let is_retyped = preview.delivery == Delivery::NoAddress;
+
+        html! {
+            li.person-chip.warning[is_warning] data-text=[is_retyped.then(|| chip.text())] {
+                input type="hidden" name=(PERSON) value=(chip.value());
+                span.avatar.member[is_member] aria-hidden="true" {
+                    @if is_member {
+                        (initials(chip.label()))
+                    } @else {
+                        (icon(if is_left_out { "no-mail" } else { "mail" }))
+                    }
+                }
+                span.user-text {
+                    strong { (person.label()) } " "
+                    @if chip.name.is_some() && let Some(email) = &chip.email { small { (email) } " " }
+                    small.vh[is_usual] { (locale.t(withheld.unwrap_or(delivery))) }
+                }
+                button name=(APPLY) value={ "remove:" (number) } formnovalidate
+                    aria-label=(locale.t_with("chip-remove", &name))
+                {
+                    (icon("cross"))
+                }
+            }
+        }
+    }
+}
+
+/// The first letters of a name's first two words.
+fn initials(name: &str) -> String {
+    let letters = name
+        .split_whitespace()
+        .filter_map(|word| word.chars().find(|letter| letter.is_alphanumeric()));
+    letters.take(2).flat_map(char::to_uppercase).collect()
+}

@@ -1,0 +1,224 @@
+//! The sheet's dry run: which dates it would book, what they would use, or why it would be refused.
+
+use mesto_api::problem::Problem;
+use mesto_booking::{
+    Interval, Refusal,
+    bookings::{dry_run::RuleResult, judge::Verdict},
+    ids::{BookingId, DeskId, UserId},
+    memberships::balance::AllowanceUse,
+    spaces::{calendar::LocalDate, layout::Desk},
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Consistency, Failure, RefusedPart,
+    bookings::{booking::NewBooking, dry_run::DryRunQuery},
+    spaces::day::{Cell, Day},
+};
+
+use super::{Feedback, Sheet, time::ClockTime, whom::Whom};
+use crate::{
+    shared::{dates, errors},
+    spaces::{TimeRange, refusal_title},
+};
+
+/// The field that says for which booking the sheet has shown its overage and its skipped dates.
+pub(super) const SHOWN: &str = "shown";
+
+/// The outcome of a dry run.
+#[derive(Default)]
+pub(super) struct Preview {
+    /// The value of [`SHOWN`].
+    pub(super) fingerprint: String,
+    /// The dates of a series that would be booked.
+    pub(super) dates: Vec<LocalDate>,
+    /// Its other dates, each with the reason.
+    pub(super) skipped: Vec<(LocalDate, String)>,
+    pub(super) until_error: Option<String>,
+    pub(super) uses: Vec<AllowanceUse>,
+    /// Why nothing would be booked.
+    pub(super) refusal: Option<Problem>,
+}
+
+/// A desk and a time on a day, for somebody.
+#[derive(Clone, Copy)]
+pub(super) struct Candidate<'a> {
+    pub(super) day: &'a Day,
+    pub(super) desk: &'a Desk,
+    pub(super) time: TimeRange,
+    /// The member whom it is for, if that is not the visitor.
+    pub(super) user: Option<UserId>,
+}
+
+impl Sheet<'_> {
+    /// Names a booking, as far as its overage and its skipped dates depend on it.
+    pub(super) fn fingerprint(&self, desk: DeskId, time: TimeRange, dates: &[LocalDate]) -> String {
+        let whom = self.whom();
+        let user = if whom == Whom::Member { self.form.text("user") } else { String::new() };
+        let later =
+            self.changed_series().map(|_| (self.form.all("weekday"), self.form.text("until")));
+        let all = format!("{desk} {time:?} {dates:?} {later:?} {whom:?} {}", user.trim());
+        blake3::hash(all.as_bytes()).to_hex()[..16].to_owned()
+    }
+
+    /// Dry-runs the rules, so that nobody fills in a booking that will be refused, and everybody
+    /// sees what it uses.
+    pub(super) async fn preview(&self, candidate: Candidate<'_>, feedback: &Feedback) -> Preview {
+        let Candidate { day, desk, time, user } = candidate;
+        let zone = &day.space.details.time_zone;
+        let first =
+            NewBooking { user, desk: desk.id, starts_at: time.from, ends_at: Some(time.to) };
+
+        let mut preview = Preview::default();
+        if self.every().is_some() {
+            let series = self.wanted_series(first, zone).await.ok().flatten();
+            preview.dates = series.map(|series| self.dates_of(&series, zone)).unwrap_or_default();
+            preview.until_error = self.until_error(day.date, &preview.dates);
+        }
+        preview.fingerprint = self.fingerprint(desk.id, time, &preview.dates);
+
+        // A dry run cannot judge the change of a series, or a booking for nobody.
+        let lacks_member = self.whom() == Whom::Member && user.is_none();
+        let can_judge = !lacks_member
+            && preview.until_error.is_none()
+            && self.changed_series().is_none()
+            && !self.stays(desk.id, time);
+        if can_judge {
+            self.skip_refused_parts(&mut preview, &feedback.parts);
+            self.judge(candidate, &mut preview).await;
+        }
+
+        if !feedback.overage.is_empty() {
+            preview.uses.clone_from(&feedback.overage);
+        }
+        preview
+    }
+
+    /// A dry run judges each date alone, so only the attempt finds dates that pass a limit together.
+    fn skip_refused_parts(&self, preview: &mut Preview, parts: &[RefusedPart]) {
+        for part in parts {
+            let Some((interval, zone)) = &part.when else {
+                continue;
+            };
+            let date = dates::local_date(interval.starts(), zone);
+            if matches!(part.refusal, Refusal::QuotaExceeded(_)) && preview.dates.contains(&date) {
+                preview.dates.retain(|other| *other != date);
+                preview
+                    .skipped
+                    .push((date, format!("{}.", errors::of_part(&self.ctx.locale, part))));
+            }
+        }
+    }
+
+    async fn judge(&self, candidate: Candidate<'_>, preview: &mut Preview) {
+        let Some(caller) = self.ctx.caller() else {
+            return;
+        };
+        let Candidate { day, desk, time, user } = candidate;
+        let zone = &day.space.details.time_zone;
+        let is_series = self.every().is_some();
+
+        let spans = if is_series {
+            let start = ClockTime::of_start(time.from, zone);
+            let end = ClockTime::of_end(time.to, day.date, zone);
+            let span_on = |date: &LocalDate| Some((start.on(*date, zone)?, end.on(*date, zone)));
+            preview.dates.iter().filter_map(span_on).collect()
+        } else {
+            vec![(time.from, Some(time.to))]
+        };
+        let query = DryRunQuery {
+            user,
+            for_guest: self.whom() == Whom::Guest,
+            moving: self.old_booking().map(|old| old.id),
+            desk: Some(desk.id),
+            spans,
+        };
+        let checked =
+            self.ctx.service().check(&self.ctx.context, caller, Consistency::LOCAL, &query);
+        let checked = match checked.await {
+            Ok(checked) => checked.value,
+            Err(failure @ Failure::Refused(_)) => {
+                preview.refusal = Some(failure.into());
+                return;
+            }
+            // Whether it can be booked is then seen when it is tried.
+            Err(_) => return,
+        };
+        preview.uses = checked.uses;
+
+        let refused = checked.intervals.into_iter().filter_map(first_broken);
+        let mut first_refusal = None;
+        for (interval, refusal) in refused {
+            let date = dates::local_date(interval.starts(), zone);
+            preview.dates.retain(|other| *other != date);
+            preview.skipped.push((date, self.reason_to_skip(candidate, &refusal, zone)));
+            first_refusal.get_or_insert(refusal);
+        }
+        preview.skipped.sort();
+
+        // With no date left there is nothing to skip to: the whole booking is refused.
+        if preview.dates.is_empty()
+            && let Some(refusal) = first_refusal
+        {
+            preview.skipped.clear();
+            preview.refusal = Some(self.problem_of(candidate, refusal));
+        }
+    }
+
+    fn problem_of(&self, candidate: Candidate<'_>, refusal: Refusal) -> Problem {
+        let own = candidate.own_booking();
+        let mut failure = Failure::refused(refusal, 0);
+        if let Failure::Refused(refused) = &mut failure {
+            let user = candidate.user.or(self.old_booking().map(|old| old.user));
+            let visitor = self.ctx.caller().map(|caller| caller.user);
+            refused.is_anothers = user.is_some() && user != visitor;
+
+            let is_taken = matches!(refused.refusal, Refusal::SlotTaken { .. });
+            if is_taken && !refused.is_anothers && self.whom() == Whom::Me {
+                refused.own = own;
+            }
+        }
+        failure.into()
+    }
+
+    /// One sentence on why a date of a series cannot be booked.
+    fn reason_to_skip(
+        &self,
+        candidate: Candidate<'_>,
+        refusal: &Refusal,
+        zone: &TimeZoneName,
+    ) -> String {
+        let locale = &self.ctx.locale;
+        match refusal {
+            Refusal::SlotTaken { taken } => {
+                let desk = ("desk", candidate.desk.label.to_string().into());
+                locale
+                    .t_with("sheet-skip-taken", &[desk, ("time", locale.span(*taken, zone).into())])
+            }
+            Refusal::TooFarAhead => locale.t("problem-too-far-ahead-why"),
+            _ => {
+                let problem = self.problem_of(candidate, refusal.clone());
+                format!("{}.", refusal_title(locale, &problem, candidate.desk.kind()))
+            }
+        }
+    }
+}
+
+impl Candidate<'_> {
+    /// The visitor's own booking of this desk during this time.
+    fn own_booking(self) -> Option<BookingId> {
+        let (_, cells) = self.day.desks.iter().find(|(desk, _)| desk.id == self.desk.id)?;
+        let time = Interval::new(self.time.from, self.time.to).ok()?;
+        self.day.slots.iter().zip(cells).find_map(|(slot, cell)| match cell {
+            Cell::Mine(id) if slot.interval.overlaps(time) => Some(*id),
+            _ => None,
+        })
+    }
+}
+
+/// The refusal of an interval by the first rule that it breaks.
+fn first_broken((interval, results): (Interval, Vec<RuleResult>)) -> Option<(Interval, Refusal)> {
+    results.into_iter().find_map(|result| match result.verdict {
+        Verdict::Broken(refusal) => Some((interval, refusal)),
+        Verdict::Satisfied | Verdict::Open => None,
+    })
+}
