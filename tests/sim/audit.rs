@@ -19,6 +19,7 @@ mod retention;
 mod rules;
 mod statistics;
 mod timers;
+mod wait_details;
 mod waitlist;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,6 +58,7 @@ use self::reminders::Reminders;
 use self::rules::{Blocks, check_zone};
 use self::statistics::Place;
 use self::timers::Timers;
+use self::wait_details::WaitDetails;
 use self::waitlist::{Promoted, Waits};
 use crate::checker::history::{Action, History, Outcome, Record, Refusal};
 use crate::clients::FIRST_SLOT;
@@ -240,6 +242,7 @@ struct Stored {
     /// The ids of the work that is left to the next entry.
     pending_work: Vec<u64>,
     waits: Waits,
+    wait_details: WaitDetails,
     reminders: Reminders,
     ruled_zones: BTreeSet<ZoneId>,
 }
@@ -365,6 +368,7 @@ impl Stored {
                     self.blocks.timetables.insert(row);
                 }
             }
+            wait_details::TEXT..=wait_details::OF_ADDRESS => self.wait_details.take(key, value)?,
             meetings::PENDING..=meetings::OUTSIDER => self.meetings.take(key, value)?,
             _ => self.charges.take(key, value)?,
         }
@@ -410,6 +414,7 @@ impl Stored {
 
     /// Checks the waiting entries and the served ones.
     fn check_waits(&self, now_ms: u64) -> Result<Promoted, String> {
+        self.wait_details.check(self)?;
         self.waits.check(&self.ledger.records, &self.bookings, now_ms)
     }
 

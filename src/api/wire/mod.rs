@@ -48,7 +48,7 @@ impl Fields {
         self.note(FieldError::new(pointer, code, detail.to_string()));
     }
 
-    /// Records an error for a list that is too long or too short. Returns whether the length is right.
+    /// Records an error for a list that is too long or too short. Returns whether it is neither.
     pub fn check_length(
         &mut self,
         pointer: &str,

@@ -117,8 +117,12 @@ pub(super) async fn join_waitlist(world: &mut World) -> Checked {
     let Some(taken) = world.pick_booking(|it| it.is_active() && it.interval.starts() > now) else {
         return Ok(());
     };
-    let body = merged(json!({"desk": taken.desk.to_string(), "hold": hold}), span(taken.interval));
-    let joined = world.call(who, "POST /waitlist", body).await?;
+    let mut body = json!({"desk": taken.desk.to_string(), "hold": hold});
+    if world.rng.chance(0.5) {
+        body["title"] = "Workshop".into();
+        body["attendees"] = super::invitations::invitees(world, taken.kind());
+    }
+    let joined = world.call(who, "POST /waitlist", merged(body, span(taken.interval))).await?;
     if joined.status.is_success() && world.rng.chance(0.5) {
         world.call("ada", format!("POST /bookings/{}/cancel", taken.id), Value::Null).await?;
         // A hold is soon over.
@@ -141,7 +145,13 @@ pub(super) async fn answer_waitlist(world: &mut World) -> Checked {
     };
     let path = format!("/waitlist/{}", text(&entry["id"]));
     if entry["booking"].is_string() && world.rng.chance(0.7) {
-        return world.call(who, format!("POST {path}/confirm"), Value::Null).await.map(drop);
+        let confirmed = world.call(who, format!("POST {path}/confirm"), Value::Null).await?;
+        let invited = items(&confirmed.body["attendees"]);
+        let is_invited =
+            |person: &Value| invited.iter().any(|attendee| attendee["email"] == person["email"]);
+        let holds =
+            !confirmed.status.is_success() || items(&entry["attendees"]).iter().all(is_invited);
+        return Law::Offers.require(holds, "a confirmed hold lacks an attendee", confirmed.text);
     }
     let left = world.call(who, format!("DELETE {path}"), Value::Null).await?;
     Law::GivingBack.require(left.status.is_success(), "leaving a waitlist is refused", left.text)

@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// Each mark, and who may read it beside Ann and the staff of her space.
-const MARKS: [(&str, &[&str]); 10] = [
+const MARKS: [(&str, &[&str]); 13] = [
     // Ann is in a team, so her outside attendee gets her text.
     ("qtitle", &["attendee", "qclientbox"]),
     ("qagenda", &["attendee", "qclientbox"]),
@@ -30,6 +30,10 @@ const MARKS: [(&str, &[&str]); 10] = [
     ("qreason", &[]),
     ("qvisitorname", &[]),
     ("qvisitorbox", &[]),
+    // Nobody is told of a waitlist entry.
+    ("qwaittitle", &[]),
+    ("qwaitagenda", &[]),
+    ("qwaitbox", &[]),
 ];
 const HOLDERS: [&str; 3] = ["ann", "desk", "root"];
 const OTHERS: [&str; 6] = ["manager", "organiser", "former", "elsewhere", "attendee", "member"];
@@ -112,6 +116,15 @@ impl Marked {
         let visitor =
             json!({"name": "qvisitorname", "email": email("qvisitorbox"), "expected_at": at(15)});
         self.write("ann", "/spaces/berlin/visitors", visitor).await;
+
+        let taken = json!({"desk": room, "starts_at": at(16), "answers": {"purpose": "Plain"}});
+        self.write("member", "/bookings", taken).await;
+        let entry = json!({
+            "desk": room, "starts_at": at(16), "user": ann,
+            "title": "qwaittitle", "description": "qwaitagenda",
+            "attendees": [{"email": email("qwaitbox")}, {"email": email("attendee")}],
+        });
+        self.write("former", "/waitlist", entry).await;
     }
 
     /// The paths of all reads of the API, with every value that could name something of Ann's.

@@ -4,6 +4,7 @@
 mod addresses;
 mod files;
 mod forms;
+mod meetings;
 mod names;
 mod passwords;
 

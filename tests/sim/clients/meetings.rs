@@ -170,8 +170,44 @@ impl Client {
         .await?;
         self.body_of(call("POST", &format!("desks/{}/calendar-token", desks[0])).token(&as_member))
             .await?;
+
+        // An older format refuses this, which must not keep the account from being deleted.
+        let waited = self.wait_with_attendees(&desks, &token, &member).await;
         if self.takes_step() {
             self.body_of(call("DELETE", "me").token(&as_member)).await?;
+        }
+        waited
+    }
+
+    /// Two waitlist entries list a member and an outsider. One stays, and the other gets a hold
+    /// that is confirmed.
+    async fn wait_with_attendees(
+        &mut self,
+        rooms: &[String],
+        as_staff: &str,
+        member: &str,
+    ) -> Option<()> {
+        let (_, token) = self.somebody("waiting").await?;
+        let join = |room: &str, slot| {
+            let body = json!({
+                "desk": room, "starts_at": instant(slot), "hold": true, "title": "Board",
+                "attendees": [{"email": member}, {"email": "client@example.org"}],
+            });
+            post("waitlist", body).token(&token)
+        };
+        self.body_of(join(&rooms[0], SLOT + 1)).await?;
+
+        let obstacle = json!({"desk": rooms[1], "starts_at": instant(SLOT + 2)});
+        let obstacle = self.id_of(post("bookings", obstacle).token(as_staff)).await?;
+        let entry = self.id_of(join(&rooms[1], SLOT + 2)).await?;
+        self.body_of(call("POST", &format!("bookings/{obstacle}/cancel")).token(as_staff)).await?;
+
+        self.switch();
+        let confirm = call("POST", &format!("waitlist/{entry}/confirm")).token(&token);
+        let id = self.id_of(confirm).await?;
+        let booking = self.body_of(call("GET", &format!("bookings/{id}")).token(&token)).await?;
+        if booking["title"] != "Board" || booking["attendees"].as_array()?.len() != 2 {
+            self.clients.shared.fail(CHECK, format!("a waitlist entry became {booking}"));
         }
         Some(())
     }

@@ -47,7 +47,8 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(max_items = 12)]
     pub features: Vec<String>,
-    /// The kind of desk in the zone or hall: `desk`, `room` or `parking`. Defaults to the first of these that exists there, or with `attendees` to `room`.
+    /// The kind of desk in the zone or hall: `desk`, `room` or `parking`. Defaults to the first of
+    /// these that exists there, or with `attendees` to `room`.
     #[serde(default)]
     #[schema(pattern = "^(desk|room|parking)$")]
     pub kind: Option<String>,

@@ -3,6 +3,7 @@
 mod approval;
 mod attendees;
 mod devices;
+mod invitation_preview;
 mod named_addresses;
 mod public_requests;
 mod questions;
@@ -11,6 +12,7 @@ mod room_feeds;
 mod series;
 mod series_dates;
 mod waiting_changes;
+mod waitlist;
 mod weekly;
 
 use std::{sync::Arc, time::Duration};

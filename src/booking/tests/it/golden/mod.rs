@@ -28,6 +28,7 @@ mod running;
 pub(crate) mod sso;
 mod statements;
 mod undo_and_recount;
+mod wait_details;
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
