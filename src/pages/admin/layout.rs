@@ -7,7 +7,8 @@ use mesto_booking::{accounts::account::Role, ids::SpaceId, spaces::layout::Space
 
 use crate::shared::{
     context::PageContext,
-    layout::{NavItem, Page},
+    field::Field,
+    layout::{NavItem, Page, icon},
     links,
 };
 
@@ -114,20 +115,16 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
 
     html! {
         div.manage-menu {
-            @if sees_members {
-                form.picker #find-member method="get" action="/admin/users" role="search"
-                    aria-label=(locale.t("people-find")) data-open="/admin/users/"
-                {
-                    label {
-                        span.vh { (locale.t("people-find")) }
-                        input type="search" name="q" placeholder=(locale.t("people-find"))
-                            autocomplete="off" data-picker=(locale.t("picker-nobody"));
-                    }
+            // The fold's content stands after it, so that a wide screen can show it while the fold
+            // is closed. Older browsers have no way to show the inside of a closed one.
+            details data-popup {
+                summary aria-controls="manage-sections" {
+                    (icon("menu")) span { (locale.t("menu")) }
                 }
             }
 
-            details {
-                summary { (locale.t("menu")) }
+            div #manage-sections {
+                @if sees_members { (member_search(ctx)) }
                 nav.sections aria-label=(locale.t("nav-admin")) {
                     @for (heading, items) in groups {
                         div role="group" aria-labelledby=(heading) {
@@ -143,6 +140,22 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
                     }
                 }
             }
+        }
+    }
+}
+
+fn member_search(ctx: &PageContext) -> Markup {
+    let label = ctx.locale.t("people-find");
+    let words = Field::input("search", "q", &label)
+        .attribute("placeholder", &label)
+        .attribute("data-picker", ctx.locale.t("picker-nobody"))
+        .hide_label();
+
+    html! {
+        form.picker #find-member method="get" action="/admin/users" role="search"
+            aria-label=(label) data-open="/admin/users/"
+        {
+            (words.show(ctx, None))
         }
     }
 }

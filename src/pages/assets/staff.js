@@ -6,6 +6,9 @@ const PAUSE_MS = 150;
 /** The scrolled elements of the page, each with its id. */
 const scrollers = () => [...document.querySelectorAll("[data-keep-scroll]")];
 
+/** Where the page's content begins. A message above it may push it down. */
+const contentTop = () => scrollY + (document.querySelector("#main > :not(.toast)")?.getBoundingClientRect().top ?? 0);
+
 /** The fields whose edits outlast the sending of another form, each with a key that the next page has too. */
 function keptFields() {
   const selector = "main form[method=post] :is(textarea, select, input:not([type=hidden], [type=password], [type=file], [type=checkbox], [type=radio], [readonly], [name*=secret], [name*=code]))";
@@ -27,11 +30,11 @@ document.addEventListener("submit", ({ target }) => {
     if (field.form !== target && isEdited(field)) edits.set(key, field.value);
     else edits.delete(key);
   }
-  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, inner, typed: [...edits] }));
+  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, content: contentTop(), inner, typed: [...edits] }));
 });
 
 function restorePlace() {
-  /** @type {{ path: string, top: number, inner: [string, number, number][], typed: [string, string][] } | null} */
+  /** @type {{ path: string, top: number, content: number, inner: [string, number, number][], typed: [string, string][] } | null} */
   const place = JSON.parse(sessionStorage.getItem(PLACE) ?? "null");
   sessionStorage.removeItem(PLACE);
   const typed = new Map(place?.path === location.pathname ? place.typed : []);
@@ -45,7 +48,7 @@ function restorePlace() {
   message.setAttribute("tabindex", "-1");
   /** @type {HTMLElement} */ (message).focus({ preventScroll: true });
   if (place?.path !== location.pathname) return;
-  scrollTo(0, place.top);
+  if (place.top) scrollTo(0, place.top + contentTop() - place.content);
   for (const [id, left, top] of place.inner) document.getElementById(id)?.scrollTo(left, top);
 }
 restorePlace();
@@ -87,6 +90,26 @@ document.addEventListener("change", ({ target }) => {
   else if (target.name.endsWith("kinds") && unit instanceof HTMLSelectElement && unit.closest("[data-is-new]") && !unit.dataset.isChosen) {
     unit.value = target.value === "room" ? "hours" : "days";
   }
+});
+
+// Escape closes a fold that lies over the page, unless a control inside has used the key.
+document.addEventListener("keydown", (event) => {
+  const popup = document.querySelector("details[data-popup][open]");
+  if (event.key !== "Escape" || event.defaultPrevented || !popup || document.querySelector("dialog[open]")) return;
+  popup.removeAttribute("open");
+  popup.querySelector("summary")?.focus();
+});
+
+// Following the link that closes a message would load the page anew, and lose its place.
+document.addEventListener("click", (event) => {
+  const message = event.target instanceof Element ? event.target.closest(".toast .close")?.closest(".toast") : null;
+  if (!message) return;
+  event.preventDefault();
+  message.remove();
+  const address = new URL(location.href);
+  for (const name of ["done", "waited"]) address.searchParams.delete(name);
+  history.replaceState(history.state, "", address);
+  document.getElementById("main")?.focus({ preventScroll: true });
 });
 
 let pause = 0;
