@@ -1,14 +1,17 @@
 //! Today, the front desk's live screen: who is late and who is due, the plan with names, the rooms
 //! and the walk-in form.
 //!
-//! The page shows one hall and the start of each list, so that its size does not grow with the
-//! space.
+//! The page shows one hall and the start of each list of one tab, so that its size does not grow
+//! with the space.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `live.js`.
 
+mod groups;
+mod head;
 mod lists;
 mod plan;
 mod rooms;
+mod rows;
 pub(super) mod visitors;
 mod walk_in;
 
@@ -32,22 +35,21 @@ use mesto_service::{
 };
 use serde_json::json;
 
-pub(super) use self::{lists::Group, walk_in::seat_walk_in};
+use self::groups::Tab;
+pub(super) use self::{groups::Group, walk_in::seat_walk_in};
 use super::{
     context::StaffContext,
-    layout::{Section, page, sees_members, space_tabs},
+    layout::{Section, page, sees_members},
     undo::{self, StaffAction},
 };
 use crate::{
     PageError, PageResult,
-    bookings::sheet::guest_link,
     shared::{
         calls::{Read, read, with_retries},
         context::PageContext,
-        date_bar, dates, empty,
+        date_bar, empty,
         form::Form,
         ignored_parameters::IgnoredParams,
-        layout::icon,
         links,
     },
     spaces::booking_id,
@@ -64,8 +66,9 @@ struct Params {
     date: Option<LocalDate>,
     q: String,
     hall: String,
+    tab: Option<Tab>,
     /// The list that is shown whole.
-    list: String,
+    list: Option<Group>,
 }
 
 impl Params {
@@ -81,17 +84,25 @@ impl Params {
             date: value("date").parse().ok(),
             q: value("q"),
             hall: value("hall"),
-            list: value("list"),
+            tab: Tab::ALL.into_iter().find(|tab| tab.name() == value("tab")),
+            list: Group::ALL.into_iter().find(|group| group.id() == value("list")),
         })
     }
 
+    /// Every parameter, with an empty value if it is not set.
+    fn pairs(&self) -> [(&'static str, String); 6] {
+        [
+            ("space", self.space.clone()),
+            ("date", self.date.map(|date| date.to_string()).unwrap_or_default()),
+            ("q", self.q.clone()),
+            ("hall", self.hall.clone()),
+            ("tab", self.tab.map_or("", Tab::name).to_owned()),
+            ("list", self.list.map_or("", Group::id).to_owned()),
+        ]
+    }
+
     fn url(&self) -> String {
-        let date = self.date.map(|date| date.to_string()).unwrap_or_default();
-        let Self { space, q, hall, list, .. } = self.clone();
-        links::with_given(
-            PATH,
-            [("space", space), ("date", date), ("q", q), ("hall", hall), ("list", list)],
-        )
+        links::with_given(PATH, self.pairs())
     }
 }
 
@@ -103,13 +114,15 @@ struct TodayView<'a> {
     search: Search,
     /// The members whom the search finds, and who have no booking on that day.
     others: Vec<SuggestedPerson>,
+    /// The number of requests that await approval.
+    requests: usize,
 }
 
 async fn read_screen(
     staff_ctx: &StaffContext,
     mut params: Params,
 ) -> Result<Read<TodayView<'_>>, Failure> {
-    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let StaffContext { ctx, caller, staff } = staff_ctx;
     let service = ctx.service();
 
     let Read { indexed, stale } =
@@ -133,8 +146,10 @@ async fn read_screen(
         });
     }
 
-    let value = TodayView { ctx, search: Search::new(&params.q), today, params, others };
-    // The rows' forms lead back to this search, also when a script has asked for them.
+    let requests = super::meetings::requests::pending(ctx, staff).await?.len();
+
+    let value = TodayView { ctx, search: Search::new(&params.q), today, params, others, requests };
+    // The rows' forms lead back to this tab and search, also when a script has asked for them.
     ctx.set_return_page(&value.params.url());
     let indexed = mesto_service::Indexed { value, index: indexed.index };
     Ok(Read { indexed, stale })
@@ -178,34 +193,18 @@ async fn whole_page(
     let screen = &indexed.value;
     let today = &indexed.value.today;
 
-    let requests = super::meetings::requests::pending(ctx, &staff_ctx.staff).await?.len();
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
         div.find.today data-space=(slug) data-index=(indexed.index) data-path=(PATH) {
-            div.page-head {
-                h1 { (title) " " small { (space.details.name) ", " (locale.date(today.date)) } }
-                (space_tabs(ctx, &spaces, space.id, |slug| {
-                    links::with_query(PATH, [("space", slug.to_owned())])
-                }))
-                p.links {
-                    @if requests > 0 {
-                        a.tag.partly #today-requests href=(super::meetings::requests::PATH) {
-                            (locale.t("requests")) ": " (requests)
-                        }
-                    }
-                    a href=(screen.book_url(None)) { (locale.t("book-for")) }
-                    (guest_link(ctx, space, None, None))
-                    (crate::meetings::visitors::link(ctx, space))
+            div.today-top {
+                div.today-head {
+                    (head::day_and_space(screen, &title, &spaces))
+                    (head::add(screen, sent))
                 }
+                (ignored.show(locale))
+                @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
             }
-
-            (ignored.show(locale))
-            div.today-bar { (screen.search_form()) (screen.days()) (screen.date_form()) }
-            @if today.halls.is_empty() {
-                (empty::no_desks(ctx, slug))
-            } @else if today.date == today.today {
-                (walk_in::form(screen, sent))
-            }
+            (head::search(screen))
             div #today-live { (screen.live()) }
         }
     };
@@ -225,7 +224,7 @@ pub(super) async fn live(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let body = json!({
         "index": indexed.index,
         "live": indexed.value.live().0,
-        "places": walk_in::places(&indexed.value, &|_| String::new()).0,
+        "places": walk_in::places(&indexed.value, None).0,
     });
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
@@ -247,6 +246,16 @@ pub(super) async fn record_arrival(
 }
 
 impl TodayView<'_> {
+    fn is_today(&self) -> bool {
+        self.today.date == self.today.today
+    }
+
+    /// The tab that is shown. On a day that is over, nobody is expected any more.
+    fn tab(&self) -> Tab {
+        let usual = if self.today.date < self.today.today { Tab::Ended } else { Tab::Expected };
+        self.params.tab.or(self.params.list.map(Group::tab)).unwrap_or(usual)
+    }
+
     fn arrival(&self, listed: &ListedBooking) -> Arrival {
         Arrival::of(&listed.shown.details.booking, self.today.now)
     }
@@ -268,71 +277,12 @@ impl TodayView<'_> {
         )
     }
 
-    fn search_form(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        let params = &self.params;
-        html! {
-            form.filter.compact #today-search method="get" action=(PATH) role="search"
-                aria-label=(locale.t("today-search"))
-            {
-                input type="hidden" name="space" value=(params.space);
-                @if let Some(date) = params.date { input type="hidden" name="date" value=(date); }
-                @if !params.hall.is_empty() { input type="hidden" name="hall" value=(params.hall); }
-                @if !params.list.is_empty() { input type="hidden" name="list" value=(params.list); }
-                label.field.search {
-                    span.vh { (locale.t("today-search")) }
-                    input type="search" name="q" value=(params.q)
-                        placeholder=(locale.t("today-search")) maxlength=(PersonSearch::MAX_CHARS)
-                        autocomplete="off";
-                }
-                button.show { (locale.t("show")) }
-            }
-        }
-    }
-
-    /// The links to the day before, today, tomorrow and the day after.
-    fn days(&self) -> Markup {
-        let ctx = self.ctx;
-        let Today { date, today, .. } = &self.today;
-        let on = |from: LocalDate, days| {
-            self.link(|params| {
-                params.date = dates::plus_days(from, days).filter(|day| day != today);
-            })
-        };
-
-        html! {
-            nav.tabs aria-label=(ctx.locale.t("date")) {
-                a href=(on(*date, -1)) aria-label=(ctx.locale.t("day-before")) { (icon("left")) }
-                @for (days, id) in [(0, "date-today"), (1, "date-tomorrow")] {
-                    a href=(on(*today, days))
-                        aria-current=[(dates::days_between(*today, *date) == Some(days))
-                            .then_some("date")]
-                    {
-                        (ctx.locale.t(id))
-                    }
-                }
-                a href=(on(*date, 1)) aria-label=(ctx.locale.t("day-after")) { (icon("right")) }
-            }
-        }
-    }
-
-    fn date_form(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        html! {
-            form.today-date method="get" action=(PATH) {
-                input type="hidden" name="space" value=(self.params.space);
-                input type="date" name="date" value=(self.today.date) aria-label=(locale.t("date"))
-                    required;
-                button.small { (locale.t("show")) }
-            }
-        }
-    }
-
-    /// The part of the page that its script replaces: the lists, the plan and the rooms.
+    /// The part of the page that its script updates.
     fn live(&self) -> Markup {
         html! {
-            div.today-lists { (lists::show(self)) }
-            div.today-places { (plan::show(self)) (rooms::show(self)) }
+            (head::waiting_requests(self))
+            (lists::show(self))
+            div #today-places { (plan::show(self)) (rooms::show(self)) }
         }
     }
 }

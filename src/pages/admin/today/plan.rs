@@ -60,7 +60,8 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
         div.today-plan-head {
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (other, _) in halls {
-                    a href=(screen.link(|params| params.hall = other.id.to_string()))
+                    @let url = screen.link(|params| params.hall = other.id.to_string());
+                    a href={ (url) "#today-places" }
                         aria-current=[(other.id == hall.id).then_some("true")]
                     {
                         (other.name)

@@ -38,7 +38,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                         div {
                             @for listed in meetings {
                                 @let details = &listed.shown.details;
-                                a.tag.meeting.partly[screen.arrival(listed) != Arrival::Arrived]
+                                a.tag.meeting.awaited[screen.arrival(listed) != Arrival::Arrived]
                                     href={ "/bookings/" (details.booking.id) }
                                 {
                                     (locale.span(details.booking.interval, &details.time_zone)) " "

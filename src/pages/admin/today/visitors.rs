@@ -1,48 +1,59 @@
-//! The list of the Today page with the people who have no desk: visitors, and the outsiders who
-//! attend a meeting.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+//! The people of the Today page who have no desk: visitors, and the outsiders who attend a meeting.
 
 use axum::extract::Path;
-use maud::{Markup, html};
 use mesto_booking::{Instant, accounts::account::User};
-use mesto_service::Failure;
+use mesto_service::{Failure, bookings::today::Arrival};
 
-use super::{PATH, TodayView};
+use super::{Group, PATH, TodayView};
 use crate::{
     PageError, PageResult,
-    admin::{context::StaffContext, people},
+    admin::context::StaffContext,
     shared::{calls::with_retries, form::Form, notice::Notice},
     spaces::booking_id,
 };
 
-/// The most rows; those who are still expected come first.
-const ROWS_MAX: usize = 50;
-
-struct VisitorRow<'a> {
-    name: &'a str,
+pub(super) struct Visit<'a> {
+    /// The id of its row in the page.
+    pub(super) id: String,
+    pub(super) name: &'a str,
     email: &'a str,
-    host: Option<&'a User>,
-    room: &'a str,
-    expected_at: Instant,
-    arrived_at: Option<Instant>,
+    pub(super) host: Option<&'a User>,
+    pub(super) room: Option<&'a str>,
+    pub(super) expected_at: Instant,
+    pub(super) arrived_at: Option<Instant>,
+    /// Whether the meeting is over, or for a visitor the day.
+    is_over: bool,
     /// The path that checks them in.
-    action: String,
+    pub(super) action: String,
 }
 
-/// The visitors and outside attendees whom the search finds, those who have not arrived first.
-fn rows<'a>(screen: &'a TodayView<'_>) -> Vec<VisitorRow<'a>> {
-    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|shown| VisitorRow {
+impl Visit<'_> {
+    /// No desk is held for a visit, so nobody is late for one.
+    pub(super) const fn group(&self) -> Group {
+        Group::Of(match (self.is_over, self.arrived_at) {
+            (true, _) => Arrival::Ended,
+            (false, Some(_)) => Arrival::Arrived,
+            (false, None) => Arrival::Expected,
+        })
+    }
+}
+
+/// The visitors and outside attendees whom the search finds.
+pub(super) fn found<'a>(screen: &'a TodayView<'_>) -> Vec<Visit<'a>> {
+    let today = &screen.today;
+    let mut visits = Vec::from_iter(today.visitors.iter().map(|shown| Visit {
+        id: shown.visitor.id.to_string(),
         name: shown.visitor.person.name.as_str(),
         email: shown.visitor.person.email.as_ref().map_or("", |email| email.as_str()),
         host: shown.host.as_ref(),
-        room: "",
+        room: None,
         expected_at: shown.visitor.expected_at,
         arrived_at: shown.visitor.arrived_at,
+        is_over: today.date < today.today,
         action: format!("/admin/visitors/{}/arrival", shown.visitor.id),
     }));
 
-    for listed in &screen.today.bookings {
+    for listed in &today.bookings {
         let details = &listed.shown.details;
         let booking = &details.booking;
         if !booking.is_active() || booking.is_pending() {
@@ -53,83 +64,24 @@ fn rows<'a>(screen: &'a TodayView<'_>) -> Vec<VisitorRow<'a>> {
             .attendees
             .iter()
             .filter(|attendee| attendee.is_invited() && attendee.user.is_none());
-        rows.extend(outsiders.map(|attendee| VisitorRow {
+        visits.extend(outsiders.map(|attendee| Visit {
+            id: format!("{}-{}", booking.id, attendee.number),
             name: attendee.person.label(),
             email: attendee.person.email.as_ref().map_or("", |email| email.as_str()),
             host: listed.user.as_ref(),
-            room: details.desk_label.as_str(),
+            room: Some(details.desk_label.as_str()),
             expected_at: booking.interval.starts(),
             arrived_at: attendee.arrived_at,
+            is_over: booking.interval.ends() <= today.now,
             action: format!("/admin/bookings/{}/attendees/{}/arrival", booking.id, attendee.number),
         }));
     }
 
-    rows.retain(|row| {
-        screen.search.matches(&[row.name, row.email, row.room, row.host.map_or("", User::name)])
+    visits.retain(|visit| {
+        let host = visit.host.map_or("", User::name);
+        screen.search.matches(&[visit.name, visit.email, visit.room.unwrap_or_default(), host])
     });
-    rows.sort_by_key(|row| (row.arrived_at.is_some(), row.expected_at));
-    rows
-}
-
-pub(super) fn show(screen: &TodayView<'_>) -> Markup {
-    let locale = &screen.ctx.locale;
-    let rows = rows(screen);
-
-    html! {
-        @if !rows.is_empty() {
-            section #today-visitors {
-                h2 { (locale.t("visitors")) }
-                table.dense {
-                    tbody { @for row in rows.iter().take(ROWS_MAX) { (table_row(screen, row)) } }
-                }
-                @if rows.len() > ROWS_MAX {
-                    @let more = rows.len() - ROWS_MAX;
-                    p.hint { (locale.t_with("visitors-more", &[("count", more.into())])) }
-                }
-            }
-        }
-    }
-}
-
-fn table_row(screen: &TodayView<'_>, row: &VisitorRow<'_>) -> Markup {
-    let ctx = screen.ctx;
-    let locale = &ctx.locale;
-    let today = &screen.today;
-    let time = |at| locale.time(at, &today.space.details.time_zone);
-
-    html! {
-        tr {
-            th.user-text scope="row" {
-                (row.name)
-                @if let Some(host) = row.host {
-                    " "
-                    span.fine {
-                        (locale.t_with("guest-of", &[("host", people::name(ctx, host).into())]))
-                    }
-                }
-            }
-            td { (row.room) }
-            td.when {
-                (time(row.expected_at))
-                @if let Some(at) = row.arrived_at {
-                    span.fine { (locale.t_with("today-arrived-at", &[("time", time(at).into())])) }
-                }
-            }
-
-            td.do {
-                @if row.arrived_at.is_none() && today.date == today.today {
-                    form method="post" action=(row.action) data-send {
-                        (ctx.hidden_fields())
-                        button.small.main
-                            aria-label={ (locale.t("today-check-in")) ": " (row.name) }
-                        {
-                            (locale.t("today-check-in"))
-                        }
-                    }
-                }
-            }
-        }
-    }
+    visits
 }
 
 pub(crate) async fn check_in(

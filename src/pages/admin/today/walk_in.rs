@@ -16,13 +16,14 @@ use crate::{
     admin::{
         context::StaffContext,
         form_problem,
-        inputs::{choice, error_summary},
         undo::{self, StaffAction},
     },
-    bookings::sheet::{guest_inputs, info_of},
+    bookings::sheet::info_of,
     shared::{
         calls::with_retries,
+        field::Field,
         form::Form,
+        input::alert,
         links,
         picker::{self, Picker},
     },
@@ -39,31 +40,36 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> M
     let problem = sent.map(|(_, problem)| problem);
     let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
 
+    let name =
+        Field::text("guest/name", locale.t("guest-name")).value(value("guest/name")).required(true);
+    let email = Field::email("guest/email", locale.t("guest-email")).value(value("guest/email"));
+
     html! {
-        form.card #walk-in method="post" action=(PATH) aria-labelledby="walk-in-title" {
-            h2.vh #walk-in-title { (locale.t("walk-in")) }
+        form #walk-in method="post" action=(PATH) aria-labelledby="walk-in-title" {
+            h2 #walk-in-title { (locale.t("walk-in")) }
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(screen.today.space.details.slug);
-            (error_summary(ctx, problem))
-            div.walk-in {
-                (guest_inputs(ctx, &value, true, problem))
-                (Picker {
-                    name: "host",
-                    label: locale.t("walk-in-host"),
-                    value: &value("host"),
-                    required: false,
-                }
-                .show(ctx, problem))
-                div #walk-in-places { (places(screen, &value)) }
+            (alert(ctx, problem))
+
+            (name.show(ctx, problem))
+            (email.show(ctx, problem))
+            (Picker {
+                name: "host",
+                label: locale.t("walk-in-host"),
+                value: &value("host"),
+                required: false,
             }
+            .show(ctx, problem))
+            div #walk-in-places { (places(screen, sent)) }
         }
     }
 }
 
 /// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end
 /// of its free time.
-pub(super) fn places(screen: &TodayView<'_>, value: &dyn Fn(&str) -> String) -> Markup {
-    let locale = &screen.ctx.locale;
+pub(super) fn places(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
+    let ctx = screen.ctx;
+    let locale = &ctx.locale;
     let zone = &screen.today.space.details.time_zone;
 
     let free_span = |desk: &TodayDesk| {
@@ -92,12 +98,20 @@ pub(super) fn places(screen: &TodayView<'_>, value: &dyn Fn(&str) -> String) -> 
     let ends = ends.into_iter().map(|at| (links::instant(at), locale.time(at, zone)));
     let longest = std::iter::once((String::new(), locale.t("walk-in-longest")));
 
+    let problem = sent.map(|(_, problem)| problem);
+    let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let place = Field::select("place", locale.t("desk"), desks, &value("place"))
+        .errors_at("/desk")
+        .errors_at("/starts_at");
+    let until =
+        Field::select("ends_at", locale.t("walk-in-until"), longest.chain(ends), &value("ends_at"));
+
     html! {
         @if free.is_empty() {
             p { (locale.t("walk-in-full")) }
         } @else {
-            (choice("place", &locale.t("desk"), desks, &value("place")))
-            (choice("ends_at", &locale.t("walk-in-until"), longest.chain(ends), &value("ends_at")))
+            (place.show(ctx, problem))
+            (until.show(ctx, problem))
             button.main { (locale.t("walk-in-seat")) }
         }
     }
@@ -108,7 +122,9 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
     let space = form.text("space");
     let seated = seat(&staff_ctx, &space, &form).await;
 
-    let params = Params { space, ..Params::default() };
+    // A refusal keeps the tab, the search and the hall of the page that held the form.
+    let (_, query) = ctx.back().split_once('?').unwrap_or_default();
+    let params = Params { space, date: None, ..Params::parse(query).unwrap_or_default() };
     match seated {
         Ok(seated) => {
             let notice = undo::notice(&staff_ctx, StaffAction::Seat, seated.value)?;

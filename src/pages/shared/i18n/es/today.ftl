@@ -5,11 +5,28 @@ today-held = Retenidas
 today-ended = Finalizadas
 today-search = Buscar por nombre, correo o puesto
 today-nobody = No hay reservas este día.
-today-no-match = Ninguna reserva de este día coincide con la búsqueda.
+today-no-match = Nadie coincide con la búsqueda este día.
 today-incomplete = Hoy hay demasiada actividad para mostrarlo todo. La lista completa está en «Reservas».
 today-arrived-at = Llegó a las { $time }
-today-held-until = Retenida hasta las { $time }
+today-held-until = se guarda hasta las { $time }
 today-check-in-by = Llegada antes de las { $time }
+today-search-short = Nombre, correo, puesto
+today-add = Añadir
+today-requests = { $count ->
+        [one] { $count } solicitud
+       *[other] { $count } solicitudes
+    }
+today-arrivals = Llegadas
+today-next = Próximas llegadas
+today-none-expected = No se espera a nadie más.
+today-none-arrived = No hay nadie presente.
+today-none-ended = Aún no ha finalizado ninguna reserva.
+today-check-in-short = Registrar
+today-visitor = Visita
+today-to-see = visita a { $host }
+today-due-at = llegada prevista: { $time }
+today-open-booking = Reserva
+today-open-member = Perfil
 walk-in-until = Hasta
 walk-in-longest = Todo el tiempo posible
 walk-in-seat = Dar puesto
@@ -17,6 +34,5 @@ walk-in-full = Ahora no hay ningún puesto libre.
 today-assigned = Asignado
 today-others = Miembros sin reserva
 today-show-all = Mostrar todo ({ $count })
-visitors-more = Más: { $count }. Use la búsqueda.
 visitor-checked-in = Llegada de { $name } registrada.
 request-decide = Decidir

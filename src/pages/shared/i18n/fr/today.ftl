@@ -5,11 +5,28 @@ today-held = En option
 today-ended = Terminées
 today-search = Rechercher par nom, e-mail ou poste
 today-nobody = Il n’y a aucune réservation ce jour-là.
-today-no-match = Aucune réservation de ce jour ne correspond à cette recherche.
+today-no-match = Personne ne correspond à cette recherche ce jour-là.
 today-incomplete = Il y a trop d’activité aujourd’hui pour tout afficher. La liste complète est dans « Réservations ».
 today-arrived-at = Arrivée à { $time }
-today-held-until = Option jusqu’à { $time }
+today-held-until = gardé jusqu’à { $time }
 today-check-in-by = Arrivée avant { $time }
+today-search-short = Nom, e-mail, poste
+today-add = Ajouter
+today-requests = { $count ->
+        [one] { $count } demande
+       *[other] { $count } demandes
+    }
+today-arrivals = Arrivées
+today-next = Prochaines arrivées
+today-none-expected = Plus personne n’est attendu.
+today-none-arrived = Personne n’est sur place.
+today-none-ended = Aucune réservation n’est encore terminée.
+today-check-in-short = Enregistrer
+today-visitor = Visiteur
+today-to-see = pour { $host }
+today-due-at = arrivée prévue à { $time }
+today-open-booking = Réservation
+today-open-member = Profil
 walk-in-until = Jusqu’à
 walk-in-longest = Le plus longtemps possible
 walk-in-seat = Installer l’invité
@@ -17,6 +34,5 @@ walk-in-full = Aucun poste n’est libre pour le moment.
 today-assigned = Attribué
 today-others = Membres sans réservation
 today-show-all = Tout afficher ({ $count })
-visitors-more = Autres : { $count }. Utilisez la recherche.
 visitor-checked-in = Arrivée de { $name } enregistrée.
 request-decide = Décider
