@@ -5,6 +5,7 @@ import "./zoom.js";
 /** @typedef {{ index: number, live: string, places: string }} Update */
 
 const SEARCH_PAUSE_MS = 150;
+const VISITORS_EVERY_MS = 30000;
 /** A click follows the release of a finger after a moment. */
 const CLICK_PAUSE_MS = 350;
 
@@ -132,6 +133,9 @@ const ask = live(query, (/** @type {Update} */ update) => {
   waiting = update;
   paint();
 });
+
+// The space's stream tells only of desks, so visitors and the requests of other spaces have to be asked for.
+setInterval(() => form.isConnected && !document.hidden && ask(true), VISITORS_EVERY_MS);
 
 let searchTimer = 0;
 

@@ -6,7 +6,7 @@ const PHONE = { language: "en", phone: true };
 const HOUR_MS = 3600 * 1000;
 
 /**
- * Creates a space where it is about noon, and expects these visitors there in two hours.
+ * Creates a space where it is about noon, and expects these visitors there in three hours.
  * @param {string} slug
  * @param {string[]} names
  */
@@ -15,18 +15,21 @@ async function reception(slug, names) {
   const ahead = 12 - new Date().getUTCHours();
   const time_zone = `Etc/GMT${ahead > 0 ? "-" : "+"}${Math.abs(ahead)}`;
   const opening_hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, "08:00-20:00"]));
-  const desks = [1, 2].map((number) => ({ label: `R-${number}`, x: number * 250, y: 200 }));
-  const halls = [{ name: "Main", plan: { width: 750, height: 400 }, desks }];
-  await api("PUT", `/admin/spaces/${slug}`, { token: admin, body: { slug, name: "Reception", time_zone, opening_hours, halls } });
+  const desks = [1, 2, 3, 4].map((number) => ({ label: `R-${number}`, x: number * 250, y: 200 }));
+  const halls = [{ name: "Main", plan: { width: 1250, height: 400 }, desks }];
+  const rules = { guests_per_member: 5 };
+  await api("PUT", `/admin/spaces/${slug}`, { token: admin, body: { slug, name: "Reception", time_zone, opening_hours, rules, halls } });
 
-  const expect = (name, hours) => {
-    const body = { name, expected_at: new Date(Date.now() + hours * HOUR_MS).toISOString() };
-    return api("POST", `/spaces/${slug}/visitors`, { token: admin, body });
-  };
-  for (const name of names) await expect(name, 2);
+  const expected_at = new Date(Date.now() + 3 * HOUR_MS).toISOString();
+  for (const name of names) await api("POST", `/spaces/${slug}/visitors`, { token: admin, body: { name, expected_at } });
+
+  // Each guest takes the last free desk, and comes before the visitors.
+  const free = (await api("GET", `/spaces/${slug}`, { token: admin })).halls[0].desks;
+  const starts_at = new Date((Math.floor(Date.now() / HOUR_MS) + 2) * HOUR_MS).toISOString();
+  const bookGuest = (name) => api("POST", "/bookings", { token: admin, body: { desk: free.pop().id, starts_at, guest: { name } } });
 
   const remove = () => api("DELETE", `/admin/spaces/${slug}`, { token: admin, body: { cancel_bookings: true } });
-  return { expect, remove };
+  return { bookGuest, remove };
 }
 
 /**
@@ -57,7 +60,7 @@ export const alone = {
     // An update leaves a form that is half filled in.
     await page.click("#today-add > summary");
     await page.fill("[name='guest/name']", "Walter");
-    await space.expect("Visitor Early", 1);
+    await space.bookGuest("Visitor Early");
     await tab(page, "Expected 21").waitFor();
     await page.keyboard.type(" Walk-in");
     await looked(page, PHONE, "today-add");
@@ -67,7 +70,7 @@ export const alone = {
     // A search finds him in another tab, and an update leaves the search, his open row and the focus.
     await page.fill("#today-search [name=q]", "walt");
     await row(page, "Walter").locator("summary").click();
-    await space.expect("Walt Second", 3);
+    await space.bookGuest("Walt Second");
     await row(page, "Walt Second").waitFor();
     assert.ok(await row(page, "Walter").getByRole("link", { name: "Booking" }).isVisible());
     assert.match(await page.locator("summary:focus").innerText(), /Walter/);
@@ -81,7 +84,7 @@ export const alone = {
     await button.hover();
     const place = await page.evaluate(() => scrollY);
     await page.mouse.down();
-    await Promise.all([page.waitForResponse(/day\.json/).then((response) => response.finished()), space.expect("Visitor First", 0.5)]);
+    await Promise.all([page.waitForResponse(/day\.json/).then((response) => response.finished()), space.bookGuest("Visitor First")]);
     await page.waitForTimeout(500);
     assert.equal(await row(page, "Visitor First").count(), 0);
     await page.mouse.up();
