@@ -443,7 +443,7 @@ fn row(
             td { (locale.short_interval(booking.interval, zone)) }
             td { (who(ctx, listed)) }
             td {
-                span.tag.free[status == "active"].mine[status == "now"] {
+                span.tag.free[matches!(status, "active" | "now")] {
                     (locale.t(&format!("status-{status}")))
                 }
             }

@@ -60,14 +60,17 @@ export const alone = {
     await member.goto("/");
     await looked(member, phone, "day-check-in");
     await clicks(member, ["form.check-in-due button"], "here");
+    await desk.locator(`#today-expected [id="${first.id}"]`).waitFor({ state: "detached" });
+    await desk.click("#tab-arrived");
     await desk.locator(`#today-arrived [id="${first.id}"]`).waitFor();
 
     // The leader dies while a walk-in is seated.
+    await desk.click("#today-add > summary");
     await desk.fill("[name='guest/name']", "Walk-in <Guest>");
     kill(lead);
     await desk.click("#walk-in button.main");
     await desk.locator(".toast", { hasText: "is seated at" }).waitFor();
-    assert.equal(await desk.locator("#today-arrived tr", { hasText: "Walk-in <Guest>" }).count(), 1);
+    assert.equal(await desk.locator("#today-arrived li", { hasText: "Walk-in <Guest>" }).count(), 1);
     await clicks(member, ['.running-do form[action$="/move"] button'], "moved");
     assert.equal(Date.parse((await bookings())[0].ends_at), Date.parse(first.ends_at) + 3600 * 1000, "one more hour");
     await cluster("start", String(lead));
@@ -93,11 +96,12 @@ export const alone = {
 
     // The front desk finds the guest and checks them in, and cancels the room with a reason.
     await desk.goto("/admin/today?space=nevsky&q=invit");
-    assert.equal(await desk.locator("#today-live tbody tr").count(), 1);
-    await desk.locator("#today-expected button.main").click();
+    assert.equal(await desk.locator("#today-rows li").count(), 1);
+    await desk.locator("#today-expected button").click();
     await desk.locator(".toast", { hasText: "checked in" }).waitFor();
     await looked(desk, desktop, "day-today");
     await desk.fill("#today-search [name=q]", "Planning");
+    await desk.locator(`[id="${room.split("/").pop()}"] summary`).click();
     await desk.locator(`[id="${room.split("/").pop()}"] a.danger`).click();
     await desk.fill("[name=reason]", "The heating has failed");
     await desk.click("button.danger");

@@ -159,14 +159,16 @@ export const alone = {
     const first = await leader();
     const page = await open(ADMIN, { at: (first % 3) + 1 });
     await page.goto(TODAY);
-    for (const part of ["#walk-in", "#today-rows", ".today .plan", "#today-rooms"]) assert.ok(await onFirstScreen(page.locator(part)), part);
+    for (const part of ["#today-add", "#today-rows", ".today .plan", "#today-rooms"]) assert.ok(await onFirstScreen(page.locator(part)), part);
+    await page.click("#today-add > summary");
+    assert.ok(await onFirstScreen(page.locator("#walk-in")));
     await page.fill("[name='guest/name']", "Walter Walk-in");
     await page.getByRole("button", { name: "Seat guest" }).click();
     await toast(page, /Walter Walk-in is seated at [GFS]-\d+/).waitFor();
     assert.ok(await onFirstScreen(page.locator(".toast")));
 
-    const row = page.locator("#today-expected tr").last();
-    const [id, name] = [await row.getAttribute("id"), await row.locator("th a").innerText()];
+    const row = page.locator("#today-expected li:has(details)").last();
+    const [id, name] = [await row.getAttribute("id"), await row.locator("b").innerText()];
     await row.scrollIntoViewIfNeeded();
     const scrolled = () => page.locator("#today-rows").evaluate(({ scrollTop }) => scrollTop);
     const place = await scrolled();
@@ -182,6 +184,7 @@ export const alone = {
     await page.locator("#today-assigned", { hasText: "G-01" }).waitFor();
     await page.fill("#today-search [name=q]", "anna admin");
     await page.locator("#today-others", { hasText: "Anna Admin" }).waitFor();
+    await page.click("#today-day > summary");
     await page.getByRole("link", { name: "Tomorrow" }).click();
     await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
   },

@@ -24,7 +24,7 @@ async fn today_opens_meetings_counts_requests_and_calls_no_newcomer_late() {
     let page = root.open("/admin/today").await.text;
     let (_, rooms) = page.split_once("id=\"today-rooms\"").expect("the rooms");
     assert!(rooms.contains(&format!("/bookings/{}", meeting["id"].as_str().expect("an id"))));
-    assert!(page.contains("Requests: 1") && page.contains("type=\"date\""), "{page}");
+    assert!(page.contains(">1 request<") && page.contains("type=\"date\""), "{page}");
     assert!(!page.contains("id=\"today-late\""), "{page}");
     club.app.clock.advance_ms(16 * 60_000);
     assert!(root.open("/admin/today").await.text.contains("id=\"today-late\""));

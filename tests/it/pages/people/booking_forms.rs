@@ -129,7 +129,8 @@ async fn a_check_in_that_is_undone_is_awaited_again() {
     assert!(newest(&app).await["checked_in_at"].is_null());
     app.clock.advance_ms(35 * 60_000);
     app.service.fire_due_timers().await;
-    assert!(admin.open("/admin/today").await.text.contains("<section id=\"today-no-show\""));
+    let ended = admin.open("/admin/today?tab=ended").await;
+    assert!(ended.text.contains("<section id=\"today-no-show\""));
 }
 
 #[tokio::test]
