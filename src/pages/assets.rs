@@ -7,7 +7,7 @@
 //! names.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, LazyLock},
 };
 
@@ -72,9 +72,12 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("today.css", STYLE, include_bytes!("assets/today.css")),
     ("mesto.css", STYLE, include_bytes!("assets/mesto.css")),
     ("admin.css", STYLE, include_bytes!("assets/admin.css")),
+    ("request.js", SCRIPT, include_bytes!("assets/request.js")),
+    ("clock.js", SCRIPT, include_bytes!("assets/clock.js")),
+    ("fresh.js", SCRIPT, include_bytes!("assets/fresh.js")),
+    ("changes.js", SCRIPT, include_bytes!("assets/changes.js")),
     ("floor.js", SCRIPT, include_bytes!("assets/floor.js")),
     ("furniture.js", SCRIPT, include_bytes!("assets/furniture.js")),
-    ("request.js", SCRIPT, include_bytes!("assets/request.js")),
     ("morph.js", SCRIPT, include_bytes!("assets/morph.js")),
     ("parts.js", SCRIPT, include_bytes!("assets/parts.js")),
     ("send.js", SCRIPT, include_bytes!("assets/send.js")),
@@ -156,9 +159,34 @@ impl Assets {
         }
 
         for (other, asset) in &self.by_name {
-            text = text.replace(&format!("\"./{other}\""), &format!("\"{}\"", asset.address));
+            let reference = format!("\"./{other}\"");
+            if !text.contains(&reference) {
+                continue;
+            }
+
+            // The service worker lists the files to keep, and each is of no use without its needs.
+            let mut addresses = BTreeSet::from([asset.address.as_str()]);
+            if name == "sw.js" {
+                self.add_needs(asset, &mut addresses);
+            }
+            let quoted = Vec::from_iter(addresses.iter().map(|address| format!("\"{address}\"")));
+            text = text.replace(&reference, &quoted.join(", "));
         }
         Bytes::from(text)
+    }
+
+    /// Adds the addresses of all that a browser loads with an asset, directly or not. A script that
+    /// is imported only on demand is not among them.
+    fn add_needs<'a>(&'a self, asset: &Asset, addresses: &mut BTreeSet<&'a str>) {
+        let text = String::from_utf8_lossy(&asset.bytes);
+        for (address, other) in &self.by_address {
+            let quoted = format!("\"{address}\"");
+            let is_needed =
+                text.match_indices(&quoted).any(|(at, _)| !text[..at].ends_with("import("));
+            if is_needed && addresses.insert(address) {
+                self.add_needs(other, addresses);
+            }
+        }
     }
 }
 

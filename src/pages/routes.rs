@@ -47,6 +47,8 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .get("/desks/{desk}/photo", rooms::photo)
         .get("/spaces/{space}/halls/{hall}/image", branding::hall_image)
         .get("/spaces/{space}/events", spaces::events::follow)
+        .get("/spaces/{space}/today.json", spaces::events::today)
+        .get("/log-index.json", spaces::events::log_index)
         .get("/spaces/{space}/people", spaces::people::show)
         .get("/people.json", shared::picker::suggestions)
         .get("/spaces/{space}/near", spaces::people::near)

@@ -1,5 +1,6 @@
 // What every page has: forms that are sent again when an answer is lost, a word when the network goes and comes back, and
 // the page for the time between.
+import "./fresh.js";
 import { followStart } from "./parts.js";
 import { say, takeOver, words } from "./send.js";
 

@@ -169,14 +169,14 @@ function draw(next) {
  */
 function tidy(root) {
   for (const part of root.querySelectorAll("[role]:not(.ec-main)")) for (const name of ["role", "aria-colindex", "aria-colspan"]) part.removeAttribute(name);
-  for (const part of root.querySelectorAll("aside")) part.role = "none";
+  for (const part of root.querySelectorAll("aside")) part.setAttribute("role", "none");
   for (const part of root.querySelectorAll("span[aria-label], time[aria-label]")) part.removeAttribute("aria-label");
   for (const time of root.querySelectorAll("time")) {
     const key = time.dateTime.length > 10 ? time.dateTime.slice(11, 16) : time.dateTime;
     time.dataset.label = grid.labels[key] ?? "";
     time.classList.toggle("today", key === grid.today);
   }
-  Object.assign(root.querySelector(".ec-main") ?? {}, { role: "group", ariaLabel: grid.name, tabIndex: 0 });
+  for (const [name, value] of [["role", "group"], ["aria-label", grid.name], ["tabindex", "0"]]) root.querySelector(".ec-main")?.setAttribute(name, value);
 }
 
 /**
@@ -259,7 +259,7 @@ function create(root) {
 }
 
 const ask = live(
-  () => page.dataset.query,
+  () => `${page.dataset.query}${calendar ? "" : "&table=yes"}`,
   (/** @type {{ grid?: Grid, table?: string }} */ next) => {
     const table = /** @type {HTMLElement} */ (document.getElementById("agenda"));
     if (isBusy || isPressed) isOutdated = true;
@@ -275,5 +275,12 @@ document.addEventListener("sheet-booked", (event) => {
   takeMessage(/** @type {CustomEvent} */ (event).detail);
   ask(true);
 });
-sendsItself(document.getElementById("filter"));
-if (frame) create(frame);
+sendsItself(document.getElementById("calendar-filter"));
+try {
+  // The library's layout needs subgrid, which Safari 15 and Chrome before 117 lack.
+  if (frame && CSS.supports("grid-template-columns", "subgrid")) create(frame);
+} catch {
+  // An empty frame gives way to the table.
+  calendar = null;
+  frame?.replaceChildren();
+}

@@ -1,8 +1,10 @@
 // The cluster, live: asks the page for itself every few seconds, puts its new part in the old one's place, and draws rates
 // and latencies of this node from its metrics. What happened while one looks is noted with its time.
+import { fetchWithin } from "./request.js";
 
 const sparks = document.getElementById("sparks");
 const EVERY_MS = 2000;
+const TIMEOUT_MS = 4000;
 const KEPT = 90;
 
 sparks.hidden = false;
@@ -104,11 +106,10 @@ function note(text) {
 
 async function look() {
   const live = document.getElementById("cluster-live");
-  const signal = () => AbortSignal.timeout(4000);
   try {
     const [page, metrics] = await Promise.all([
-      fetch("/admin/cluster", { headers: { Accept: "text/html" }, cache: "no-store", signal: signal() }),
-      fetch("/admin/cluster/metrics", { cache: "no-store", signal: signal() }),
+      fetchWithin("/admin/cluster", { headers: { Accept: "text/html" }, cache: "no-store" }, TIMEOUT_MS),
+      fetchWithin("/admin/cluster/metrics", { cache: "no-store" }, TIMEOUT_MS),
     ]);
     const fetched = new DOMParser().parseFromString(await page.text(), "text/html");
     const next = fetched.getElementById("cluster-now");

@@ -1,4 +1,5 @@
 // Keeps a display's screen current, and says so when it cannot.
+import { fetchWithin } from "./request.js";
 
 const POLL_MS = 3000;
 const TIMEOUT_MS = 5000;
@@ -16,7 +17,7 @@ let answeredAt = Date.now();
  */
 async function refresh(screen, warning) {
   try {
-    const response = await fetch("/display/screen.json", { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const response = await fetchWithin("/display/screen.json", { cache: "no-store" }, TIMEOUT_MS);
     /** @type {{ state?: string, live?: string, revoked?: boolean }} */
     const body = response.ok ? await response.json() : {};
     if (body.revoked) location.replace("/display");

@@ -2,6 +2,7 @@
 // saves. Nothing leaves the browser before it is saved, except the floor's picture, which is uploaded when it is chosen.
 import { History, after, freeLabel as labelFreeAmong, goneOn, inReadingOrder, isAsIn, merged, opened, sizeOf, tableScale, toSave } from "./floor.js";
 import { definitions, drawDesk, drawWall, drawWord, drawZones, el } from "./furniture.js";
+import { fetchWithin } from "./request.js";
 import { say as tell } from "./send.js";
 
 const $ = (id) => document.getElementById(id);
@@ -847,7 +848,7 @@ async function send(body, confirmed) {
   for (const pause of [300, 600, 1000, 1500, 2000, 3000, 4000, 0]) {
     try {
       const ask = async () => {
-        const response = await fetch(address, {
+        const response = await fetchWithin(address, {
           method: "PUT",
           headers: {
             Accept: "application/json", "Content-Type": "application/json", "Idempotency-Key": attempt.key,
@@ -855,8 +856,7 @@ async function send(body, confirmed) {
             ...(confirmed && { "Mesto-Confirmed": "yes" }),
           },
           body,
-          signal: AbortSignal.timeout(20000),
-        });
+        }, 20000);
         return understood(response);
       };
       let answer = await ask();

@@ -1,14 +1,8 @@
 // Keeps one page for the time without a network, and nothing else: what is booked is never shown from memory.
 // app.js knows this name too.
 const kept = "mesto-offline-1";
-const files = [
-  "/offline",
-  "./mesto.css",
-  "./app.js",
-  "./send.js",
-  "./onest-latin.woff2",
-  "./onest-cyrillic.woff2",
-];
+// `assets.rs` adds all that these files load: the fonts, and the scripts that are imported.
+const files = ["/offline", "./mesto.css", "./app.js"];
 
 self.addEventListener("install", (event) => {
   event.waitUntil(caches.open(kept).then((cache) => cache.addAll(files)).then(() => self.skipWaiting()));

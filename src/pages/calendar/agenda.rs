@@ -4,10 +4,13 @@
 //! The `data-*` attributes are for the scripts in `assets/`, such as `today.js`.
 
 use maud::{Markup, html};
-use mesto_booking::{Interval, ids::DeskId, spaces::calendar::LocalDate};
+use mesto_booking::{
+    Interval,
+    spaces::{calendar::LocalDate, layout::Desk},
+};
 use mesto_service::spaces::calendar::{Calendar, CalendarItem, What};
 
-use super::{CalendarMode, RequestedCalendar};
+use super::{CalendarMode, RequestedCalendar, days::Unbookable};
 use crate::shared::{context::PageContext, dates, links};
 
 /// The most bookings that a day of a month names.
@@ -110,14 +113,14 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
         return month(shown, &days);
     }
 
-    // The cells of one row: of the desk with this id and label, or of all desks.
-    let cells = |desk: Option<(DeskId, &str)>| {
+    // The cells of one row: of this desk, or of all desks.
+    let cells = |desk: Option<&Desk>| {
+        let is_own = |entry: &&&CalendarItem| desk.is_none_or(|desk| desk.id == entry.desk);
         html! {
-            @for (date, entries) in calendar.dates.iter().zip(&days) {
-                td {
-                    @let own = Vec::from_iter(
-                        entries.iter().filter(|entry| desk.is_none_or(|(id, _)| id == entry.desk)),
-                    );
+            @for (number, (date, entries)) in calendar.dates.iter().zip(&days).enumerate() {
+                @let reason = shown.days.unbookable(desk, number);
+                @let own = Vec::from_iter(entries.iter().filter(is_own));
+                td.unbookable[reason.is_some()] {
                     @if !own.is_empty() {
                         ul {
                             @for entry in own {
@@ -125,14 +128,14 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
                             }
                         }
                     }
-                    @if *date >= calendar.today {
+                    @if let Some(reason) = reason {
+                        small { (locale.t(reason.message())) }
+                    } @else {
                         a.add rel="nofollow"
-                            href=(shown.sheet_link(desk.map(|(id, _)| id), Some(*date)))
+                            href=(shown.sheet_link(desk.map(|desk| desk.id), Some(*date)))
                         {
                             (locale.t("book"))
-                            span.vh {
-                                " " (desk.map(|(_, label)| label).unwrap_or_default()) " " (date)
-                            }
+                            span.vh { " " (desk.map_or("", |desk| desk.label.as_str())) " " (date) }
                         }
                     }
                 }
@@ -165,7 +168,7 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
                                     small { (capacity) }
                                 }
                             }
-                            (cells(Some((desk.id, desk.label.as_str()))))
+                            (cells(Some(desk)))
                         }
                     }
                 }
@@ -202,8 +205,9 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
             .map(Interval::length_ms)
             .sum();
 
+        let reason = shown.days.unbookable(None, number);
         html! {
-            td.other[date.month() != calendar.date.month()].closed[open_ms == 0]
+            td.other[date.month() != calendar.date.month()].unbookable[reason.is_some()]
                 aria-current=[(date == calendar.today).then_some("date")]
             {
                 a.day href=(shown.link(CalendarMode::Day, date)) {
@@ -218,6 +222,9 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
                     }
                 }
 
+                @if let Some(reason) = reason && reason != Unbookable::Past {
+                    small { (locale.t(reason.message())) }
+                }
                 @if booked_ms > 0 {
                     meter max=(open_ms / 60_000) value=(booked_ms / 60_000)
                         aria-label=(locale.t("calendar-key-taken"))

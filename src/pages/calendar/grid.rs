@@ -18,7 +18,7 @@ use mesto_service::spaces::{
 };
 use serde_json::{Value, json};
 
-use super::{CalendarMode, RequestedCalendar, agenda::label};
+use super::{CalendarMode, RequestedCalendar, agenda::label, days::Unbookable};
 
 /// The hours of a day on which nothing is open.
 const USUAL_MINUTES: (u16, u16) = (8 * 60, 18 * 60);
@@ -60,7 +60,7 @@ pub(super) fn data(shown: &RequestedCalendar<'_>) -> Option<Value> {
     let mut events =
         Vec::from_iter(calendar.entries.iter().map(|entry| event(shown, entry, has_hours)));
     if !has_hours {
-        events.extend(calendar.desks.iter().flat_map(|desk| closed_days(shown, desk)));
+        events.extend(calendar.desks.iter().flat_map(|desk| unbookable_days(shown, desk)));
     } else if calendar.desks.is_empty() {
         events.extend(backgrounds(shown, None));
     } else {
@@ -76,11 +76,17 @@ pub(super) fn data(shown: &RequestedCalendar<'_>) -> Option<Value> {
     };
 
     let (first, last, step) = hours(shown);
-    let day_label = |date: &LocalDate| (date.to_string(), locale.short_date(*date));
+    let day_label = |(number, date): (usize, &LocalDate)| {
+        let label = match shown.days.unbookable(None, number) {
+            None | Some(Unbookable::Past) => locale.short_date(*date),
+            Some(reason) => format!("{}\n{}", locale.short_date(*date), locale.t(reason.message())),
+        };
+        (date.to_string(), label)
+    };
     let hour_label =
         |minute: u16| (format!("{:02}:{:02}", minute / 60, minute % 60), locale.minute(minute));
-    let labels =
-        calendar.dates.iter().map(day_label).chain((first..last).step_by(60).map(hour_label));
+    let day_labels = calendar.dates.iter().enumerate().map(day_label);
+    let labels = day_labels.chain((first..last).step_by(60).map(hour_label));
 
     let desk_to_book = if shown.view == CalendarMode::Mine { None } else { shown.desk };
     Some(json!({
@@ -184,15 +190,15 @@ fn backgrounds(shown: &RequestedCalendar<'_>, desk: Option<&Desk>) -> Vec<Value>
     let viewer = shown.ctx.caller().map(|caller| caller.user);
     let is_open = |slot: &&Slot| {
         slot.interval.ends() > calendar.now
-            && calendar.space.details.open
-            && desk.is_none_or(|desk| {
-                desk.active && !desk.is_reserved_from(calendar.now, viewer, slot.interval)
-            })
+            && desk.is_none_or(|desk| !desk.is_reserved_from(calendar.now, viewer, slot.interval))
     };
+
+    let days = calendar.slots[&desk.and_then(|desk| desk.zone)].iter().enumerate();
+    let bookable = days.filter(|(number, _)| shown.days.unbookable(desk, *number).is_none());
 
     // Adjacent open slots are merged into one run.
     let mut runs = Vec::<Interval>::new();
-    for slot in calendar.slots[&desk.and_then(|desk| desk.zone)].iter().flatten().filter(is_open) {
+    for slot in bookable.flat_map(|(_, slots)| slots).filter(is_open) {
         let before = runs.pop_if(|run| run.ends() == slot.interval.starts());
         runs.extend(
             Interval::new(before.unwrap_or(slot.interval).starts(), slot.interval.ends()).ok(),
@@ -217,18 +223,21 @@ fn backgrounds(shown: &RequestedCalendar<'_>, desk: Option<&Desk>) -> Vec<Value>
         .collect()
 }
 
-/// The days of a week on which a desk has no slot.
-fn closed_days(shown: &RequestedCalendar<'_>, desk: &Desk) -> Vec<Value> {
-    let calendar = shown.calendar();
-    let days = calendar.dates.iter().zip(&calendar.slots[&desk.zone]);
-    let event = |(date, _)| {
+/// The days of a week on which a desk cannot be booked.
+fn unbookable_days(shown: &RequestedCalendar<'_>, desk: &Desk) -> Vec<Value> {
+    let days = shown.calendar().dates.iter().enumerate();
+    let event = |(_, date)| {
         json!({
             "start": format!("{date}T00:00:00"),
             "end": format!("{date}T23:59:00"),
+            // A view without hours draws no other background.
+            "allDay": true,
             "display": "background",
-            "classNames": ["closed"],
+            "classNames": ["unbookable"],
             "resourceId": desk.id.to_string(),
         })
     };
-    days.filter(|(_, slots)| slots.is_empty() || !desk.active).map(event).collect()
+    days.filter(|(number, _)| shown.days.unbookable(Some(desk), *number).is_some())
+        .map(event)
+        .collect()
 }

@@ -7,39 +7,45 @@
 //! The `data-*` attributes are for the scripts in `assets/`, such as `calendar.js` and `live.js`.
 
 mod agenda;
+mod days;
 mod grid;
+mod head;
 
 use axum::{
     Json,
     extract::{Path, RawQuery},
-    http::header,
+    http::{HeaderMap, header},
     response::IntoResponse,
 };
 use maud::{Markup, html};
 use mesto_booking::{
     ids::DeskId,
-    spaces::{calendar::LocalDate, layout::DeskKind},
-    statistics::Month,
+    spaces::{
+        calendar::LocalDate,
+        layout::{DeskKind, Space},
+    },
 };
 use mesto_service::spaces::calendar::{Calendar, CalendarFilter, CalendarPeriod, CalendarSubject};
 
 pub(crate) use self::agenda::coming_days;
+use self::days::{Days, Unbookable};
 use crate::{
     PageError, PageResult,
     bookings::sheet::BACK,
-    memberships::month_name,
     shared::{
-        calls::{Read, read},
+        calls::{Read, all_spaces, read},
         context::PageContext,
-        dates,
-        input::choice,
-        layout::{NavItem, Page, icon},
+        freshness,
+        layout::{NavItem, Page, redirect},
         links,
     },
-    spaces::{DayParams, ViewMode, kind_switch},
+    spaces::DayParams,
 };
 
 pub(crate) const SCRIPTS: &[&str] = &["calendar.js"];
+
+/// Holds the slug of the space that was looked at last.
+const SPACE_COOKIE: &str = "mesto_space";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum CalendarMode {
@@ -76,6 +82,7 @@ impl CalendarMode {
 pub(crate) struct RequestedCalendar<'a> {
     ctx: &'a PageContext,
     pub(crate) read: Read<Calendar>,
+    days: Days,
     view: CalendarMode,
     /// The date, the time to scroll to, the filters and the booking that is moved.
     params: DayParams,
@@ -83,26 +90,52 @@ pub(crate) struct RequestedCalendar<'a> {
     desk: Option<DeskId>,
     /// Whether it is part of that desk's page.
     is_embedded: bool,
+    /// The spaces to switch to.
+    other_spaces: Vec<Space>,
     /// The request form that takes the sheet's place, for a visitor without an account.
     pub(crate) request_link: Option<String>,
 }
 
-pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
+/// Leads to the calendar of the space that was looked at last, or else asks for one.
+pub(super) async fn choose_space(ctx: PageContext, headers: HeaderMap) -> PageResult {
+    if let Some(last) = ctx.sent_cookie(&headers, SPACE_COOKIE)
+        && spaces_in_use(&ctx).await?.iter().any(|space| space.details.slug.as_str() == last)
+    {
+        return Ok(redirect(&format!("/spaces/{last}/calendar"), Vec::new()));
+    }
     crate::spaces::choose_space_for(ctx, "/calendar", NavItem::Calendar).await
+}
+
+async fn spaces_in_use(ctx: &PageContext) -> Result<Vec<Space>, PageError> {
+    let mut spaces = all_spaces(ctx).await?.indexed.value;
+    spaces.retain(|space| !space.is_archived());
+    Ok(spaces)
 }
 
 pub(super) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
+    headers: HeaderMap,
 ) -> PageResult {
-    let shown = RequestedCalendar::read(&ctx, &space, &query.unwrap_or_default(), None).await?;
-    let title = format!("{} · {}", ctx.locale.t("calendar"), shown.calendar().space.details.name);
+    let mut shown = RequestedCalendar::read(&ctx, &space, &query.unwrap_or_default(), None).await?;
+    let id = shown.calendar().space.id;
+    shown.other_spaces = spaces_in_use(&ctx).await?;
+    shown.other_spaces.retain(|other| other.id != id);
+
+    let details = &shown.calendar().space.details;
+    let title = format!("{} · {}", ctx.locale.t("calendar"), details.name);
     let page = Page::new(title, NavItem::Calendar, shown.show()).scripts(SCRIPTS).wide();
-    Ok(page.at_index(shown.read.indexed.index, shown.read.stale).show(&ctx))
+    let mut response = page.at_index(shown.read.indexed.index, shown.read.stale).show(&ctx);
+
+    if !freshness::is_check(&headers) {
+        let cookie = ctx.remember(SPACE_COOKIE, details.slug.as_str());
+        response.headers_mut().append(header::SET_COOKIE, cookie);
+    }
+    Ok(response)
 }
 
-/// The part of the page that changes, for its script.
+/// The part of the page that changes, for its script. With `table`, the grid could not be drawn.
 pub(super) async fn live(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -113,7 +146,8 @@ pub(super) async fn live(
     let shown = RequestedCalendar::read(&ctx, &space, &query, room).await?;
 
     let index = shown.read.indexed.index;
-    let body = match grid::data(&shown) {
+    let grid = if links::parameter(&query, "table").is_some() { None } else { grid::data(&shown) };
+    let body = match grid {
         Some(grid) => serde_json::json!({"index": index, "grid": grid}),
         None => serde_json::json!({"index": index, "table": agenda::show(&shown).0}),
     };
@@ -170,8 +204,19 @@ impl<'a> RequestedCalendar<'a> {
         })
         .await
         .map_err(|failure| ctx.unless_unknown(failure))?;
+        let days = Days::read(ctx, &read.indexed.value).await?;
 
-        Ok(Self { ctx, read, view, params, desk, is_embedded: room.is_some(), request_link: None })
+        Ok(Self {
+            ctx,
+            read,
+            days,
+            view,
+            params,
+            desk,
+            is_embedded: room.is_some(),
+            other_spaces: Vec::new(),
+            request_link: None,
+        })
     }
 
     fn calendar(&self) -> &Calendar {
@@ -250,41 +295,26 @@ impl<'a> RequestedCalendar<'a> {
                 data-index=(self.read.indexed.index) data-path={ (self.space_path()) "/calendar" }
                 data-query=(query.split_once('?').unwrap_or_default().1)
             {
-                div.find-head {
-                    @if self.is_embedded {
-                        h2 { (locale.t("calendar")) }
-                    } @else {
-                        h1 { (locale.t("calendar")) " " small { (details.name) } }
-                    }
-                    (self.steps())
-                }
-                (self.bar())
+                (self.head())
                 (self.params.ignored.show(locale))
+                (self.notes())
 
-                @for closure in
-                    details.closures.iter().filter(|closure| calendar.dates.contains(&closure.date))
-                {
-                    @if let Some(reason) = &closure.reason {
-                        span.tag.user-text { (locale.short_date(closure.date)) ": " (reason) }
-                        " "
-                    }
-                }
                 @if calendar.kinds.is_empty() {
                     (crate::shared::empty::no_desks(ctx, details.slug.as_str()))
                 } @else if calendar.desks.is_empty() && self.view != CalendarMode::Mine {
                     p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) }
                 }
 
-                @if let Some(grid) = &grid {
-                    div #grid data-grid=(grid) {}
-                    @if ctx.caller().is_some() {
-                        form #drag method="post" action="/bookings" hidden {
-                            (ctx.hidden_fields())
-                            input type="hidden" name=(BACK) value=(self.here());
-                        }
+                div.calendar-body {
+                    @if let Some(grid) = &grid { div #grid data-grid=(grid) {} }
+                    div #agenda { (agenda::show(self)) }
+                }
+                @if grid.is_some() && ctx.caller().is_some() {
+                    form #drag method="post" action="/bookings" hidden {
+                        (ctx.hidden_fields())
+                        input type="hidden" name=(BACK) value=(self.here());
                     }
                 }
-                div #agenda { (agenda::show(self)) }
                 @if calendar.more > 0 {
                     p.hint { (locale.t_with("timeline-more", &[("count", calendar.more.into())])) }
                 }
@@ -294,7 +324,7 @@ impl<'a> RequestedCalendar<'a> {
                         ("mine", "calendar-key-mine"),
                         ("taken", "calendar-key-taken"),
                         ("pending", "status-pending"),
-                        ("closed", "state-shut"),
+                        ("unbookable", "calendar-key-unbookable"),
                     ] {
                         span class=(class) { (locale.t(id)) }
                     }
@@ -310,155 +340,32 @@ impl<'a> RequestedCalendar<'a> {
         }
     }
 
-    /// The name of the period, between links to the one before and the one after.
-    fn steps(&self) -> Markup {
+    /// Says why a day cannot be booked, and gives the reasons of the closures that are shown.
+    fn notes(&self) -> Markup {
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
-        let date = calendar.date;
-        let first = calendar.dates[0];
-        let last = calendar.dates[calendar.dates.len() - 1];
 
-        // The steps are in days. For a month, they only have to land in the one before or after.
-        let day = i32::from(date.day());
-        let (back, forward, name) = match self.view {
-            CalendarMode::Day => (-1, 1, locale.near_date(date, calendar.today)),
-            CalendarMode::Week | CalendarMode::Mine => {
-                (-7, 7, format!("{} – {}", locale.short_date(first), locale.short_date(last)))
-            }
-            CalendarMode::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
-        };
+        let closures = calendar.space.details.closures.iter();
+        let shown = closures.filter(|closure| calendar.dates.contains(&closure.date));
+        let mut notes = Vec::from_iter(shown.filter_map(|closure| {
+            Some(format!("{}: {}", locale.short_date(closure.date), closure.reason.as_ref()?))
+        }));
 
-        let step = |days, id, picture| {
-            html! {
-                @if let Some(date) = dates::plus_days(date, days) {
-                    a.step rel="nofollow" href=(self.link(self.view, date))
-                        aria-label=(locale.t(id))
-                    {
-                        (icon(picture))
-                    }
+        if self.view == CalendarMode::Day
+            && let Some(reason) = self.days.unbookable(None, 0)
+        {
+            let note = match reason {
+                Unbookable::Until(date) => {
+                    locale.t_with("calendar-opens-on", &[("date", locale.date(date).into())])
                 }
-            }
-        };
-
-        html! {
-            div.days {
-                (step(back, "calendar-earlier", "left"))
-                strong #date {
-                    span { (name) }
-                    @if self.view == CalendarMode::Day && name != locale.date(date) {
-                        small { (locale.date(date)) }
-                    }
-                }
-                (step(forward, "calendar-later", "right"))
-            }
+                Unbookable::Closed | Unbookable::Past => locale.t(reason.message()),
+            };
+            notes.insert(0, note);
         }
-    }
-
-    /// Whether the calendar shows the desks of a space, and not one room's page or the visitor's
-    /// week.
-    fn is_of_space(&self) -> bool {
-        self.view != CalendarMode::Mine && !self.is_embedded
-    }
-
-    /// The parameters for this date and a kind of desk, without any filter.
-    fn params_of_kind(&self, kind: DeskKind) -> DayParams {
-        DayParams { date: Some(self.calendar().date), kind: Some(kind), ..DayParams::default() }
-    }
-
-    /// The toolbar: the views, the kinds of desk, the filter and the links.
-    fn bar(&self) -> Markup {
-        let ctx = self.ctx;
-        let locale = &self.ctx.locale;
-        let calendar = self.calendar();
-        let has_view = |view: &CalendarMode| {
-            *view != CalendarMode::Mine || ctx.caller().is_some() && !self.is_embedded
-        };
-        let kind_link = |kind| {
-            let link = self.params_of_kind(kind).link(&self.path());
-            links::replacing(&link, "view", Some(self.view.name()))
-        };
 
         html! {
-            div.find-bar {
-                nav.tabs aria-label=(locale.t("shapes")) {
-                    @for view in CalendarMode::ALL.into_iter().filter(has_view) {
-                        a href=(self.link(view, calendar.date))
-                            aria-current=[(view == self.view).then_some("true")]
-                        {
-                            (locale.t(view.message()))
-                        }
-                    }
-                }
-                @if self.is_of_space() {
-                    (kind_switch(locale, &calendar.kinds, calendar.kind, kind_link))
-                }
-                (self.filter_form())
-                (self.bar_links())
-            }
-        }
-    }
-
-    fn filter_form(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        let calendar = self.calendar();
-        let params = &self.params;
-        let desks = calendar.choices.iter().map(|(id, label)| (id.to_string(), label.to_string()));
-
-        html! {
-            form.filter #filter method="get" action=(self.path()) {
-                input type="hidden" name="view" value=(self.view.name());
-                @if self.is_of_space() {
-                    input type="hidden" name="kind" value=(calendar.kind.name());
-                    @for (name, value) in [("hall", &params.hall), ("zone", &params.zone)] {
-                        @if let Some(value) = value {
-                            input type="hidden" name=(name) value=(value);
-                        }
-                    }
-                    (choice(
-                        "desk",
-                        &locale.t_of("desk-kind-name", calendar.kind, &[]),
-                        [(String::new(), locale.t("desk-kinds-all"))].into_iter().chain(desks),
-                        &self.desk.map(|id| id.to_string()).unwrap_or_default(),
-                    ))
-                }
-
-                label.field.date {
-                    span { (locale.t("date")) }
-                    input type="date" name="date" value=(calendar.date) required;
-                }
-                button.small.show { (locale.t("show")) }
-            }
-        }
-    }
-
-    /// The links to today, to the floor plan and to a new booking.
-    fn bar_links(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        let calendar = self.calendar();
-
-        html! {
-            div.links {
-                @if !calendar.dates.contains(&calendar.today) {
-                    a href=(self.link(self.view, calendar.today)) { (locale.t("date-today")) }
-                }
-
-                @if self.is_of_space() {
-                    @let plan = DayParams {
-                        shape: ViewMode::Plan,
-                        names_shape: true,
-                        hall: self.params.hall.clone(),
-                        moving: self.params.moving,
-                        ..self.params_of_kind(calendar.kind)
-                    };
-                    @let date = calendar.date.max(calendar.today);
-                    a href=(plan.on(date).link(&self.space_path())) { (locale.t("shape-plan")) }
-                }
-
-                @if !calendar.kinds.is_empty() {
-                    a.button.small.main #new-booking href=(self.new_booking_link()) {
-                        (icon("plus")) (locale.t("calendar-new"))
-                    }
-                }
+            @if !notes.is_empty() {
+                p.calendar-notes { @for note in notes { span.user-text { (note) } " " } }
             }
         }
     }

@@ -182,6 +182,7 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
     let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());
     let logo = branding.logo.map(logo_url);
     let footer_ctx = if page.once { None } else { ctx };
+    let rendered_at = ctx.and_then(|ctx| super::freshness::rendered_at_ms(ctx, page));
 
     html! {
         (DOCTYPE)
@@ -194,7 +195,7 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                     p.banner.stale role="status" { (locale.t("stale")) }
                 }
 
-                main #main .wide[page.wide] tabindex="-1" {
+                main #main .wide[page.wide] tabindex="-1" data-rendered-at=[rendered_at] {
                     @if page.place == NavItem::SignIn && (logo.is_some() || branding.name.is_some())
                     {
                         p.sign-in-brand {

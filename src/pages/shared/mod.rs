@@ -13,6 +13,7 @@ pub(crate) mod empty;
 pub mod errors;
 pub(crate) mod field;
 pub mod form;
+pub(crate) mod freshness;
 pub mod i18n;
 mod icons;
 pub mod ignored_parameters;

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::browser::Browser;
 use crate::api::{
     club::{Club, email, local, succeeded},
-    fixture::{get, patch, post},
+    fixture::{Fixture, OPERATOR, get, nevsky, patch, post, put},
 };
 
 pub(super) async fn browser<'a>(club: &'a Club, name: &str) -> Browser<'a> {
@@ -279,4 +279,78 @@ async fn the_week_of_all_desks_shows_a_closed_day_and_its_reason() {
             && !page.contains("2026-03-05T23:59:00"),
         "{page}"
     );
+}
+
+/// The table and the grid's data of a calendar of Nevsky, as a visitor gets them.
+async fn table_and_grid(app: &Fixture, query: &str) -> (String, serde_json::Value) {
+    let path = format!("/spaces/nevsky/calendar/day.json?{query}");
+    let table = app.send(get(&format!("{path}&table=yes"))).await.body["table"].take();
+    let grid = app.send(get(&path)).await.body["grid"].take();
+    (table.as_str().expect("a table").to_owned(), grid)
+}
+
+fn count_events(grid: &serde_json::Value, class: &str) -> usize {
+    let events = grid["events"].as_array().expect("events").iter();
+    events.filter(|event| event["classNames"][0] == class).count()
+}
+
+#[tokio::test]
+async fn days_that_cannot_be_booked_do_not_look_free() {
+    let app = Fixture::with_space().await;
+
+    // The window of 30 days reaches Wednesday, 1 April.
+    for (date, reason) in [
+        ("2026-02-27", Some("Past")),
+        ("2026-03-02", None),
+        ("2026-03-06", Some("Closed")),
+        ("2026-03-08", Some("Closed")),
+        ("2026-04-01", None),
+        ("2026-04-02", Some("Not open yet")),
+    ] {
+        let (table, grid) = table_and_grid(&app, &format!("view=day&date={date}")).await;
+        let offered = if reason.is_some() { 0 } else { 5 };
+        assert_eq!(table.matches("class=\"add\"").count(), offered, "{date}");
+        assert_eq!(count_events(&grid, "open"), offered, "{date}");
+        assert!(reason.is_none_or(|reason| table.contains(reason)), "{date}: {table}");
+    }
+
+    let (_, week) = table_and_grid(&app, "view=week&date=2026-04-01").await;
+    assert_eq!(count_events(&week, "unbookable"), 5 * 4, "five desks, from Thursday on");
+    assert_eq!(week["labels"]["2026-04-02"], "Thu, 2\u{a0}Apr\nNot open yet");
+
+    let (month, _) = table_and_grid(&app, "view=month&date=2026-04-01").await;
+    assert_eq!(month.matches("unbookable").count(), 5 * 7 - 3, "all but three days");
+
+    let page = Browser::new(&app).open("/spaces/nevsky/calendar?date=2026-04-02").await.text;
+    assert!(page.contains("opens on Tuesday, 3\u{a0}March"), "{page}");
+}
+
+#[tokio::test]
+async fn a_zone_has_its_own_booking_window_in_the_calendar() {
+    let app = Fixture::new();
+    let mut space = nevsky();
+    space["halls"][0]["zones"][0]["rules"] = json!({"days_ahead": 1});
+    app.succeeds(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space)).await;
+
+    let (table, grid) = table_and_grid(&app, "view=day&date=2026-03-04").await;
+    assert_eq!(table.matches("Not open yet").count(), 2);
+    assert_eq!(count_events(&grid, "open"), 3);
+}
+
+#[tokio::test]
+async fn the_calendar_remembers_its_space_and_offers_the_others() {
+    let club = Club::new(&[]).await;
+    club.app.create_space().await;
+    let mut visitor = Browser::new(&club.app);
+    assert_eq!(visitor.open("/calendar").await.status, 200, "the first visit asks");
+
+    let page = visitor.open("/spaces/nevsky/calendar?view=week").await;
+    assert_eq!(page.links("/spaces/berlin/"), ["/spaces/berlin/calendar?view=week"]);
+
+    // A tab of the other space checks itself.
+    visitor.send(get("/spaces/berlin/calendar").header("mesto-check", "yes")).await;
+    assert_eq!(visitor.open("/calendar").await.header("location"), "/spaces/nevsky/calendar");
+
+    visitor.cookies.insert("mesto_space".to_owned(), "gone".to_owned());
+    assert_eq!(visitor.open("/calendar").await.status, 200);
 }

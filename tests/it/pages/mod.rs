@@ -17,6 +17,7 @@ mod mail;
 mod members;
 mod memberships;
 mod names;
+mod open_pages;
 mod people;
 mod picked_attendees;
 mod plus_in_queries;

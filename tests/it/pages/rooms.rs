@@ -35,7 +35,7 @@ async fn rooms_open_on_the_calendar() {
     let [neva] = set_up(&app, &with_rooms(), ["Neva"]).await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let rooms = find(&mut anna, "kind=room").await;
-    assert!(rooms.text.contains("<h1>Calendar") && rooms.text.contains("8 people"));
+    assert!(rooms.text.contains("<title>Calendar") && rooms.text.contains("8 people"));
     assert_eq!(rooms.text.matches("<tr data-desk").count(), 2);
     let links = rooms.links("/spaces/nevsky?");
     assert!(links.iter().any(|link| link.contains("view=plan")));
