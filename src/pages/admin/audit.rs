@@ -27,6 +27,7 @@ use crate::{
         calls::all_spaces,
         calls::read,
         context::PageContext,
+        field::Field,
         ignored_parameters::IgnoredParams,
         links,
         picker::{self, Picker},
@@ -190,7 +191,8 @@ fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
 
     html! {
         form.filter method="get" action="/admin/audit" {
-            (super::inputs::choice("kind", &locale.t("audit-what"), any.chain(kinds), &params.kind))
+            (Field::select("kind", locale.t("audit-what"), any.chain(kinds), &params.kind)
+                .show(ctx, None))
             (Picker {
                 name: "account",
                 label: locale.t("audit-account"),

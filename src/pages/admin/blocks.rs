@@ -15,21 +15,24 @@ use mesto_booking::{
     accounts::account::Role,
     ids::BlockId,
     query::BlockCursor,
-    spaces::{block::Block, layout::SpaceDetails},
+    spaces::{
+        block::Block,
+        calendar::DAY_MINUTES,
+        layout::{Desk, SpaceDetails},
+    },
     text::TimeZoneName,
 };
 use mesto_service::{
-    Failure,
+    Failure, FieldError,
     spaces::{layout::WholeSpace, schedule::at_clock},
 };
 use serde_json::Value;
 
 use super::{
     context::StaffContext,
-    form_problem,
-    inputs::{FormField, error_summary_with},
-    layout::{Section, page, success_banner},
-    write_and_redirect,
+    done, form_problem,
+    layout::{Section, page},
+    write_and_notify,
 };
 use crate::{
     PageResult,
@@ -37,8 +40,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         dates,
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::alert_with,
         links::{encoded, parameter, with_query},
     },
 };
@@ -76,7 +80,6 @@ async fn list_page(
     let details = &whole.space.details;
     let title = locale.t("blocks");
     let main = html! {
-        (success_banner(ctx, Some(query)))
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
 
         @if shown.is_empty() {
@@ -183,6 +186,10 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
     let details = &whole.space.details;
     let now = Instant::from_ms(ctx.service().now_ms());
     let today = dates::local_date(now, &details.time_zone).to_string();
+    let reason = Field::text("reason", locale.t("reason"))
+        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
+        .hint(locale.t("block-reason-hint"));
+    let cancels = sent.is_some_and(|(form, _)| form.optional("cancel").is_some());
 
     html! {
         form.card.stack method="post" action={ "/admin/spaces/" (details.slug) "/blocks" }
@@ -190,68 +197,52 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
         {
             (ctx.hidden_fields())
             h2 { (locale.t("block-new")) }
-            (error_summary_with(ctx, problem, &conflicts(ctx, whole, problem)))
+            (alert_with(ctx, problem, &conflicts(ctx, whole, problem)))
 
             (period(ctx, &today, sent.map(|(form, _)| form), problem))
-            (desk_choice(ctx, whole, sent.map_or(&[][..], |(form, _)| form.all("desks"))))
-            (FormField {
-                name: "reason",
-                label: locale.t("reason"),
-                kind: "text",
-                value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(),
-                hint: Some(locale.t("block-reason-hint")),
-                required: false,
-            }
-            .show(ctx, problem))
-
-            label.check {
-                input type="checkbox" name="cancel" value="yes"
-                    checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())];
-                span { (locale.t("block-cancel")) }
-            }
+            (desk_choice(ctx, whole, sent).show(ctx, problem))
+            (reason.show(ctx, problem))
+            (Field::checkbox("cancel", locale.t("block-cancel"), cancels).show(ctx, problem))
             button.main { (locale.t("block-make")) }
         }
     }
 }
 
-/// Renders the choice of desks, by hall. `chosen` holds the ids of those that are selected.
-fn desk_choice(ctx: &PageContext, whole: &WholeSpace, chosen: &[String]) -> Markup {
-    let locale = &ctx.locale;
-    let desk_count: usize = whole.halls.iter().map(|(_, desks)| desks.len()).sum();
+/// The choice of desks, by hall.
+fn desk_choice(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem)>) -> Field {
+    let chosen = sent.map_or(&[][..], |(form, _)| form.all("desks"));
+    let is_chosen = |desk: &Desk| chosen.contains(&desk.id.to_string());
 
-    html! {
-        @if desk_count > CHECKBOXES_MAX {
-            label.field {
-                span { (locale.t("block-desks")) }
-                select name="desks" multiple size="12" {
-                    @for (hall, desks) in &whole.halls {
-                        optgroup label=(hall.name) {
-                            @for desk in desks {
-                                option value=(desk.id)
-                                    selected[chosen.contains(&desk.id.to_string())]
-                                {
-                                    (desk.label)
-                                }
-                            }
-                        }
+    let desk_count: usize = whole.halls.iter().map(|(_, desks)| desks.len()).sum();
+    if desk_count > CHECKBOXES_MAX {
+        let options = html! {
+            @for (hall, desks) in &whole.halls {
+                optgroup label=(hall.name) {
+                    @for desk in desks {
+                        option value=(desk.id) selected[is_chosen(desk)] { (desk.label) }
                     }
                 }
             }
-        } @else {
-            @for (hall, desks) in &whole.halls {
-                fieldset.chips {
-                    legend { (hall.name) }
-                    @for desk in desks {
-                        label.chip {
-                            input type="checkbox" name="desks" value=(desk.id)
-                                checked[chosen.contains(&desk.id.to_string())];
-                            span { (desk.label) }
-                        }
+        };
+        return Field::select_of("desks", ctx.locale.t("block-desks"), options)
+            .flag("multiple", true)
+            .attribute("size", 12);
+    }
+
+    let halls = html! {
+        @for (hall, desks) in &whole.halls {
+            fieldset.chips {
+                legend { (hall.name) }
+                @for desk in desks {
+                    label.chip {
+                        input type="checkbox" name="desks" value=(desk.id) checked[is_chosen(desk)];
+                        span { (desk.label) }
                     }
                 }
             }
         }
-    }
+    };
+    Field::group("desks", ctx.locale.t("desk"), halls).attribute("class", "stack").hide_label()
 }
 
 /// Renders the bookings that conflict with a block. A running booking is never cancelled, so the
@@ -320,13 +311,9 @@ pub(super) fn period(
     problem: Option<&Problem>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let field = |name, label: &str, kind, default: &str| FormField {
-        name,
-        label: locale.t(label),
-        kind,
-        value: sent.map_or_else(|| default.to_owned(), |form| form.text(name)),
-        hint: None,
-        required: true,
+    let field = |name, label: &str, kind, default: &str| {
+        let value = sent.map_or_else(|| default.to_owned(), |form| form.text(name));
+        Field::input(kind, name, locale.t(label)).value(value).required(true)
     };
 
     html! {
@@ -339,17 +326,35 @@ pub(super) fn period(
     }
 }
 
-/// Converts a form's date and time to the API's format. Invalid input is passed through, so that
-/// the error names its field. The last minute of a day means the end of that day.
-pub(super) fn moment_of(form: &Form, name: &str, zone: &TimeZoneName) -> String {
-    let date = form.text(&format!("{name}_at"));
+/// Reads the start and the end of a period, in the API's format.
+pub(super) fn period_of(form: &Form, zone: &TimeZoneName) -> Result<(String, String), Failure> {
+    match (moment_of(form, "starts", zone), moment_of(form, "ends", zone)) {
+        (Ok(starts), Ok(ends)) if starts < ends => {
+            Ok((show_instant(starts, zone), show_instant(ends, zone)))
+        }
+        (Ok(_), Ok(_)) => Err(Failure::field("/ends_at", "not_after_start", "it must be later")),
+        (starts, ends) => {
+            Err(Failure::Fields(starts.err().into_iter().chain(ends.err()).collect()))
+        }
+    }
+}
+
+/// Reads the date and time of one end of a period. The last minute of a day means the end of that
+/// day.
+pub(super) fn moment_of(
+    form: &Form,
+    name: &str,
+    zone: &TimeZoneName,
+) -> Result<Instant, FieldError> {
     let minute = match parse_minute(&form.text(&format!("{name}_time"))) {
-        Some(minute) if name == "ends" && minute == 24 * 60 - 1 => Some(24 * 60),
-        minute => minute,
+        Some(minute) if name == "ends" && minute == DAY_MINUTES - 1 => DAY_MINUTES,
+        Some(minute) => minute,
+        None => return Err(FieldError::new(&format!("/{name}_time"), "not_a_time", "it is HH:MM")),
     };
 
-    let at = date.parse().ok().zip(minute).and_then(|(date, minute)| at_clock(zone, date, minute));
-    at.map_or(date, |at| show_instant(at, zone))
+    let date = form.text(&format!("{name}_at")).parse().ok();
+    let at = date.and_then(|date| at_clock(zone, date, minute));
+    at.ok_or_else(|| FieldError::new(&format!("/{name}_at"), "not_a_date", "it is YYYY-MM-DD"))
 }
 
 /// Blocks desks.
@@ -366,10 +371,11 @@ pub(crate) async fn create(
         let whole = service.managed_space(staff, consistency, &space).await?;
         let zone = &whole.value.space.details.time_zone;
 
+        let (starts_at, ends_at) = period_of(&form, zone)?;
         let request = BlockRequest {
             desks: form.all("desks").to_vec(),
-            starts_at: moment_of(&form, "starts", zone),
-            ends_at: moment_of(&form, "ends", zone),
+            starts_at,
+            ends_at,
             reason: form.optional("reason"),
             cancel_bookings: form.optional("cancel").is_some(),
         };
@@ -381,10 +387,7 @@ pub(crate) async fn create(
     };
 
     match made.await {
-        Ok(_) => Ok(redirect(
-            &format!("/admin/spaces/{}/blocks?done=blocked", encoded(&space)),
-            Vec::new(),
-        )),
+        Ok(_) => Ok(done(ctx, "blocked").at(ctx, &list_path(&space), "")),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             list_page(&staff_ctx, &space, "", Some((&form, &problem))).await
@@ -402,8 +405,11 @@ pub(crate) async fn remove(
     let block: BlockId = block.parse().map_err(|_| Failure::NotFound("block"))?;
 
     let write = form.write();
-    let to = format!("/admin/spaces/{}/blocks?done=removed", encoded(&space));
     let service = ctx.service();
     let call = || service.delete_block(staff, &write, &space, block);
-    write_and_redirect(ctx, &form, to, call).await
+    write_and_notify(ctx, &form, "removed", &list_path(&space), call).await
+}
+
+fn list_path(space: &str) -> String {
+    format!("/admin/spaces/{}/blocks", encoded(space))
 }

@@ -1,5 +1,7 @@
 //! The booking list for staff, with its filters.
 
+use std::iter::once;
+
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
@@ -23,8 +25,7 @@ use super::{
     cancel,
     context::{AdminContext, StaffContext},
     imports,
-    inputs::choice,
-    layout::{Section, page, success_banner},
+    layout::{Section, page},
     people,
 };
 use crate::{
@@ -34,6 +35,7 @@ use crate::{
         calls::read,
         context::PageContext,
         dates, empty,
+        field::Field,
         ignored_parameters::IgnoredParams,
         links,
         picker::{self, Picker},
@@ -194,7 +196,6 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let now = Instant::from_ms(service.now_ms());
     let next = next.map(|next| Cursor(next).to_string());
     let main = html! {
-        (success_banner(ctx, query.as_deref()))
         div.page-head {
             h1 { (locale.t("admin-bookings")) }
             @if !params.space.is_empty() { (space_actions(&staff_ctx, &params.space)) }
@@ -271,33 +272,23 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     let newest = (newest_value.to_owned(), locale.t("order-newest"));
     let orders = params.can_be_by_start().then_some(by_start).into_iter().chain([newest]);
 
+    let space = Field::select("space", locale.t("space"), once(any()).chain(places), &params.space);
+    let status =
+        Field::select("status", locale.t("state"), once(any()).chain(states), &params.status);
+    let day = |name, label, date: Option<LocalDate>| {
+        let value = date.map(|date| date.to_string()).unwrap_or_default();
+        Field::input("date", name, locale.t(label)).value(value).show(ctx, None)
+    };
+
     html! {
         form.filter method="get" action="/admin/bookings" {
-            (choice(
-                "space",
-                &locale.t("space"),
-                std::iter::once(any()).chain(places),
-                &params.space,
-            ))
+            (space.show(ctx, None))
             (Picker { name: "user", label: locale.t("who"), value: &params.user, required: false }
                 .show(ctx, None))
-            (choice(
-                "status",
-                &locale.t("state"),
-                std::iter::once(any()).chain(states),
-                &params.status,
-            ))
-
-            label.field {
-                span { (locale.t("from-day")) }
-                input type="date" name="from" value=[params.from];
-            }
-            label.field {
-                span { (locale.t("to-day")) }
-                input type="date" name="to" value=[params.to];
-            }
-
-            (choice("order", &locale.t("order"), orders, order))
+            (status.show(ctx, None))
+            (day("from", "from-day", params.from))
+            (day("to", "to-day", params.to))
+            (Field::select("order", locale.t("order"), orders, order).show(ctx, None))
             button { (locale.t("show")) }
         }
         @if !params.can_be_by_start() { p.fine { (locale.t("order-why")) } }

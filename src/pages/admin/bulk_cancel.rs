@@ -4,7 +4,7 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem};
+use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem, wire::show_instant};
 use mesto_booking::{
     Instant, gate, query::MAX_PAGE_ITEMS, spaces::calendar::LocalDate, text::TimeZoneName,
 };
@@ -15,10 +15,9 @@ use mesto_service::{
 
 use super::{
     affected,
-    blocks::{moment, moment_of, period, place},
+    blocks::{moment, moment_of, period, period_of, place},
     context::StaffContext,
     form_problem,
-    inputs::{FormField, choice, error_summary},
     layout::{Section, page},
 };
 use crate::{
@@ -27,7 +26,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         dates,
+        field::Field,
         form::Form,
+        input::alert,
         links,
     },
 };
@@ -81,7 +82,13 @@ async fn bulk_cancel_page(
     let path = format!("/admin/spaces/{}/clear", details.slug);
     let halls = whole.halls.iter().map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
     let halls = std::iter::once((String::new(), locale.t("hall-any"))).chain(halls);
-    let hall = sent.map(|form| form.text("hall")).unwrap_or_default();
+    let typed = |name| sent.map(|form| form.text(name)).unwrap_or_default();
+    let hall = Field::select("hall", locale.t("clear-hall"), halls, &typed("hall"));
+    let notice = Field::text("notice", locale.t("clear-notice"))
+        .value(typed("notice"))
+        .hint(locale.t("clear-notice-hint"));
+    let blocks = sent.is_none_or(|form| form.optional("block").is_some());
+    let sure = Field::checkbox("sure", locale.t("clear-sure"), false).required(true);
 
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
@@ -94,25 +101,13 @@ async fn bulk_cancel_page(
 
         form.card.stack method="post" action=(path) data-send {
             (ctx.hidden_fields())
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             p { (locale.t("clear-why")) }
             (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent, problem))
-            (choice("hall", &locale.t("clear-hall"), halls, &hall))
-            (FormField {
-                name: "notice",
-                label: locale.t("clear-notice"),
-                kind: "text",
-                value: sent.map(|form| form.text("notice")).unwrap_or_default(),
-                hint: Some(locale.t("clear-notice-hint")),
-                required: false,
-            }
-            .show(ctx, problem))
+            (hall.show(ctx, problem))
+            (notice.show(ctx, problem))
             @if service.is_enabled(gate::HAS_BLOCK_NOTICES) {
-                label.check {
-                    input type="checkbox" name="block" value="yes"
-                        checked[sent.is_none_or(|form| form.optional("block").is_some())];
-                    span { (locale.t("clear-block")) }
-                }
+                (Field::checkbox("block", locale.t("clear-block"), blocks).show(ctx, problem))
             }
 
             p {
@@ -130,10 +125,7 @@ async fn bulk_cancel_page(
                 }
             }
 
-            label.check {
-                input type="checkbox" name="sure" value="yes" required;
-                span { (locale.t("clear-sure")) }
-            }
+            (sure.show(ctx, problem))
             button.danger { (locale.t("clear-do")) }
         }
     };
@@ -185,7 +177,7 @@ pub(crate) async fn submit(
     let service = ctx.service();
     let page = async {
         let whole = service.managed_space(staff, Consistency::Linearizable, &space).await?;
-        let wanted = request_of(&form, &space, &whole.value.space.details.time_zone).parse()?;
+        let wanted = request_of(&form, &space, &whole.value.space.details.time_zone)?.parse()?;
 
         if form.optional("preview").is_some() {
             let lines = preview(&staff_ctx, &wanted).await?;
@@ -214,17 +206,26 @@ pub(crate) async fn submit(
     }
 }
 
-fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> BulkCancelRequest {
-    BulkCancelRequest {
+fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> Result<BulkCancelRequest, Failure> {
+    let (starts_at, ends_at) = match form.optional("resume_at") {
+        Some(resume_at) => {
+            let ends =
+                moment_of(form, "ends", zone).map_err(|error| Failure::Fields(vec![error]))?;
+            (resume_at, show_instant(ends, zone))
+        }
+        None => period_of(form, zone)?,
+    };
+
+    Ok(BulkCancelRequest {
         space: space.to_owned(),
-        starts_at: form.optional("resume_at").unwrap_or_else(|| moment_of(form, "starts", zone)),
-        ends_at: moment_of(form, "ends", zone),
+        starts_at,
+        ends_at,
         hall: form.optional("hall"),
         zone: None,
         desks: Vec::new(),
         notice: form.optional("notice"),
         block: form.optional("block").is_some(),
-    }
+    })
 }
 
 /// A line for each of the first bookings that would be cancelled, or stay because they have

@@ -12,7 +12,6 @@ use super::{
     bookings::{occupant_name, who},
     context::StaffContext,
     form_problem,
-    inputs::{FormField, error_summary},
     layout::{Section, page},
     undo::{self, StaffAction},
 };
@@ -21,7 +20,9 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
+        input::alert,
         links,
     },
     spaces::booking_id,
@@ -66,14 +67,9 @@ async fn confirmation_page(
     let details = &listed.shown.details;
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let reason = FormField {
-        name: "reason",
-        label: locale.t("cancel-reason"),
-        kind: "text",
-        value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(),
-        hint: Some(locale.t("cancel-reason-hint")),
-        required: false,
-    };
+    let reason = Field::text("reason", locale.t("cancel-reason"))
+        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
+        .hint(locale.t("cancel-reason-hint"));
 
     let main = html! {
         section.narrow {
@@ -87,7 +83,7 @@ async fn confirmation_page(
                 dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
 
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             @if listed.shown.status == BookingStatus::Cancelled {
                 p.lead { (locale.t("admin-done-cancelled")) }
             } @else {

@@ -10,7 +10,7 @@ mod findings;
 
 use std::sync::Arc;
 
-use axum::extract::{RawQuery, State};
+use axum::extract::State;
 use maud::{Markup, html};
 use mesto_api::{
     App,
@@ -24,12 +24,12 @@ use mesto_service::{
 
 use super::{
     context::AdminContext,
-    layout::{Section, page, success_banner},
-    write_and_redirect,
+    layout::{Section, page},
+    write_and_notify,
 };
 use crate::{
     PageResult,
-    shared::{context::PageContext, form::Form},
+    shared::{context::PageContext, field::Field, form::Form},
 };
 
 /// How many entries a node may be behind before the page warns of it.
@@ -124,12 +124,11 @@ fn have_diverged(one: &NodeView, other: &NodeView) -> bool {
     is_same_position && one.digest.is_some() && other.digest.is_some() && one.digest != other.digest
 }
 
-pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let view = ctx.service().replica().cluster();
     let main = html! {
-        (success_banner(ctx, query.as_deref()))
         div.page-head { h1 { (locale.t("admin-cluster")) } p.fine #cluster-live role="status" {} }
         (health(ctx, &view, &ctx.service().diagnosis(&admin_ctx.admin)))
         (status(ctx, &view))
@@ -316,21 +315,16 @@ fn charts(ctx: &PageContext) -> Markup {
 fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
     let successors = view.nodes.iter().filter(|node| node.voter && Some(node.id) != view.leader);
+    let successors = successors.map(|node| (node.id.to_string(), node_name(ctx, node.id)));
+    let any = (String::new(), locale.t("cluster-transfer-any"));
+    let options = std::iter::once(any).chain(successors);
 
     html! {
         section.card.deeds {
             h2 { (locale.t("cluster-do")) }
             form.actions method="post" action="/admin/cluster/transfer" {
                 (ctx.hidden_fields())
-                label.field {
-                    span { (locale.t("cluster-transfer-to")) }
-                    select name="to" {
-                        option value="" { (locale.t("cluster-transfer-any")) }
-                        @for node in successors {
-                            option value=(node.id) { (node_name(ctx, node.id)) }
-                        }
-                    }
-                }
+                (Field::select("to", locale.t("cluster-transfer-to"), options, "").show(ctx, None))
                 button.main { (locale.t("cluster-transfer")) }
             }
             p.hint { (locale.t("cluster-transfer-why")) }
@@ -360,7 +354,7 @@ pub(crate) async fn transfer(
     let control = control(&app)?;
     let to = form.optional("to").and_then(|to| to.parse().ok());
     let call = || async { control.transfer_leader(to).await.map_err(Failure::Control) };
-    write_and_redirect(ctx, &form, "/admin/cluster?done=handed".to_owned(), call).await
+    write_and_notify(ctx, &form, "handed", "/admin/cluster", call).await
 }
 
 /// Takes a snapshot on this node.
@@ -372,7 +366,7 @@ pub(crate) async fn snapshot(
     let ctx = &admin_ctx.ctx;
     let control = control(&app)?;
     let call = || async { control.snapshot().await.map_err(Failure::Control) };
-    write_and_redirect(ctx, &form, "/admin/cluster?done=saved".to_owned(), call).await
+    write_and_notify(ctx, &form, "saved", "/admin/cluster", call).await
 }
 
 #[cfg(test)]

@@ -14,8 +14,8 @@ pub(super) mod forms;
 
 use axum::{
     Json,
-    extract::{Path, RawQuery},
-    http::{HeaderMap, StatusCode},
+    extract::Path,
+    http::{HeaderMap, StatusCode, header::SET_COOKIE},
     response::{IntoResponse, Response},
 };
 use maud::{Markup, html};
@@ -36,16 +36,16 @@ use serde_json::json;
 use super::{
     affected,
     context::AdminContext,
-    editor_tools,
-    layout::{Section, page, success_banner},
+    done, editor_tools,
+    layout::{Section, page},
     write_and_redirect,
 };
 use crate::{
     PageResult,
     branding::hall_image_url,
     shared::{
-        calls::read, context::PageContext, csrf::check_script_request, errors, form::Form,
-        links::encoded,
+        calls::read, context::PageContext, csrf::check_script_request, errors,
+        field_errors::wording, form::Form, links::encoded,
     },
     spaces::traits,
 };
@@ -100,7 +100,6 @@ const FEATURES: [&str; 8] =
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
-    RawQuery(query): RawQuery,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
@@ -117,7 +116,6 @@ pub(crate) async fn show(
     let name = floor.hall.name.to_string();
     let path = hall_path(&space, &floor.hall.id.to_string());
     let main = html! {
-        (success_banner(ctx, query.as_deref()))
         (head(ctx, &whole.indexed.value, Some(&name)))
         @if floor.hall.is_archived() { (super::removal::banner(ctx, &path, &name)) } @else {
             (editor(ctx, &space, Some(floor), &body))
@@ -228,7 +226,18 @@ async fn put(
 
     match saved.await {
         Ok(Ok(Indexed { value: floor, .. })) => {
-            Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response()
+            let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
+            let mut response = Json(body).into_response();
+
+            // The script goes on to a new hall's own page, which then says that it is saved.
+            if let (space, None) = place {
+                let page = hall_path(space, &floor.hall.id.to_string());
+                let redirect = done(ctx, "saved").at(ctx, &page, "");
+                for cookie in redirect.headers().get_all(SET_COOKIE) {
+                    response.headers_mut().append(SET_COOKIE, cookie.clone());
+                }
+            }
+            response
         }
         Ok(Err(Failure::Affects(bookings))) => {
             let body = json!({
@@ -248,7 +257,7 @@ pub(super) fn problem_json(ctx: &PageContext, problem: &Problem) -> Response {
     let field_errors = problem
         .errors()
         .iter()
-        .map(|error| json!({"pointer": error.pointer, "said": errors::field(locale, error)}));
+        .map(|error| json!({"pointer": error.pointer, "said": wording(locale, error)}));
 
     let body = json!({
         "code": problem.code().as_str(), "title": errors::title(locale, problem),
@@ -338,7 +347,7 @@ fn editor(
             data-halls={ "/admin/spaces/" (encoded(space)) "/halls/" }
             data-say=(serde_json::Value::Object(messages).to_string())
         {
-            (editor_tools::bar(locale))
+            (editor_tools::bar(ctx))
             (editor_tools::clash(locale))
             div.drawing {
                 (editor_tools::sheet(locale))

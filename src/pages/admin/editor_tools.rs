@@ -5,7 +5,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `editor.js`.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use maud::{Markup, html};
 use mesto_booking::{
@@ -17,14 +17,15 @@ use mesto_booking::{
 };
 use mesto_service::{limits::IMAGE_FILE_BYTES, spaces::floors::Floor};
 
-use super::branding::{IMAGE_TYPES, image_limits};
+use super::branding::image_field;
 use crate::{
-    shared::{context::PageContext, layout::icon, locale::Locale},
+    shared::{context::PageContext, field::Field, layout::icon, locale::Locale},
     spaces::feature_name,
 };
 
 /// Renders the toolbar: the tools, undo and redo, zoom, and save.
-pub(super) fn bar(locale: &Locale) -> Markup {
+pub(super) fn bar(ctx: &PageContext) -> Markup {
+    let locale = &ctx.locale;
     let tool = |name: &str, key: &str, picture: &str| {
         html! {
             button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key)
@@ -54,7 +55,7 @@ pub(super) fn bar(locale: &Locale) -> Markup {
             }
             div.group { (action("undo", "Ctrl+Z", "undo")) (action("redo", "Ctrl+Y", "redo")) }
             div.group { (action("smaller", "-", "minus")) (action("larger", "+", "plus")) }
-            label.check { input #several type="checkbox"; span { (locale.t("editor-several")) } }
+            (checkbox(ctx, "several", "editor-several", false))
             div.group.save {
                 span.fine #editor-state {}
                 button.main type="button" data-act="save" aria-keyshortcuts="Control+S" {
@@ -101,21 +102,38 @@ pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&
     let locale = &ctx.locale;
     html! {
         aside.inspector aria-label=(locale.t("editor-panel")) {
-            (hall_panel(locale, floor))
+            (hall_panel(ctx, floor))
             (desk_panel(ctx, floor, suggested))
-            (wall_panel(locale))
-            (text_panel(locale))
+            (wall_panel(ctx))
+            (text_panel(ctx))
         }
     }
 }
 
-fn number(id: &str, label: &str, min: u16, max: u16) -> Markup {
-    html! {
-        label.field {
-            span { (label) }
-            input id=(id) type="number" inputmode="numeric" min=(min) max=(max) step="1";
-        }
-    }
+/// Renders a field that is in no form. The script finds it by its id, which is its name.
+fn scripted(ctx: &PageContext, field: Field) -> Markup {
+    let id = field.name().to_owned();
+    field.attribute("id", id).show(ctx, None)
+}
+
+fn text(ctx: &PageContext, id: &str, label: &str) -> Markup {
+    scripted(ctx, Field::text(id, ctx.locale.t(label)))
+}
+
+fn checkbox(ctx: &PageContext, id: &str, label: &str, is_ticked: bool) -> Markup {
+    scripted(ctx, Field::checkbox(id, ctx.locale.t(label), is_ticked))
+}
+
+fn number(ctx: &PageContext, id: &str, label: &str, range: RangeInclusive<u16>) -> Markup {
+    let field = Field::input("number", id, label)
+        .attribute("inputmode", "numeric")
+        .attribute("min", range.start())
+        .attribute("max", range.end());
+    scripted(ctx, field)
+}
+
+fn coordinate(ctx: &PageContext, id: &str, label: &str) -> Markup {
+    number(ctx, id, label, 0..=MAX_PLAN_SIDE)
 }
 
 fn button(act: &str, label: &str) -> Markup {
@@ -147,31 +165,26 @@ pub(super) fn slot_options(
     std::iter::once(of_space).chain(own).collect()
 }
 
-fn hall_panel(locale: &Locale, floor: Option<&Floor>) -> Markup {
+fn hall_panel(ctx: &PageContext, floor: Option<&Floor>) -> Markup {
+    let locale = &ctx.locale;
     let rules = floor.into_iter().flat_map(|floor| floor.zone_rules.values());
     let slots = slot_options(locale, rules.filter_map(ZoneRules::own_slot_minutes));
+    let steps = [5, 10, 20, 25, 50].map(|step| (step.to_string(), step.to_string()));
+    let picture = image_field(locale, "picture", "hall-image-file")
+        .attribute("data-max-bytes", IMAGE_FILE_BYTES)
+        .attribute("data-too-large", locale.t("field-image-too-large"));
 
     html! {
         div data-of="hall" {
             h2 { (locale.t("editor-hall")) }
-            label.field { span { (locale.t("place-name")) } input #hall-name autocomplete="off"; }
+            (text(ctx, "hall-name", "place-name"))
             div.pair {
-                (number("hall-width", &locale.t("editor-width"), 1, 10_000))
-                (number("hall-height", &locale.t("editor-height"), 1, 10_000))
+                (number(ctx, "hall-width", &locale.t("editor-width"), 1..=MAX_PLAN_SIDE))
+                (number(ctx, "hall-height", &locale.t("editor-height"), 1..=MAX_PLAN_SIDE))
             }
             div.pair {
-                label.field {
-                    span { (locale.t("editor-grid")) }
-                    select #grid {
-                        @for step in [5, 10, 20, 25, 50] {
-                            option value=(step) selected[step == 10] { (step) }
-                        }
-                    }
-                }
-                label.check {
-                    input #snap type="checkbox" checked;
-                    span { (locale.t("editor-snap")) }
-                }
+                (scripted(ctx, Field::select("grid", locale.t("editor-grid"), steps, "10")))
+                (checkbox(ctx, "snap", "editor-snap", true))
             }
 
             h3 { (locale.t("editor-zones")) }
@@ -191,12 +204,8 @@ fn hall_panel(locale: &Locale, floor: Option<&Floor>) -> Markup {
             (button("zone", &locale.t("editor-zone-add")))
 
             h3 { (locale.t("hall-image")) }
-            p.hint { (locale.t("hall-image-why")) " " (image_limits(locale)) }
-            label.field {
-                span { (locale.t("hall-image-file")) }
-                input #picture type="file" accept=(IMAGE_TYPES) data-max-bytes=(IMAGE_FILE_BYTES)
-                    data-too-large=(locale.t("field-image-too-large"));
-            }
+            p.hint { (locale.t("hall-image-why")) }
+            (scripted(ctx, picture))
             button.small #picture-off type="button" hidden { (locale.t("hall-image-remove")) }
         }
     }
@@ -211,46 +220,38 @@ fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> M
         .flat_map(|desk| desk.features.iter().cloned());
     let features: BTreeSet<Amenity> = suggested.chain(in_use).collect();
 
+    let first_number = Field::text("number-first", locale.t("editor-number-first"))
+        .attribute("placeholder", "A-1");
+    let kind = Field::select("desk-kind", locale.t("desk-kind"), kind_options(locale), "");
+    let sides = MIN_DESK_SIDE..=MAX_PLAN_SIDE;
+
     html! {
         div data-of="desk" hidden {
             h2 #desk-title {}
             div #one-desk {
-                label.field {
-                    span { (locale.t("editor-label")) }
-                    input #desk-label autocomplete="off";
-                }
+                (text(ctx, "desk-label", "editor-label"))
                 div.three {
-                    (number("desk-x", "x", 0, 10_000)) (number("desk-y", "y", 0, 10_000))
-                    (number("desk-turn", &locale.t("editor-turn"), 0, 359))
+                    (coordinate(ctx, "desk-x", "x")) (coordinate(ctx, "desk-y", "y"))
+                    (number(ctx, "desk-turn", &locale.t("editor-turn"), 0..=359))
                 }
             }
 
             fieldset.numbering #number-desks {
                 legend { (locale.t("editor-number")) }
                 div.pair {
-                    label.field {
-                        span { (locale.t("editor-number-first")) }
-                        input #number-first placeholder="A-1" autocomplete="off";
-                    }
+                    (scripted(ctx, first_number))
                     (button("number", &locale.t("editor-number-do")))
                 }
             }
 
-            label.field { span { (locale.t("zone")) } select #desk-zone {} }
+            (scripted(ctx, Field::select_of("desk-zone", locale.t("zone"), html! {})))
             div.pair {
-                label.field {
-                    span { (locale.t("desk-kind")) }
-                    select #desk-kind {
-                        @for (value, word) in kind_options(locale) {
-                            option value=(value) { (word) }
-                        }
-                    }
-                }
-                (number("desk-capacity", &locale.t("editor-capacity"), 1, MAX_CAPACITY))
+                (scripted(ctx, kind))
+                (number(ctx, "desk-capacity", &locale.t("editor-capacity"), 1..=MAX_CAPACITY))
             }
             div.pair {
-                (number("desk-width", &locale.t("editor-width"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
-                (number("desk-height", &locale.t("editor-height"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
+                (number(ctx, "desk-width", &locale.t("editor-width"), sides.clone()))
+                (number(ctx, "desk-height", &locale.t("editor-height"), sides.clone()))
             }
 
             fieldset.chips #amenities {
@@ -263,14 +264,11 @@ fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> M
                 }
             }
             div.pair {
-                label.field {
-                    span { (locale.t("editor-amenity-new")) }
-                    input #amenity-new maxlength=(Amenity::MAX_CHARS) autocomplete="off";
-                }
+                (text(ctx, "amenity-new", "editor-amenity-new"))
                 (button("amenity", &locale.t("editor-amenity-add")))
             }
 
-            label.check { input #desk-active type="checkbox"; span { (locale.t("editor-active")) } }
+            (checkbox(ctx, "desk-active", "editor-active", false))
             div.buttons {
                 (button("turn-left", &locale.t("act-turn-left")))
                 (button("turn-right", &locale.t("act-turn-right")))
@@ -285,23 +283,25 @@ fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> M
     }
 }
 
-fn wall_panel(locale: &Locale) -> Markup {
+fn wall_panel(ctx: &PageContext) -> Markup {
+    let locale = &ctx.locale;
     html! {
         div data-of="wall" hidden {
             h2 { (locale.t("tool-wall")) }
-            div.pair { (number("wall-x1", "x₁", 0, 10_000)) (number("wall-y1", "y₁", 0, 10_000)) }
-            div.pair { (number("wall-x2", "x₂", 0, 10_000)) (number("wall-y2", "y₂", 0, 10_000)) }
+            div.pair { (coordinate(ctx, "wall-x1", "x₁")) (coordinate(ctx, "wall-y1", "y₁")) }
+            div.pair { (coordinate(ctx, "wall-x2", "x₂")) (coordinate(ctx, "wall-y2", "y₂")) }
             div.buttons { (button("remove", &locale.t("act-remove"))) }
         }
     }
 }
 
-fn text_panel(locale: &Locale) -> Markup {
+fn text_panel(ctx: &PageContext) -> Markup {
+    let locale = &ctx.locale;
     html! {
         div data-of="word" hidden {
             h2 { (locale.t("tool-word")) }
-            label.field { span { (locale.t("editor-text")) } input #word-text autocomplete="off"; }
-            div.pair { (number("word-x", "x", 0, 10_000)) (number("word-y", "y", 0, 10_000)) }
+            (text(ctx, "word-text", "editor-text"))
+            div.pair { (coordinate(ctx, "word-x", "x")) (coordinate(ctx, "word-y", "y")) }
             div.buttons { (button("remove", &locale.t("act-remove"))) }
         }
     }

@@ -38,6 +38,7 @@ mod sso;
 pub(crate) mod statements;
 mod statistics;
 mod today;
+mod typed_dates;
 mod undo;
 mod webhooks;
 
@@ -47,7 +48,9 @@ use mesto_service::Failure;
 
 use crate::{
     PageError,
-    shared::{calls::with_retries, context::PageContext, form::Form, layout::redirect},
+    shared::{
+        calls::with_retries, context::PageContext, form::Form, layout::redirect, notice::Notice,
+    },
 };
 
 /// The problem to show above a form, if its user can fix it. Any other failure becomes an error
@@ -77,4 +80,24 @@ where
         Ok(_) => Ok(redirect(&to, Vec::new()).into_response()),
         Err(failure) => Err(PageError::of_form(failure, ctx, form)),
     }
+}
+
+/// The notice after the action that `word` names, such as `saved`.
+fn done(ctx: &PageContext, word: &str) -> Notice {
+    Notice::new(ctx.locale.t(&format!("admin-done-{word}"))).named(word)
+}
+
+/// Runs a button's write, and on success redirects to `page` with the notice of `word`.
+async fn write_and_notify<T, F>(
+    ctx: &PageContext,
+    form: &Form,
+    word: &str,
+    page: &str,
+    call: impl Fn() -> F,
+) -> Result<Response<Body>, PageError>
+where
+    F: Future<Output = Result<T, Failure>>,
+{
+    with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    Ok(done(ctx, word).at(ctx, page, ""))
 }

@@ -18,8 +18,8 @@ use mesto_service::{
 use super::{
     blocks::moment,
     context::AdminContext,
-    layout::{Section, page, success_banner},
-    mail, write_and_redirect,
+    layout::{Section, page},
+    mail, write_and_notify,
 };
 use crate::{
     PageResult,
@@ -40,7 +40,6 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let body = OutboxBody::show(state);
     let locale = &ctx.locale;
     let main = html! {
-        (success_banner(ctx, query.as_deref()))
         div.page-head {
             h1 { (locale.t("letters")) }
             a.button href=(mail::PATH) { (locale.t("mail-settings")) }
@@ -186,5 +185,5 @@ pub(crate) async fn decide(
     let write = form.write();
     let service = ctx.service();
     let call = || service.decide_email(admin, &write, id, retry);
-    write_and_redirect(ctx, &form, format!("/admin/letters?done={word}"), call).await
+    write_and_notify(ctx, &form, word, "/admin/letters", call).await
 }

@@ -20,18 +20,18 @@ use serde::Deserialize;
 use super::{
     bookings::occupant_name,
     context::AdminContext,
-    form_problem,
-    inputs::{FormField, error_summary},
+    done, form_problem,
     layout::{Section, page},
-    write_and_redirect,
+    write_and_notify,
 };
 use crate::{
     PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::alert,
         links::encoded,
     },
 };
@@ -118,7 +118,7 @@ async fn removal_page(
         div.page-head { h1 { (title) } }
         form.card.stack method="post" action={ (path) "/remove" } data-send {
             (ctx.hidden_fields())
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             p { (locale.t("remove-why")) }
             @if let Some(owner) = owner {
                 p.alert.user-text {
@@ -131,15 +131,10 @@ async fn removal_page(
                     ul { @for line in lines { (line) } @if sent.more { li { "…" } } }
                 }
                 input type="hidden" name="cancel_bookings" value="yes";
-                (FormField {
-                    name: "notice",
-                    label: locale.t("clear-notice"),
-                    kind: "text",
-                    value: sent.form.text("notice"),
-                    hint: Some(locale.t("clear-notice-hint")),
-                    required: false,
-                }
-                .show(ctx, problem))
+                (Field::text("notice", locale.t("clear-notice"))
+                    .value(sent.form.text("notice"))
+                    .hint(locale.t("clear-notice-hint"))
+                    .show(ctx, problem))
             }
 
             div.actions {
@@ -202,12 +197,12 @@ pub(crate) async fn remove(
     };
     let failure = match removed.await {
         Ok(removed) => {
-            let to = match (removed.value.is_deleted, &names.hall) {
-                (true, None) => "/admin/spaces?done=deleted".to_owned(),
-                (true, Some(_)) => format!("{}?done=deleted", names.back()),
-                (false, _) => format!("{}?done=archived", names.back()),
+            let (word, page) = match (removed.value.is_deleted, &names.hall) {
+                (true, None) => ("deleted", "/admin/spaces".to_owned()),
+                (true, Some(_)) => ("deleted", names.back()),
+                (false, _) => ("archived", names.back()),
             };
-            return Ok(redirect(&to, Vec::new()));
+            return Ok(done(ctx, word).at(ctx, &page, ""));
         }
         Err(failure) => failure,
     };
@@ -232,8 +227,8 @@ pub(crate) async fn restore(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let target = names.target()?;
     let write = form.write();
-    let to = format!("{}?done=restored", names.back());
-    write_and_redirect(ctx, &form, to, || ctx.service().restore(admin, &write, target)).await
+    let call = || ctx.service().restore(admin, &write, target);
+    write_and_notify(ctx, &form, "restored", &names.back(), call).await
 }
 
 /// The banner of an archived space or hall, whose page is at `path`.

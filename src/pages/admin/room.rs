@@ -7,13 +7,13 @@ use mesto_api::{problem::Problem, wire::Fields};
 use mesto_booking::{gate, spaces::room::RoomChange};
 use mesto_service::{Consistency, limits::IMAGE_FILE_BYTES, spaces::rooms::ShownRoom};
 
-use super::{branding::image_input, context::AdminContext, form_problem};
+use super::{branding::image_field, context::AdminContext, form_problem};
 use crate::{
     PageResult,
     meetings::public,
     rooms,
     shared::{
-        calls::with_retries, context::PageContext, errors, form::Form, input::alert,
+        calls::with_retries, context::PageContext, field::Field, form::Form, input::alert,
         notice::Notice, upload::Upload,
     },
 };
@@ -61,15 +61,20 @@ fn details_form(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Probl
 
     // Each field has a hidden copy, so that only an edit changes anything.
     let switch = |name: &str, label: &str, is_on: bool| {
+        let is_ticked = sent.map_or(is_on, |(form, _)| form.has(name));
         html! {
-            label.check {
-                input type="checkbox" name=(name) value="yes"
-                    checked[sent.map_or(is_on, |(form, _)| form.has(name))];
-                span { (locale.t(label)) }
-            }
+            (Field::checkbox(name, locale.t(label), is_ticked).show(ctx, problem))
             @if is_on { input type="hidden" name={ "was_" (name) } value="yes"; }
         }
     };
+
+    let link = Field::text("public_link", locale.t("room-public-link"))
+        .value(format!("{}{}", ctx.origin(), public::link(&room.space, desk.id)))
+        .attribute("id", "public-link")
+        .flag("readonly", true);
+    let description = Field::textarea("description", locale.t("description"), 3)
+        .value(sent.map_or(stored.clone(), |(form, _)| form.text("description")));
+    let removes_photo = sent.is_some_and(|(form, _)| form.has("remove_photo"));
 
     html! {
         form.stack method="post" action={ "/admin" (rooms::path(desk.id)) }
@@ -77,20 +82,13 @@ fn details_form(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Probl
         {
             (ctx.hidden_fields())
             (alert(ctx, problem))
-            @for error in problem.iter().flat_map(|problem| problem.errors()) {
-                p.wrong { (errors::field(locale, error)) }
-            }
 
             div {
                 (switch(APPROVAL, "rule-approval", rules.approval.is_some()))
                 (switch(PUBLIC_REQUESTS, "room-public-requests", rules.public_requests.is_some()))
             }
             @if room.is_open_to_requests {
-                label.field {
-                    span { (locale.t("room-public-link")) }
-                    input #public-link type="text" readonly
-                        value={ (ctx.origin()) (public::link(&room.space, desk.id)) };
-                }
+                (link.show(ctx, None))
                 @if !ctx.service().has_mail_server() {
                     p.alert {
                         (locale.t("room-public-no-mail")) " "
@@ -101,19 +99,12 @@ fn details_form(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Probl
                 p.alert { (locale.t("room-public-teams")) }
             }
 
-            label.field {
-                span { (locale.t("description")) }
-                textarea name="description" rows="3" {
-                    (sent.map_or(stored.clone(), |(form, _)| form.text("description")))
-                }
-            }
+            (description.show(ctx, problem))
             input type="hidden" name="was_description" value=(stored);
-            (image_input(locale, "image", "room-photo"))
+            (image_field(locale, "image", "room-photo").show(ctx, problem))
             @if own.photo.is_some() {
-                label.check {
-                    input type="checkbox" name="remove_photo" value="yes";
-                    span { (locale.t("room-photo-remove")) }
-                }
+                (Field::checkbox("remove_photo", locale.t("room-photo-remove"), removes_photo)
+                    .show(ctx, problem))
             }
             button.main { (locale.t("save")) }
         }

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
-    problem::Problem,
+    problem::{Code, Problem},
     spaces::wire::{DayHours, HoursBody, Period, SpaceBody, SpaceChange, VisibilityBody},
 };
 use mesto_booking::{
@@ -35,9 +35,10 @@ use mesto_service::{
 
 use super::{
     context::AdminContext,
-    form_problem, imports,
-    inputs::{DAYS, Draft, FormField, error_summary, number, require_valid},
-    layout::{Section, page, success_banner},
+    done, form_problem, imports,
+    inputs::{DAYS, map_errors, number, require_valid},
+    layout::{Section, page},
+    meetings::questions,
     removal,
 };
 use crate::{
@@ -45,9 +46,13 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::Form,
+        input::alert,
         layout::redirect,
         links::{encoded, parameter, with_query},
+        locale::Locale,
     },
 };
 
@@ -58,12 +63,12 @@ const OUTSIDE_HOURS_DAYS: usize = 10;
 /// All spaces, and the form of a new one.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let after = parameter(query.as_deref().unwrap_or(""), "after").and_then(|id| id.parse().ok());
-    list_page(&admin_ctx, query.as_deref(), after, None).await
+    list_page(&admin_ctx, after, None).await
 }
 
 async fn list_page(
     admin_ctx: &AdminContext,
-    query: Option<&str>,
+
     after: Option<SpaceId>,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
@@ -81,7 +86,6 @@ async fn list_page(
     };
 
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1 { (locale.t("admin-spaces")) }
             a.button.small href="/admin/setup" { (locale.t("setup-guide")) }
@@ -98,7 +102,7 @@ async fn list_page(
 
         details.card.new open[spaces.is_empty() || sent.is_some()] {
             summary { (locale.t("space-new")) }
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             form.stack method="post" action="/admin/spaces" data-send {
                 (new::fields(ctx, &suggested, sent))
                 button.main { (locale.t("space-make")) }
@@ -144,25 +148,21 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(slug) => Ok(redirect(&format!("/admin/spaces/{slug}/new-hall"), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-            list_page(&admin_ctx, None, None, Some((&form, &problem))).await
+            list_page(&admin_ctx, None, Some((&form, &problem))).await
         }
     }
 }
 
 /// A space, with the form that changes it.
-pub(crate) async fn show(
-    admin_ctx: AdminContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    space_page(&admin_ctx, &space, query.as_deref(), None, None).await
+pub(crate) async fn show(admin_ctx: AdminContext, Path(space): Path<String>) -> PageResult {
+    space_page(&admin_ctx, &space, None, None).await
 }
 
 /// Renders a space's page. `warning` takes the place of the error summary of `sent`.
 async fn space_page(
     admin_ctx: &AdminContext,
     space: &str,
-    query: Option<&str>,
+
     sent: Option<(&Form, &Problem)>,
     warning: Option<Markup>,
 ) -> PageResult {
@@ -182,7 +182,6 @@ async fn space_page(
     let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1 { (name) }
             nav.tabs aria-label=(name) {
@@ -205,7 +204,7 @@ async fn space_page(
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
             (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("revision", whole.space.schedule_revision))
-            (warning.unwrap_or_else(|| error_summary(ctx, problem)))
+            (warning.unwrap_or_else(|| alert(ctx, problem)))
             (settings(ctx, &body, sent))
             (rules::space_fields(ctx, whole, sent))
             button.main { (locale.t("save")) }
@@ -312,24 +311,23 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
 
 fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
-    let problem = sent.map(|(_, problem)| problem);
     let draft = Draft::new(ctx, sent);
-    let field =
-        |name: &str, label: String, kind: &'static str, current: String, hint: Option<&str>| {
-            let clash = draft.clash(name, &current, &current);
-            let field = FormField {
-                name,
-                label,
-                kind,
-                hint: clash.or_else(|| hint.map(|id| locale.t(id))),
-                value: draft.value(name, &current),
-                required: false,
-            };
-            html! { (field.show(ctx, problem)) (draft.shown(name, [current.as_str()])) }
-        };
+    let summary = &body.summary;
 
-    let open = draft.ticked("open", "yes", body.summary.open);
-    let visibility = match body.summary.visibility {
+    let name = Field::text("name", locale.t("place-name"));
+    let address = Field::text("address", locale.t("space-address"));
+    let slug = Field::text("slug", locale.t("space-slug"))
+        .hint(locale.t("space-slug-hint"))
+        .refused_as(Code::SlugTaken);
+    let time_zone = Field::text("time_zone", locale.t("space-time-zone"))
+        .hint(locale.t("space-time-zone-hint"));
+    let slot = Field::input("number", "slot_minutes", locale.t("space-slot"))
+        .hint(locale.t("space-slot-hint"));
+    let closed_days = Field::textarea("closures", locale.t("space-closures"), 4)
+        .hint(locale.t("space-closures-hint"))
+        .errors_by_line();
+
+    let visibility = match summary.visibility {
         VisibilityBody::Public => "public",
         VisibilityBody::Members => "members",
     };
@@ -338,71 +336,53 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
 
     html! {
         h2 { (locale.t("space-settings")) }
-        label.check {
-            input type="checkbox" name="open" value="yes" checked[open];
-            span { (locale.t("space-takes-bookings")) }
-        }
-        (draft.shown("open", body.summary.open.then_some("yes")))
+        (draft.checkbox("open", locale.t("space-takes-bookings"), summary.open))
 
         div.columns {
-            (field("name", locale.t("place-name"), "text", body.summary.name.clone(), None))
+            (draft.field(name, &summary.name))
             @if ctx.service().is_enabled(gate::HAS_SPACE_ADDRESSES) {
-                (field(
-                    "address",
-                    locale.t("space-address"),
-                    "text",
-                    body.summary.address.clone().unwrap_or_default(),
-                    None,
-                ))
+                (draft.field(address, summary.address.as_deref().unwrap_or_default()))
             }
-            (field(
-                "slug",
-                locale.t("space-slug"),
-                "text",
-                body.summary.slug.clone(),
-                Some("space-slug-hint"),
-            ))
-            (field(
-                "time_zone",
-                locale.t("space-time-zone"),
-                "text",
-                body.summary.time_zone.clone(),
-                Some("space-time-zone-hint"),
-            ))
-            (field(
-                "slot_minutes",
-                locale.t("space-slot"),
-                "number",
-                body.summary.slot_minutes.to_string(),
-                Some("space-slot-hint"),
-            ))
+            (draft.field(slug, &summary.slug))
+            (draft.field(time_zone, &summary.time_zone))
+            (draft.field(slot, &summary.slot_minutes.to_string()))
             (draft.choice("visibility", &locale.t("space-visibility"), audiences, visibility))
         }
 
         fieldset {
             legend { h3 { (locale.t("space-hours")) } }
             p.hint { (locale.t("space-hours-hint")) }
-            div.columns.hours {
-                @for (number, day) in DAYS.iter().enumerate() {
-                    (field(
-                        &format!("opening_hours/{day}"),
-                        locale.t(&format!("weekday-{}", number + 1)),
-                        "text",
-                        show_hours(body.opening_hours.get(*day)),
-                        None,
-                    ))
-                }
+            (hours_fields(ctx, draft, &body.opening_hours))
+        }
+        (draft.field(closed_days, &closures::show(&body.closures)))
+    }
+}
+
+/// Renders the opening hours of each weekday.
+fn hours_fields(ctx: &PageContext, draft: Draft<'_>, hours: &HoursBody) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        div.columns.hours {
+            @for (number, day) in DAYS.iter().enumerate() {
+                @let label = locale.t(&format!("weekday-{}", number + 1));
+                @let field = Field::text(&format!("opening_hours/{day}"), label);
+                (draft.field(field, &show_hours(hours.get(*day))))
             }
         }
-
-        (field(
-            "closures",
-            locale.t("space-closures"),
-            "textarea",
-            closures::show(&body.closures),
-            Some("space-closures-hint"),
-        ))
     }
+}
+
+/// Points an error at the field that causes it, in the form of a space or of a zone.
+fn point_at_field(error: &mut FieldError, form: &Form) {
+    // Of periods that overlap, the API names the day only in its explanation.
+    if error.pointer == "/opening_hours"
+        && let Some(day) = DAYS.iter().find(|day| error.detail.starts_with(*day))
+    {
+        error.pointer = format!("/opening_hours/{day}");
+    }
+
+    closures::point_at_line(error, form);
+    questions::point_at_row(error, form);
 }
 
 /// Formats a day's opening hours, as in `08:00–20:00, 21:00–23:00`.
@@ -423,20 +403,20 @@ fn hours_of(form: &Form) -> HoursBody {
 }
 
 /// The change that a form asks for: all of it, since the form shows all of it.
-fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
+fn change_of(locale: &Locale, form: &Form) -> Result<SpaceChange, Failure> {
     let mut wrong: Vec<FieldError> = Vec::new();
     let hours = hours_of(form);
     let rules = rules::of_space(form, &mut wrong);
     let slot_minutes =
         number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong);
-    let closures = closures::read(form, &mut wrong);
+    let closures = closures::read(locale, form, &mut wrong);
 
     let visibility = match form.text("visibility").as_str() {
         "" => None,
         "public" => Some(VisibilityBody::Public),
         "members" => Some(VisibilityBody::Members),
         _ => {
-            wrong.push(FieldError::new("/visibility", "unknown_value", "it is public or members"));
+            wrong.push(FieldError::new("/visibility", "not_an_option", "it is public or members"));
             None
         }
     };
@@ -462,10 +442,11 @@ pub(crate) async fn change(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
+    let ctx = &admin_ctx.ctx;
     let (failure, warning) = match save(&admin_ctx, &space, &form).await {
         Ok(SaveOutcome::Saved(slug)) => {
-            let slug = encoded(slug.as_str());
-            return Ok(redirect(&format!("/admin/spaces/{slug}?done=saved"), Vec::new()));
+            let page = format!("/admin/spaces/{}", encoded(slug.as_str()));
+            return Ok(done(ctx, "saved").at(ctx, &page, ""));
         }
         Ok(SaveOutcome::Unconfirmed(warning)) => {
             let why = "confirm the new time zone";
@@ -474,8 +455,9 @@ pub(crate) async fn change(
         Err(failure) => (failure, None),
     };
 
-    let problem = form_problem(closures::by_line(failure, &form), &admin_ctx.ctx, &form)?;
-    space_page(&admin_ctx, &space, None, Some((&form, &problem)), warning).await
+    let problem = form_problem(failure, ctx, &form)?;
+    let problem = map_errors(problem, |error| point_at_field(error, &form));
+    space_page(&admin_ctx, &space, Some((&form, &problem)), warning).await
 }
 
 enum SaveOutcome {
@@ -487,7 +469,7 @@ enum SaveOutcome {
 
 async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<SaveOutcome, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let change = change_of(form)?.parse()?;
+    let change = change_of(&ctx.locale, form)?.parse()?;
     if let Some(warning) = time_zone::warning(admin_ctx, space, form).await? {
         return Ok(SaveOutcome::Unconfirmed(warning));
     }

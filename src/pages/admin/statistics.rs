@@ -9,6 +9,7 @@ use maud::{Markup, html};
 use mesto_api::reports::wire::csv::{Dialect, Table, csv};
 use mesto_booking::{
     Instant,
+    spaces::desk_kind::DeskKind,
     statistics::{LEAD_HOURS, Month},
 };
 use mesto_service::{
@@ -20,10 +21,14 @@ use mesto_service::{
 use super::{
     context::AdminContext,
     layout::{Section, page},
+    typed_dates,
 };
 use crate::{
     PageResult,
-    shared::{calls::read, dates, i18n, ignored_parameters::IgnoredParams, links, locale::Locale},
+    shared::{
+        calls::read, dates, field::Field, i18n, ignored_parameters::IgnoredParams, links,
+        locale::Locale,
+    },
 };
 
 /// The default number of months to show.
@@ -52,8 +57,8 @@ fn parse_query(query: &str, this_month: Month) -> (AnalyticsQuery, Table, Ignore
     let mut ignored = IgnoredParams::default();
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match &*name {
-            "from" => from = ignored.known("month-from", &value, value.parse().ok()),
-            "to" => to = ignored.known("month-to", &value, value.parse().ok()),
+            "from" => from = ignored.known("month-from", &value, typed_dates::month(&value)),
+            "to" => to = ignored.known("month-to", &value, typed_dates::month(&value)),
             "kind" => kind = ignored.known("desk-kind", &value, value.parse().ok()),
             "table" => table = Table::named(&value).unwrap_or(Table::Desks),
             _ => {}
@@ -114,6 +119,13 @@ pub(crate) async fn show(
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);
 
+    let kind_option =
+        |kind: &DeskKind| (kind.name().to_owned(), locale.t_of("desk-kinds", *kind, &[]));
+    let all_kinds = (String::new(), locale.t("desk-kinds-all"));
+    let kinds = std::iter::once(all_kinds).chain(analytics.kinds.iter().map(kind_option));
+    let chosen_kind = wanted.kind.map_or("", DeskKind::name);
+    let kind = Field::select("kind", locale.t("desk-kind"), kinds, chosen_kind);
+
     let main = html! {
         div.page-head {
             h1 {
@@ -126,28 +138,9 @@ pub(crate) async fn show(
         }
 
         form.filter method="get" action=(path) {
-            label.field {
-                span { (locale.t("month-from")) }
-                input type="month" name="from" value=(wanted.from) required
-                    pattern="[0-9]{4}-[0-9]{2}";
-            }
-            label.field {
-                span { (locale.t("month-to")) }
-                input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}";
-            }
-            @if analytics.kinds.len() > 1 {
-                label.field {
-                    span { (locale.t("desk-kind")) }
-                    select name="kind" {
-                        option value="" { (locale.t("desk-kinds-all")) }
-                        @for kind in &analytics.kinds {
-                            option value=(kind.name()) selected[wanted.kind == Some(*kind)] {
-                                (locale.t_of("desk-kinds", *kind, &[]))
-                            }
-                        }
-                    }
-                }
-            }
+            (typed_dates::month_field("from", locale.t("month-from"), wanted.from).show(ctx, None))
+            (typed_dates::month_field("to", locale.t("month-to"), wanted.to).show(ctx, None))
+            @if analytics.kinds.len() > 1 { (kind.show(ctx, None)) }
             button { (locale.t("show")) }
         }
 

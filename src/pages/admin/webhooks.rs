@@ -4,7 +4,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{
     problem::Problem,
@@ -15,7 +15,10 @@ use mesto_booking::{
     ids::{MessageId, SpaceId, WebhookId},
     instant::HOUR_MS,
     text::TimeZoneName,
-    webhooks::{DeliveryFailure, EventKinds, MAX_OVERLAP_MS, SigningSecret, Webhook, WebhookState},
+    webhooks::{
+        DeliveryFailure, EventKinds, MAX_OVERLAP_MS, MAX_URL_BYTES, SigningSecret, Webhook,
+        WebhookState,
+    },
 };
 use mesto_service::{
     Failure, limits::WEBHOOK_OVERLAP_HOURS_DEFAULT, webhooks::admin::WebhookChange,
@@ -24,18 +27,21 @@ use mesto_service::{
 use super::{
     blocks::moment,
     context::AdminContext,
-    form_problem,
-    inputs::{Draft, FormField, choice, error_summary, number, require_valid},
-    layout::{Section, page, success_banner},
-    write_and_redirect,
+    done, form_problem,
+    inputs::{number, require_valid},
+    layout::{Section, page},
+    write_and_notify,
 };
 use crate::{
     PageError, PageResult,
     shared::{
         calls::{all_spaces, read, with_retries},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::Form,
-        layout::{icon, redirect},
+        input::alert,
+        layout::icon,
     },
 };
 
@@ -118,15 +124,11 @@ async fn spaces(ctx: &PageContext) -> Result<Spaces, PageError> {
 }
 
 /// The list, and the form of a new one.
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    list_page(&admin_ctx, query.as_deref(), FormResult::default()).await
+pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
+    list_page(&admin_ctx, FormResult::default()).await
 }
 
-async fn list_page(
-    admin_ctx: &AdminContext,
-    query: Option<&str>,
-    result: FormResult<'_>,
-) -> PageResult {
+async fn list_page(admin_ctx: &AdminContext, result: FormResult<'_>) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let hooks = read(|consistency| service.webhooks(admin, consistency, None, PAGE)).await?;
@@ -135,7 +137,6 @@ async fn list_page(
     let locale = &ctx.locale;
     let shown = &hooks.indexed.value.items;
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("webhooks")) } }
         p.lead { (locale.t("webhooks-why")) }
 
@@ -159,7 +160,7 @@ async fn list_page(
             summary { (locale.t("webhook-new")) }
             form.stack method="post" action=(HOME) data-send {
                 (ctx.hidden_fields())
-                (error_summary(ctx, result.posted_to(HOME).map(|(_, problem)| problem)))
+                (alert(ctx, result.posted_to(HOME).map(|(_, problem)| problem)))
                 (fields(ctx, None, &spaces, result.posted_to(HOME)))
                 button.main { (locale.t("webhook-make")) }
             }
@@ -233,14 +234,13 @@ fn fields(
     let draft = Draft::new(ctx, sent);
 
     let url = hook.map_or("", |hook| hook.url.as_str());
-    let address = FormField {
-        name: "url",
-        label: locale.t("webhook-url"),
-        kind: "url",
-        value: draft.value("url", url),
-        hint: draft.clash("url", url, url).or_else(|| Some(locale.t("webhook-url-hint"))),
-        required: true,
-    };
+    let typed_length = sent.map_or(0, |(form, _)| form.text("url").trim().len());
+    let too_long = (typed_length > MAX_URL_BYTES)
+        .then(|| locale.t_with("field-expected-length", &[("max", MAX_URL_BYTES.into())]));
+    let address = Field::input("url", "url", locale.t("webhook-url"))
+        .hint(locale.t("webhook-url-hint"))
+        .required(true)
+        .error(too_long);
 
     let kinds = hook.and_then(|hook| hook.kinds);
     let which = if kinds.is_some() { "some" } else { "all" };
@@ -250,32 +250,30 @@ fn fields(
     let everywhere = (String::new(), locale.t("webhook-everywhere"));
     let named = spaces.iter().map(|(id, name)| (id.to_string(), name.clone()));
 
+    let spaces = std::iter::once(everywhere).chain(named);
+    let space = Field::select("space", locale.t("space"), spaces, &draft.value("space", ""));
+
+    let events = html! {
+        @for name in EventKinds::NAMES {
+            label.chip {
+                input type="checkbox" name="events" value=(name)
+                    checked[draft.ticked("events", name, chosen(name))];
+                span { (locale.t(&format!("kind-{}", name.replace('_', "-")))) }
+            }
+        }
+        (draft.shown("events", EventKinds::NAMES.iter().copied().filter(|name| chosen(name))))
+    };
+    let events = Field::group("events", locale.t("webhook-which"), events)
+        .attribute("class", "chips")
+        .class("kinds");
+
     html! {
         div.columns {
-            (address.show(ctx, problem))
-            (draft.shown("url", [url]))
-            @if hook.is_none() {
-                (choice(
-                    "space",
-                    &locale.t("space"),
-                    std::iter::once(everywhere).chain(named),
-                    &draft.value("space", ""),
-                ))
-            }
+            (draft.field(address, url))
+            @if hook.is_none() { (space.show(ctx, problem)) }
             (draft.choice("which", &locale.t("webhook-of"), which_options, which))
         }
-
-        fieldset.chips.kinds {
-            legend { (locale.t("webhook-which")) }
-            @for name in EventKinds::NAMES {
-                label.chip {
-                    input type="checkbox" name="events" value=(name)
-                        checked[draft.ticked("events", name, chosen(name))];
-                    span { (locale.t(&format!("kind-{}", name.replace('_', "-")))) }
-                }
-            }
-            (draft.shown("events", EventKinds::NAMES.iter().copied().filter(|name| chosen(name))))
-        }
+        (events.show(ctx, problem))
     }
 }
 
@@ -305,7 +303,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(indexed) => page_with_secret(&admin_ctx, &indexed.value).await,
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            list_page(&admin_ctx, None, FormResult::refused(&form, &problem)).await
+            list_page(&admin_ctx, FormResult::refused(&form, &problem)).await
         }
     }
 }
@@ -313,7 +311,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
 async fn page_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecret)) -> PageResult {
     let (hook, secret) = made;
     let secret = MadeWebhookBody::show(hook, secret).secret;
-    webhook_page(admin_ctx, hook.id, None, FormResult::secret(&secret)).await
+    webhook_page(admin_ctx, hook.id, FormResult::secret(&secret)).await
 }
 
 fn id_of(text: &str) -> Result<WebhookId, Failure> {
@@ -321,18 +319,14 @@ fn id_of(text: &str) -> Result<WebhookId, Failure> {
 }
 
 /// A webhook's page: its health, its settings and its actions.
-pub(crate) async fn show(
-    admin_ctx: AdminContext,
-    Path(hook): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    webhook_page(&admin_ctx, id_of(&hook)?, query.as_deref(), FormResult::default()).await
+pub(crate) async fn show(admin_ctx: AdminContext, Path(hook): Path<String>) -> PageResult {
+    webhook_page(&admin_ctx, id_of(&hook)?, FormResult::default()).await
 }
 
 async fn webhook_page(
     admin_ctx: &AdminContext,
     id: WebhookId,
-    query: Option<&str>,
+
     result: FormResult<'_>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
@@ -346,13 +340,12 @@ async fn webhook_page(
     let sent = result.posted_to(&own_path);
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        (success_banner(ctx, query))
         @if let Some(secret) = result.secret {
             div.banner.done role="status" {
-                label.field {
-                    span { (locale.t("webhook-secret")) }
-                    input type="text" readonly value=(secret);
-                }
+                (Field::text("secret", locale.t("webhook-secret"))
+                    .value(secret)
+                    .flag("readonly", true)
+                    .show(ctx, None))
                 p { (locale.t("webhook-secret-once")) }
             }
         }
@@ -365,7 +358,7 @@ async fn webhook_page(
             (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("version", hook.version))
             h2 { (locale.t("webhook-change")) }
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             (fields(ctx, Some(hook), &spaces, sent))
             button.main { (locale.t("save")) }
         }
@@ -459,19 +452,15 @@ fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup 
         let path = format!("{own_path}/{action}");
         let sent = result.posted_to(&path);
         let problem = sent.map(|(_, problem)| problem);
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind: "number",
-            value: sent.map_or(default, |(form, _)| form.text(name)),
-            hint: Some(locale.t(hint)),
-            required: true,
-        };
+        let field = Field::input("number", name, locale.t(label))
+            .value(sent.map_or(default, |(form, _)| form.text(name)))
+            .hint(locale.t(hint))
+            .required(true);
         html! {
             form.card.stack method="post" action=(path) data-send {
                 (ctx.hidden_fields())
                 h2 { (locale.t(&format!("webhook-{action}"))) }
-                (error_summary(ctx, problem))
+                (alert(ctx, problem))
                 (field.show(ctx, problem))
                 button { (locale.t(word)) }
             }
@@ -526,10 +515,10 @@ async fn result_page<T>(
     word: &str,
 ) -> PageResult {
     match outcome {
-        Ok(_) => Ok(redirect(&format!("{}?done={word}", path(id)), Vec::new())),
+        Ok(_) => Ok(done(&admin_ctx.ctx, word).at(&admin_ctx.ctx, &path(id), "")),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, form)?;
-            webhook_page(admin_ctx, id, None, FormResult::refused(form, &problem)).await
+            webhook_page(admin_ctx, id, FormResult::refused(form, &problem)).await
         }
     }
 }
@@ -631,7 +620,6 @@ pub(crate) async fn decide(
     let id = id_of(&hook)?;
     let service = ctx.service();
     let write = form.write();
-    let done = |word: &str| format!("{}?done={word}", path(id));
 
     match action.as_str() {
         "on" | "off" => {
@@ -644,15 +632,15 @@ pub(crate) async fn decide(
             };
             let word = if enabled { "on" } else { "off" };
             let call = || service.change_webhook(admin, &write, id, change.clone());
-            write_and_redirect(ctx, &form, done(word), call).await
+            write_and_notify(ctx, &form, word, &path(id), call).await
         }
         "ping" => {
             let call = || service.ping_webhook(admin, &write, id);
-            write_and_redirect(ctx, &form, done("pinged"), call).await
+            write_and_notify(ctx, &form, "pinged", &path(id), call).await
         }
         "remove" => {
             let call = || service.delete_webhook(admin, &write, id);
-            write_and_redirect(ctx, &form, format!("{HOME}?done=removed"), call).await
+            write_and_notify(ctx, &form, "removed", HOME, call).await
         }
         _ => Err(Failure::NotFound("page").into()),
     }

@@ -125,8 +125,8 @@ async function show(response, typed) {
   // The same form with other choices stays where it is.
   const stays = ["day", "apply"].find((name) => typed.has(name) && response.ok);
   if (stays) return document.querySelector(`#main [name=${stays}][value="${CSS.escape(typed.get(stays))}"]`)?.focus({ preventScroll: true });
-  (putBack(typed) ?? heading)?.focus();
   scrollTo(0, 0);
+  (putBack(typed) ?? document.querySelector("#main .alert[autofocus]") ?? heading)?.focus();
   sendAgain();
 }
 

@@ -36,6 +36,8 @@ pub struct PageContext {
     pub(super) form_page: Arc<OnceLock<String>>,
     /// The message about the action that led here.
     pub(super) notice: Option<super::notice::Notice>,
+    /// The errors of a refused form, as far as they have been rendered.
+    pub(super) field_errors: Arc<super::field_errors::FieldErrors>,
 }
 
 /// Whether the visitor is signed in.

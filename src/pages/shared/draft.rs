@@ -30,6 +30,10 @@ impl<'a> Draft<'a> {
     /// Renders the form's version: the one that its sender saw, or the current one after the form
     /// has reported a conflict.
     pub(crate) fn version(self, name: &str, current: impl std::fmt::Display) -> Markup {
+        if self.conflicting_form().is_some() {
+            self.ctx.field_errors.note_merge();
+        }
+
         let version = match self.sent {
             Some((form, _)) if self.conflicting_form().is_none() => form.text(name),
             _ => current.to_string(),
@@ -65,6 +69,29 @@ impl<'a> Draft<'a> {
         let added = sent.iter().filter(|value| !current.contains(value));
         let all = current.iter().chain(added);
         all.filter(|value| self.ticked(name, value, current.contains(value))).cloned().collect()
+    }
+
+    /// Returns the rows of a table whose cells have no names of their own, each row as one text.
+    /// After a conflict these are the current rows, with the additions and removals that were made
+    /// here. The form carries its first rows under `name`, through [`Self::shown`].
+    pub(crate) fn rows(
+        self,
+        name: &str,
+        current: &[String],
+        sent: impl FnOnce(&Form) -> Vec<String>,
+    ) -> Vec<String> {
+        let Some((form, _)) = self.sent else {
+            return current.to_vec();
+        };
+        let sent = sent(form);
+        if self.conflicting_form().is_none() {
+            return sent;
+        }
+
+        let first = form.all(&first(name));
+        let kept = current.iter().filter(|row| sent.contains(row) || !first.contains(row));
+        let added = sent.iter().filter(|row| !first.contains(row) && !current.contains(row));
+        kept.chain(added).cloned().collect()
     }
 
     /// Whether a field differs from the value that it was first shown with.
@@ -125,7 +152,17 @@ impl<'a> Draft<'a> {
         html! { (field.show(self.ctx, self.problem())) (self.shown(&name, [current])) }
     }
 
-    fn problem(self) -> Option<&'a Problem> {
+    /// Renders a checkbox that sends `yes`, with its merged state.
+    pub(crate) fn checkbox(self, name: &str, label: impl Into<String>, current: bool) -> Markup {
+        let field = Field::checkbox(name, label, self.ticked(name, "yes", current));
+        html! {
+            (field.show(self.ctx, self.problem()))
+            (self.shown(name, current.then_some("yes")))
+        }
+    }
+
+    /// Why the form was refused, if it was.
+    pub(crate) fn problem(self) -> Option<&'a Problem> {
         self.sent.map(|(_, problem)| problem)
     }
 }

@@ -9,10 +9,15 @@
 use std::fmt::{Display, Write};
 
 use maud::{Markup, PreEscaped, html};
-use mesto_api::problem::Problem;
+use mesto_api::problem::{Code, Problem};
 use mesto_service::{FieldError, limits::PASSWORD_CHARS_MAX};
 
-use super::{context::PageContext, errors};
+use super::{
+    context::PageContext,
+    errors,
+    field_errors::{MarkedField, wording},
+    locale::Locale,
+};
 
 /// A form field. It starts empty and optional.
 #[must_use]
@@ -26,6 +31,10 @@ pub(crate) struct Field {
     attributes: Vec<(&'static str, String)>,
     /// The pointers whose errors this field shows, with those below them.
     pointers: Vec<String>,
+    /// The refusals of a whole form whose cause is in this field.
+    codes: Vec<Code>,
+    /// Whether the step below the field's pointer is the number of a line, from 0.
+    has_lines: bool,
     /// An error that the page has worded itself.
     error: Option<String>,
     /// A class of the element around the field.
@@ -40,6 +49,8 @@ enum Control {
     /// A `select` with these options.
     Select(Markup),
     Checkbox,
+    /// A `fieldset` around these controls.
+    Group(Markup),
 }
 
 impl Field {
@@ -103,6 +114,11 @@ impl Field {
         Self::new(Control::Checkbox, name, label).value("yes").flag("checked", is_ticked)
     }
 
+    /// A `fieldset` of checkboxes or fields. It shows the errors that those inside it have not.
+    pub(crate) fn group(name: &str, legend: impl Into<String>, content: Markup) -> Self {
+        Self::new(Control::Group(content), name, legend)
+    }
+
     fn new(control: Control, name: &str, label: impl Into<String>) -> Self {
         Self {
             name: name.to_owned(),
@@ -112,6 +128,8 @@ impl Field {
             hints: Vec::new(),
             attributes: Vec::new(),
             pointers: vec![format!("/{name}")],
+            codes: Vec::new(),
+            has_lines: false,
             error: None,
             class: None,
             has_visible_label: true,
@@ -155,6 +173,18 @@ impl Field {
         self
     }
 
+    /// Also shows a refusal with this code, such as that of a name that is taken.
+    pub(crate) fn refused_as(mut self, code: Code) -> Self {
+        self.codes.push(code);
+        self
+    }
+
+    /// Has each error name its line, for a text with one item on each.
+    pub(crate) fn errors_by_line(mut self) -> Self {
+        self.has_lines = true;
+        self
+    }
+
     /// Shows this error in place of the problem's, if there is one.
     pub(crate) fn error(mut self, error: Option<String>) -> Self {
         self.error = error;
@@ -172,37 +202,50 @@ impl Field {
         self
     }
 
-    /// Renders the field, with its error among those of `problem`.
+    /// Renders the field, with its errors among those of `problem`.
     pub(crate) fn show(mut self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-        let refused = || self.error_in(problem?).map(|error| errors::field(&ctx.locale, error));
-        let error = self.error.clone().or_else(refused);
+        let is_group = matches!(self.control, Control::Group(_));
+        let mut own_errors = self.errors_in(problem);
+        if is_group {
+            own_errors.retain(|error| !ctx.field_errors.is_shown(error));
+        }
+        let texts = self.error_texts(&ctx.locale, problem, &own_errors);
 
         // Forms of one page may have fields of one name. Those then have ids of their own.
         let own_id = self.attributes.iter().find(|(name, _)| *name == "id");
-        let stem = own_id.map_or(&self.name, |(_, id)| id);
-        let about_id = format!("about-{}", stem.replace('/', "-"));
-        let has_about = error.is_some() || !self.hints.is_empty();
+        let own_id = own_id.map(|(_, id)| id.clone());
+        let stem = own_id.as_ref().unwrap_or(&self.name).replace('/', "-");
+        let about_id = format!("about-{stem}");
+        let has_about = !texts.is_empty() || !self.hints.is_empty();
         if has_about {
             self = self.attribute("aria-describedby", &about_id);
         }
-        if error.is_some() {
-            self = self.attribute("aria-invalid", "true");
+
+        if !texts.is_empty() {
+            // The alert links to the control. A group cannot be invalid, but it can take the focus.
+            let id = own_id.unwrap_or_else(|| format!("field-{stem}"));
+            let (name, value) =
+                if is_group { ("tabindex", "-1") } else { ("aria-invalid", "true") };
+            self = self.attribute(name, value).attribute("id", &id);
+
+            let pointers = own_errors.iter().map(|error| error.pointer.clone()).collect();
+            ctx.field_errors.mark(MarkedField { id, label: self.label.clone(), pointers });
         }
 
         let class = self.class.map_or_else(|| "field".to_owned(), |own| format!("field {own}"));
         html! {
             div class=(class) {
-                @if matches!(self.control, Control::Checkbox) {
-                    label.check { (self.control()) span { (self.label) } }
-                } @else {
-                    label {
-                        span class=[(!self.has_visible_label).then_some("vh")] { (self.label) }
+                @match self.control {
+                    Control::Group(_) => (self.control()),
+                    Control::Checkbox => label.check { (self.control()) span { (self.label) } },
+                    _ => label {
+                        span class=[self.label_class()] { (self.label) }
                         (self.control())
-                    }
+                    },
                 }
                 @if has_about {
                     div id=(about_id) {
-                        @if let Some(error) = error { p.wrong.user-text { (error) } }
+                        @for text in texts { p.wrong.user-text { (text) } }
                         // The hints stay: where something is wrong, they are needed most.
                         @for hint in &self.hints { p.hint { (hint) } }
                     }
@@ -211,18 +254,62 @@ impl Field {
         }
     }
 
-    fn error_in<'a>(&self, problem: &'a Problem) -> Option<&'a FieldError> {
+    fn label_class(&self) -> Option<&'static str> {
+        (!self.has_visible_label).then_some("vh")
+    }
+
+    fn errors_in<'a>(&self, problem: Option<&'a Problem>) -> Vec<&'a FieldError> {
         let is_own = |error: &&FieldError| {
             let mut rests =
                 self.pointers.iter().filter_map(|pointer| error.pointer.strip_prefix(pointer));
             rests.any(|rest| rest.is_empty() || rest.starts_with('/'))
         };
-        problem.errors().iter().find(is_own)
+        problem.into_iter().flat_map(Problem::errors).filter(is_own).collect()
+    }
+
+    /// Words what is wrong with the field, each text once.
+    fn error_texts(
+        &self,
+        locale: &Locale,
+        problem: Option<&Problem>,
+        own_errors: &[&FieldError],
+    ) -> Vec<String> {
+        if let Some(error) = &self.error {
+            return vec![error.clone()];
+        }
+        if let Some(problem) = problem.filter(|problem| self.codes.contains(&problem.code())) {
+            return vec![errors::explanation(locale, problem)];
+        }
+
+        let mut texts = Vec::new();
+        for error in own_errors {
+            let mut text = wording(locale, error);
+            if let Some(line) = self.line_of(error) {
+                text =
+                    locale.t_with("field-in-line", &[("line", line.into()), ("what", text.into())]);
+            }
+            if !texts.contains(&text) {
+                texts.push(text);
+            }
+        }
+        texts
+    }
+
+    /// The number of the line that an error is about, from 1.
+    fn line_of(&self, error: &FieldError) -> Option<u64> {
+        if !self.has_lines {
+            return None;
+        }
+        let steps = error.pointer.strip_prefix(&format!("/{}/", self.name))?;
+        Some(steps.split('/').next()?.parse::<u64>().ok()? + 1)
     }
 
     /// Templates cannot name attributes at run time, so the control's tag is written here.
     fn control(&self) -> Markup {
-        let mut attributes = format!(" name=\"{}\"", escaped(&self.name));
+        let mut attributes = String::new();
+        if !matches!(self.control, Control::Group(_)) {
+            let _ = write!(attributes, " name=\"{}\"", escaped(&self.name));
+        }
         if matches!(self.control, Control::Checkbox)
             || matches!(self.control, Control::Input(kind) if !["password", "file"].contains(&kind))
         {
@@ -240,6 +327,10 @@ impl Field {
             Control::Input(kind) => format!("<input type=\"{kind}\"{attributes}>"),
             Control::Checkbox => format!("<input type=\"checkbox\"{attributes}>"),
             Control::Select(options) => format!("<select{attributes}>{}</select>", options.0),
+            Control::Group(content) => {
+                let legend = html! { legend class=[self.label_class()] { (self.label) } };
+                format!("<fieldset{attributes}>{}{}</fieldset>", legend.0, content.0)
+            }
             Control::TextArea => {
                 // Browsers drop a line break that follows the tag.
                 let lead = if self.value.starts_with(['\r', '\n']) { "\n" } else { "" };

@@ -204,7 +204,10 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                         }
                     }
                     @if let Some(ctx) = ctx && let Some(notice) = &ctx.notice { (notice.show(ctx)) }
-                    (page.main)
+                    @match ctx {
+                        Some(ctx) => (ctx.field_errors.complete(locale, &page.main.0)),
+                        None => (page.main),
+                    }
                 }
 
                 (footer(locale, footer_ctx))

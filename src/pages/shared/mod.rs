@@ -12,6 +12,7 @@ pub(crate) mod draft;
 pub(crate) mod empty;
 pub mod errors;
 pub(crate) mod field;
+pub(crate) mod field_errors;
 pub mod form;
 pub(crate) mod freshness;
 pub mod i18n;

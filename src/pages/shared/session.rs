@@ -110,6 +110,7 @@ pub(crate) async fn middleware(
         is_read: is_read(&parts.method),
         form_page: Arc::default(),
         notice: None,
+        field_errors: Arc::default(),
     };
     ctx.notice = super::notice::Notice::of_request(&ctx, &parts.headers, &parts.uri);
     parts.extensions.insert(ctx.clone());

@@ -350,9 +350,12 @@ async fn space_errors_are_shown_at_the_field_by_name() {
     let wrong = root.submit(&wrong).await;
     assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
     for said in [
-        "Friday: Periods must not be empty or overlap",
-        "URL slug: Use only lowercase letters",
-        "Closures: Line 2: Start with a date",
+        ">Friday</a>",
+        "Periods must not be empty or overlap",
+        ">URL slug</a>",
+        "Use only lowercase letters",
+        ">Closures</a>",
+        "Line 2: Start with a date",
         // The hint stays: it says how to fix it.
         "Used in links. Lowercase letters",
     ] {

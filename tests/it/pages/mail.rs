@@ -239,7 +239,7 @@ async fn secret_is_kept_unseen_and_does_not_follow_to_another_host() {
     assert_eq!(renamed.status, StatusCode::SEE_OTHER, "{}", renamed.text);
     assert_eq!(secret(&app, ConfigSecret::SmtpPassword).as_deref(), Some(" s3cret word"));
     let late = root.submit(&again.fill("from", "late@example.com")).await;
-    says(&late, StatusCode::PRECONDITION_FAILED, &["Someone else has changed", "new@example.com"]);
+    says(&late, StatusCode::PRECONDITION_FAILED, &["Someone made changes", "new@example.com"]);
 
     let anonymous = form(&mut root, "smtp", server.port, "none").await;
     root.submit(&anonymous.fill("smtp_user", "")).await;

@@ -2,6 +2,7 @@
 
 pub(crate) mod admin;
 mod admin_edge_cases;
+mod admin_fields;
 mod bookings;
 mod branding;
 pub(crate) mod browser;

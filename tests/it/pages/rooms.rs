@@ -82,7 +82,7 @@ async fn an_administrator_adds_a_room_and_sets_its_slots_without_scripts() {
     let form = form.fill("features", "Монитор, Standing desk");
     let refused = root.submit(&form).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(refused.text.contains("Depth (cm): "), "{}", refused.text);
+    assert!(refused.text.contains(">Depth (cm)</a>"), "{}", refused.text);
     let form = refused.form(&new).fill("kind", "room").fill("height", "200");
     assert_eq!(root.submit(&form).await.status, StatusCode::SEE_OTHER);
 

@@ -36,7 +36,8 @@ async fn hours_are_understood_as_people_type_them() {
         assert_eq!(periods(&space(&app).await), meant, "{typed}");
     }
     let refused = save(&mut root, "opening_hours/mon", "9-5").await;
-    says(&refused, "Monday: Add am and pm");
+    says(&refused, "Add am and pm");
+    says(&refused, "<a href=\"#field-opening_hours-mon\">Monday</a>");
 }
 
 #[tokio::test]
@@ -57,6 +58,61 @@ async fn a_range_of_closures_closes_all_its_days() {
 }
 
 #[tokio::test]
+async fn closures_are_understood_as_people_type_them() {
+    let app = Fixture::new();
+    always_open(&app, "UTC", 60).await;
+    let mut root = admin(&app).await;
+
+    for (language, typed, meant) in [
+        ("en", "01.01.2027", "2027-01-01"),
+        ("en", "3.4.2027 Repairs", "2027-04-03 Repairs"),
+        ("en", "25/12/2027", "2027-12-25"),
+        ("en", "12/25/2027: Christmas", "2027-12-25 Christmas"),
+        ("en", "04/04/2027", "2027-04-04"),
+        ("en", "From May 3rd, 2027 to 5 May 2027", "2027-05-03 – 2027-05-05"),
+        ("en", "1–3 May 2027 Fair", "2027-05-01 – 2027-05-03 Fair"),
+        ("de", "25.12.27 Weihnachten", "2027-12-25 Weihnachten"),
+        ("de", "24.12.–02.01.2028 Ferien", "2027-12-24 – 2028-01-02 Ferien"),
+        ("de", "vom 24. bis 26. Dezember 2027", "2027-12-24 – 2027-12-26"),
+        ("es", "03/04/2027 al 05/04/2027 Obras", "2027-04-03 – 2027-04-05 Obras"),
+        ("es", "1 de mayo de 2027 aniversario", "2027-05-01 aniversario"),
+        ("fr", "du 1er mai 2027 au 03/05/2027", "2027-05-01 – 2027-05-03"),
+        ("ru", "с 01.01.2027 по 08.01.2027 Каникулы", "2027-01-01 – 2027-01-08 Каникулы"),
+        ("ru", "8 марта 2027 г. Праздник", "2027-03-08 Праздник"),
+    ] {
+        root.language = language;
+        let saved = save(&mut root, "closures", typed).await;
+        assert_eq!(saved.status, StatusCode::SEE_OTHER, "{typed}");
+        says(&root.follow(&saved).await, &format!(">{meant}</textarea>"));
+    }
+}
+
+#[tokio::test]
+async fn hours_and_months_are_understood_in_each_language() {
+    let app = Fixture::new();
+    always_open(&app, "UTC", 60).await;
+    let mut root = admin(&app).await;
+
+    for (typed, meant) in [
+        ("9.00-17.00", "09:00–17:00"),
+        ("9–17", "09:00–17:00"),
+        ("von 9 bis 17 Uhr", "09:00–17:00"),
+        ("de 9:30 a 17:00 h", "09:30–17:00"),
+        ("de 9 h 30 à 17 h", "09:30–17:00"),
+        ("Geschlossen", ""),
+    ] {
+        let saved = save(&mut root, "opening_hours/mon", typed).await;
+        assert_eq!(saved.status, StatusCode::SEE_OTHER, "{typed}");
+        assert_eq!(root.follow(&saved).await.form(PAGE).value("opening_hours/mon"), meant);
+    }
+
+    for typed in ["2026-2", "02.2026", "2/2026", "February+2026", "f%C3%A9vrier+2026"] {
+        let page = root.open(&format!("/admin/usage?month={typed}")).await;
+        assert_eq!(page.form("/admin/usage").value("month"), "2026-02", "{typed}");
+    }
+}
+
+#[tokio::test]
 async fn a_closure_that_would_be_misread_is_refused() {
     let app = Fixture::new();
     always_open(&app, "UTC", 60).await;
@@ -70,7 +126,12 @@ async fn a_closure_that_would_be_misread_is_refused() {
         ("2027-05-03 14.00 – 18.00", hours),
         ("2027-05-03 Party from 2 pm", hours),
         ("2027-05-03 - 08 Holidays", range),
-        ("2027-05-03 - 08.05.2027", range),
+        ("2027-05-03 - 08.05.", range),
+        ("31.02.2027", range),
+        ("24 Dec 14:00 Party", range),
+        ("24.12. 14-18", range),
+        ("03/04/2027", "Line 3: The day and the month could be read either way"),
+        ("25/03/2027 - 03/04/2027", "Line 3: The day and the month could be read either way"),
         ("2027-05-03, 2027-05-04", range),
         ("2027-05-03 – May 8", range),
         ("2027-05-03 Closed until the 8th of May", range),

@@ -5,8 +5,13 @@ use mesto_service::text::clean;
 
 const NOON: u16 = DAY_MINUTES / 2;
 const DASHES: [char; 7] = ['-', '‐', '‑', '‒', '–', '—', '−'];
-const CLOSED: [&str; 7] = ["closed", "off", "выходной", "закрыто", "-", "–", "—"];
-const ALL_DAY: [&str; 5] = ["24h", "24/7", "24 hours", "all day", "круглосуточно"];
+const CLOSED: [&str; 10] =
+    ["closed", "off", "geschlossen", "cerrado", "fermé", "выходной", "закрыто", "-", "–", "—"];
+const ALL_DAY: [&str; 8] =
+    ["24h", "24/7", "24 hours", "all day", "ganztägig", "24 horas", "24h/24", "круглосуточно"];
+/// The words before a period, and those between its ends.
+const OPENERS: [&str; 4] = ["from ", "von ", "de ", "с "];
+const JOINERS: [&str; 7] = [" to ", " until ", " till ", " bis ", " a ", " à ", " до "];
 
 /// The code and the detail of a field error.
 type Error = (&'static str, &'static str);
@@ -38,10 +43,10 @@ pub(super) fn ends(period: &str) -> [String; 2] {
         return ["00:00", "24:00"].map(str::to_owned);
     }
 
-    let range = ["from ", "с "]
+    let range = OPENERS
         .into_iter()
         .fold(period.as_str(), |text, word| text.strip_prefix(word).unwrap_or(text));
-    let (opens, closes) = [" to ", " until ", " till ", " до "]
+    let (opens, closes) = JOINERS
         .into_iter()
         .find_map(|word| range.split_once(word))
         .or(range.split_once(DASHES))
@@ -100,10 +105,11 @@ enum Clock {
     Either,
 }
 
-/// Parses a time of day, such as `9`, `9:30pm`, `09.30`, `9h30`, `0930` or `noon`.
+/// Parses a time of day, such as `9`, `9:30pm`, `09.30`, `9 h 30`, `9 Uhr`, `0930` or `noon`.
 fn parse_time(text: &str) -> Option<Time> {
-    let lowercase = text.trim().to_lowercase();
-    let text = match lowercase.as_str() {
+    // French puts spaces around its `h`.
+    let lowercase = text.trim().to_lowercase().replace(" h ", "h").replace(" h", "h");
+    let text = match lowercase.trim_end_matches("uhr").trim_end() {
         "noon" => "12pm",
         "midnight" => "12am",
         other => other,

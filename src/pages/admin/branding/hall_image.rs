@@ -3,7 +3,7 @@
 
 use axum::{
     Json,
-    extract::{Path, RawQuery},
+    extract::Path,
     http::{HeaderMap, header},
     response::IntoResponse,
 };
@@ -12,20 +12,20 @@ use mesto_api::problem::Problem;
 use mesto_service::{Failure, limits::IMAGE_FILE_BYTES};
 use serde_json::json;
 
-use super::image_input;
+use super::image_field;
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
+        done,
         editor::{hall_path, problem_json},
         form_problem,
-        inputs::error_summary,
-        layout::{Section, page, success_banner},
+        layout::{Section, page},
     },
     branding::hall_image_url,
     shared::{
         calls::{read, with_retries},
-        layout::redirect,
+        input::alert,
         upload::Upload,
     },
 };
@@ -33,15 +33,14 @@ use crate::{
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
-    RawQuery(query): RawQuery,
 ) -> PageResult {
-    image_page(&admin_ctx, (&space, &hall), query.as_deref(), None).await
+    image_page(&admin_ctx, (&space, &hall), None).await
 }
 
 async fn image_page(
     admin_ctx: &AdminContext,
     (space, hall): (&str, &str),
-    query: Option<&str>,
+
     problem: Option<&Problem>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
@@ -53,16 +52,15 @@ async fn image_page(
     let path = hall_path(space, &hall.id.to_string());
     let url = hall_image_url(hall);
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head { h1 { (title) " " small { a href=(path) { (hall.name) } } } }
         form.card.stack.settings method="post" action={ (path) "/image" }
             enctype="multipart/form-data"
         {
             (ctx.hidden_fields())
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             p { (locale.t("hall-image-why")) }
             @if let Some(url) = &url { img.hall-image src=(url) alt=(title); }
-            (image_input(locale, "image", "hall-image-file"))
+            (image_field(locale, "image", "hall-image-file").show(ctx, problem))
             div.links {
                 button.main { (locale.t("hall-image-upload")) }
                 @if url.is_some() {
@@ -105,12 +103,12 @@ pub(crate) async fn change(
         Ok(url) if wants_json => Ok(Json(json!({"url": url})).into_response()),
         Err(failure) if wants_json => Ok(problem_json(ctx, &failure.into())),
         Ok(_) => {
-            let to = format!("{}/image?done=saved", hall_path(&space, &hall));
-            Ok(redirect(&to, Vec::new()))
+            let page = format!("{}/image", hall_path(&space, &hall));
+            Ok(done(ctx, "saved").at(ctx, &page, ""))
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
-            image_page(&admin_ctx, place, None, Some(&problem)).await
+            image_page(&admin_ctx, place, Some(&problem)).await
         }
     }
 }

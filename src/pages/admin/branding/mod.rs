@@ -2,7 +2,6 @@
 
 pub(super) mod hall_image;
 
-use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{branding::wire::BrandingDocument, problem::Problem};
 use mesto_booking::branding::{Branding, BrandingChange};
@@ -10,9 +9,8 @@ use mesto_service::limits::{IMAGE_FILE_BYTES, IMAGE_MEGAPIXELS_MAX};
 
 use super::{
     context::AdminContext,
-    form_problem,
-    inputs::{Draft, FormField, error_summary},
-    layout::{Section, page, success_banner},
+    done, form_problem,
+    layout::{Section, page},
 };
 use crate::{
     PageResult,
@@ -20,8 +18,10 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::alert,
         locale::Locale,
         upload::Upload,
     },
@@ -31,23 +31,18 @@ use crate::{
 const DEFAULT_ACCENT: &str = "#0d6854";
 /// The `accept` attribute of an input for images. With it, an iPhone converts its HEIC photos to
 /// JPEG.
-pub(super) const IMAGE_TYPES: &str = "image/png,image/jpeg,image/webp";
+const IMAGE_TYPES: &str = "image/png,image/jpeg,image/webp";
 
-pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    branding_page(&admin_ctx, query.as_deref(), None).await
+pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
+    branding_page(&admin_ctx, None).await
 }
 
-async fn branding_page(
-    admin_ctx: &AdminContext,
-    query: Option<&str>,
-    sent: Option<(&Form, &Problem)>,
-) -> PageResult {
+async fn branding_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let read = read(|consistency| ctx.service().branding(admin, consistency)).await?;
 
     let title = ctx.locale.t("branding");
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head { h1 { (title) } }
         (branding_form(ctx, &read.indexed.value, sent))
     };
@@ -64,27 +59,15 @@ fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Pr
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
 
-    let field = |name, kind, (label, hint), stored: &str| {
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            hint: draft.clash(name, stored, stored).or_else(|| Some(locale.t(hint))),
-            value: draft.value(name, stored),
-            required: false,
-        };
-        html! { (field.show(ctx, problem)) (draft.shown(name, [stored])) }
-    };
     let remove = |name: &str, label: &str| {
         let is_ticked = sent.is_some_and(|(form, _)| form.optional(name).is_some());
-        html! {
-            label.check {
-                input type="checkbox" name=(name) value="yes" checked[is_ticked];
-                span { (locale.t(label)) }
-            }
-        }
+        Field::checkbox(name, locale.t(label), is_ticked).show(ctx, problem)
     };
 
+    let name_field =
+        Field::text("name", locale.t("branding-name")).hint(locale.t("branding-name-hint"));
+    let accent_field = Field::input("color", "accent_color", locale.t("branding-accent"))
+        .hint(locale.t("branding-accent-hint"));
     let name = current.name.as_ref().map_or("", |name| name.as_str());
     let accent = current.accent.map_or(DEFAULT_ACCENT.to_owned(), |accent| accent.to_string());
 
@@ -94,13 +77,13 @@ fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Pr
         {
             (ctx.hidden_fields())
             (draft.version("version", current.version))
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
 
-            (field("name", "text", ("branding-name", "branding-name-hint"), name))
-            (field("accent_color", "color", ("branding-accent", "branding-accent-hint"), &accent))
+            (draft.field(name_field, name))
+            (draft.field(accent_field, &accent))
             @if current.accent.is_some() { (remove("reset_accent", "branding-accent-reset")) }
 
-            (image_input(locale, "logo", "branding-logo"))
+            (image_field(locale, "logo", "branding-logo").show(ctx, problem))
             @if let Some(logo) = current.logo {
                 img.logo.large src=(logo_url(logo)) alt=(locale.t("branding-logo"));
                 (remove("remove_logo", "branding-logo-remove"))
@@ -111,21 +94,14 @@ fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Pr
     }
 }
 
-/// A file input for an image, with the limits. `label` is the id of a message.
-pub(super) fn image_input(locale: &Locale, name: &str, label: &str) -> Markup {
-    let hint = format!("about-{name}");
-    html! {
-        div.line {
-            label.field {
-                span { (locale.t(label)) }
-                input type="file" name=(name) accept=(IMAGE_TYPES) aria-describedby=(hint);
-            }
-            p.hint id=(hint) { (image_limits(locale)) }
-        }
-    }
+/// A field for an image file, with the limits. `label` is the id of a message.
+pub(super) fn image_field(locale: &Locale, name: &str, label: &str) -> Field {
+    Field::input("file", name, locale.t(label))
+        .attribute("accept", IMAGE_TYPES)
+        .hint(image_limits(locale))
 }
 
-pub(super) fn image_limits(locale: &Locale) -> String {
+fn image_limits(locale: &Locale) -> String {
     let limits =
         [("size", (IMAGE_FILE_BYTES >> 20).into()), ("pixels", IMAGE_MEGAPIXELS_MAX.into())];
     locale.t_with("image-limits", &limits)
@@ -161,10 +137,10 @@ pub(crate) async fn change(
     };
 
     match changed.await {
-        Ok(_) => Ok(redirect("/admin/branding?done=saved", Vec::new())),
+        Ok(_) => Ok(done(ctx, "saved").at(ctx, "/admin/branding", "")),
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
-            branding_page(&admin_ctx, None, Some((form, &problem))).await
+            branding_page(&admin_ctx, Some((form, &problem))).await
         }
     }
 }

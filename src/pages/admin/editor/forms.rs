@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::problem::Problem;
+use mesto_api::problem::{Code, Problem};
 use mesto_booking::{
     format::Added,
     spaces::{
@@ -26,16 +26,19 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
+        done,
         editor_tools::{kind_options, slot_options},
         form_problem,
-        inputs::{Draft, FormField, choice, error_summary, number},
+        inputs::number,
         layout::{Section, page},
     },
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::alert,
     },
 };
 
@@ -76,7 +79,7 @@ pub(crate) async fn save_desk(
     };
 
     match saved {
-        Ok(_) => Ok(redirect(&saved_path(space, hall), Vec::new())),
+        Ok(_) => Ok(done(ctx, "saved").at(ctx, &hall_path(space, hall), "")),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             desk_page(&admin_ctx, &place, Some((&form, &problem))).await
@@ -96,16 +99,13 @@ pub(super) fn below_table(ctx: &PageContext, space: &str, floor: &Floor) -> Mark
                 @let label = format!("{}: {}", zone.name, locale.t("editor-zone-slot"));
                 form.filter method="post" action={ (path) "/zones/" (zone.id) } {
                     (ctx.hidden_fields())
-                    (choice("slot_minutes", &label, slot_options(locale, own), &text_of(own)))
+                    (Field::select("slot_minutes", label, slot_options(locale, own), &text_of(own))
+                        .show(ctx, None))
                     button { (locale.t("save")) }
                 }
             }
         }
     }
-}
-
-fn saved_path(space: &str, hall: &str) -> String {
-    format!("{}?done=saved", hall_path(space, hall))
 }
 
 /// The text of an optional value, blank if there is none.
@@ -145,7 +145,7 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
 
     let label =
         text::parse_name(&form.text("label")).map_err(|error| wrong.push(error.at("/label"))).ok();
-    let malformed = |error| FieldError::new("/kind", "malformed", format!("{error}"));
+    let malformed = |error| FieldError::new("/kind", "not_an_option", format!("{error}"));
     let kind =
         form.text("kind").parse::<DeskKind>().map_err(|error| wrong.push(malformed(error))).ok();
     let capacity = number(form, "capacity", 1..=MAX_CAPACITY, &mut wrong);
@@ -211,7 +211,7 @@ fn parse_zone(form: &Form, floor: &Floor, wrong: &mut Vec<FieldError>) -> Option
     let found = floor.hall.zones.iter().zip(0..).find(|(zone, _)| zone.id.to_string() == id);
     if found.is_none() {
         let why = "the hall has no such zone";
-        wrong.push(FieldError::new("/zone", "unknown_zone", why));
+        wrong.push(FieldError::new("/zone", "not_an_option", why));
     }
     found.map(|(_, position)| position)
 }
@@ -235,7 +235,7 @@ async fn desk_page(
         div.page-head { h1 { (title) " " small { a href=(path) { (floor.hall.name) } } } }
         form.card.stack method="post" action={ (path) "/desks/" (name) "/edit" } data-send {
             (ctx.hidden_fields())
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             (desk_fields(ctx, floor, desk, sent))
             button.main { (locale.t("save")) }
         }
@@ -257,18 +257,11 @@ fn desk_fields(
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
-    let problem = sent.map(|(_, problem)| problem);
-    let field = |name: &str, label: String, current: String, hint: Option<&str>| {
-        let field = FormField {
-            name,
-            label,
-            kind: "text",
-            value: draft.value(name, &current),
-            hint: draft.clash(name, &current, &current).or(hint.map(|id| locale.t(id))),
-            required: matches!(name, "label" | "x" | "y"),
-        };
-        html! { (field.show(ctx, problem)) (draft.shown(name, [current.as_str()])) }
-    };
+    let text = |name, label| Field::text(name, locale.t(label));
+    let coordinate = |name| Field::text(name, name).required(true);
+    let label_field = text("label", "editor-label").required(true).refused_as(Code::LabelTaken);
+    let width_field = text("width", "editor-width").hint(locale.t("editor-size-usual"));
+    let features_field = text("features", "with-features").hint(locale.t("editor-amenities-hint"));
 
     let plan = &floor.hall.plan;
     let middle = (plan.width / 2, plan.height / 2);
@@ -290,25 +283,20 @@ fn desk_fields(
     html! {
         (draft.version("version", floor.hall.version))
         div.columns {
-            (field("label", locale.t("editor-label"), label, None))
+            (draft.field(label_field, &label))
             (draft.choice("kind", &locale.t("desk-kind"), kind_options(locale), kind.name()))
             (draft.choice("zone", &locale.t("zone"), zones, &zone))
         }
         div.columns {
-            (field("x", "x".to_owned(), x.to_string(), None))
-            (field("y", "y".to_owned(), y.to_string(), None))
-            (field("rotation", locale.t("editor-turn"), rotation, None))
+            (draft.field(coordinate("x"), &x.to_string()))
+            (draft.field(coordinate("y"), &y.to_string()))
+            (draft.field(text("rotation", "editor-turn"), &rotation))
         }
         div.columns {
-            (field("width", locale.t("editor-width"), width, Some("editor-size-usual")))
-            (field("height", locale.t("editor-height"), height, None))
-            (field("capacity", locale.t("editor-capacity"), capacity, None))
+            (draft.field(width_field, &width))
+            (draft.field(text("height", "editor-height"), &height))
+            (draft.field(text("capacity", "editor-capacity"), &capacity))
         }
-        (field(
-            "features",
-            locale.t("with-features"),
-            features.join(", "),
-            Some("editor-amenities-hint"),
-        ))
+        (draft.field(features_field, &features.join(", ")))
     }
 }

@@ -26,7 +26,7 @@ use mesto_service::{
     imports::{
         Import, ImportFailure,
         file::{
-            DateOrder, Field, FileKind, FileTable, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS, Options,
+            self, DateOrder, FileKind, FileTable, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS, Options,
         },
     },
 };
@@ -35,13 +35,15 @@ pub(super) use self::exports::file_links;
 use self::{preview::PreviewPage, report::ImportOutcome};
 use super::{
     context::AdminContext,
-    inputs::{choice, error_summary},
     layout::{Section, page},
     setup::{self, SetupStep},
 };
 use crate::{
     PageResult,
-    shared::{calls::all_spaces, context::PageContext, empty, form::Form, links, upload::Upload},
+    shared::{
+        calls::all_spaces, context::PageContext, empty, field::Field, form::Form, input::alert,
+        links, upload::Upload,
+    },
 };
 
 /// The limit of a form with a carried file, to which Base64 adds a third.
@@ -155,11 +157,11 @@ pub(crate) async fn show(
     choose_file(&admin_ctx, &target, None).await
 }
 
-/// The page on which a file is chosen. `refusal` says why the last one could not be read.
+/// The page on which a file is chosen. `failure` says why the last one could not be read.
 pub(super) async fn choose_file(
     admin_ctx: &AdminContext,
     target: &ImportTarget,
-    refusal: Option<Markup>,
+    failure: Option<&ImportFailure>,
 ) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
@@ -170,6 +172,24 @@ pub(super) async fn choose_file(
     let names =
         spaces.iter().map(|space| (space.details.slug.to_string(), space.details.name.to_string()));
     let limits = [("size", (MAX_FILE_BYTES >> 20).into()), ("rows", MAX_ROWS.into())];
+    let space = Field::select("space", locale.t("space"), names, &target.space);
+
+    let label = match target.kind {
+        FileKind::Bookings => "import-file-or-calendar",
+        FileKind::Members | FileKind::Desks => "import-file",
+    };
+    let (problem, file_error) = match failure {
+        Some(ImportFailure::File(error)) => {
+            let text = messages::of_file(locale, error);
+            (Some(Problem::field("/file", error.code(), &text)), Some(text))
+        }
+        Some(ImportFailure::Other(failure)) => (Some(failure.clone().into()), None),
+        None => (None, None),
+    };
+    let file = Field::input("file", "file", locale.t(label))
+        .required(true)
+        .hint(locale.t_with("import-file-hint", &limits))
+        .error(file_error);
 
     let main = html! {
         @if needs_space && spaces.is_empty() {
@@ -180,24 +200,14 @@ pub(super) async fn choose_file(
             form.card.stack method="post" action=(target.path()) enctype="multipart/form-data" {
                 (ctx.hidden_fields())
                 @if target.in_setup { input type="hidden" name="setup" value="yes"; }
-                @if let Some(refusal) = &refusal { (refusal) }
+                (alert(ctx, problem.as_ref()))
                 @match spaces.as_slice() {
                     _ if !needs_space => input type="hidden" name="space" value=(target.space);,
                     [only] => input type="hidden" name="space" value=(only.details.slug);,
-                    _ => (choice("space", &locale.t("space"), names, &target.space)),
+                    _ => (space.show(ctx, None)),
                 }
 
-                label.field {
-                    span {
-                        (locale.t(if target.kind == FileKind::Bookings {
-                            "import-file-or-calendar"
-                        } else {
-                            "import-file"
-                        }))
-                    }
-                    input type="file" name="file" required aria-describedby="about-file";
-                }
-                p.hint #about-file { (locale.t_with("import-file-hint", &limits)) }
+                (file.show(ctx, problem.as_ref()))
                 button.main { (locale.t("import-preview")) }
             }
 
@@ -209,7 +219,7 @@ pub(super) async fn choose_file(
         @if target.in_setup { (target.step().skip_link(ctx, &target.space)) }
     };
 
-    let status = match refusal {
+    let status = match failure {
         Some(_) => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
     };
@@ -223,7 +233,7 @@ fn options_of(form: &Form) -> Options {
     let column = |index: usize| {
         let name = form.all(&preview::column_field(index)).first()?;
         if is_same_sheet && name != preview::UNASSIGNED {
-            Some((index, Field::from_name(name)))
+            Some((index, file::Field::from_name(name)))
         } else {
             None
         }
@@ -276,10 +286,7 @@ pub(crate) async fn submit(
 
     let (table, bytes) = match read_table(ctx, target.kind, &upload, &options).await {
         Ok(read) => read,
-        Err(failure) => {
-            let refusal = refusal(ctx, &failure);
-            return choose_file(&admin_ctx, &target, Some(refusal)).await;
-        }
+        Err(failure) => return choose_file(&admin_ctx, &target, Some(&failure)).await,
     };
 
     let mut missing_plans = plans::missing(&admin_ctx, &table).await?;
@@ -342,7 +349,7 @@ fn refusal(ctx: &PageContext, failure: &ImportFailure) -> Markup {
                 (messages::of_file(&ctx.locale, error))
             }
         },
-        ImportFailure::Other(failure) => error_summary(ctx, Some(&failure.clone().into())),
+        ImportFailure::Other(failure) => alert(ctx, Some(&failure.clone().into())),
     }
 }
 

@@ -8,7 +8,7 @@ use mesto_service::imports::{
 };
 
 use super::{ImportTarget, carried, messages::field_name, refusal, report::ImportOutcome, stored};
-use crate::{admin::inputs::choice, shared::context::PageContext};
+use crate::shared::{context::PageContext, field::Field};
 
 /// How many cells of each column are shown.
 const SAMPLES: usize = 3;
@@ -98,7 +98,7 @@ impl PreviewPage<'_> {
         let names = names.iter().map(|name| (name.clone(), name.clone()));
         html! {
             input type="hidden" name="previewed_sheet" value=(sheet);
-            (choice("sheet", &ctx.locale.t("import-sheet"), names, sheet))
+            (Field::select("sheet", ctx.locale.t("import-sheet"), names, sheet).show(ctx, None))
         }
     }
 
@@ -120,12 +120,9 @@ impl PreviewPage<'_> {
 
             @if has_work {
                 @if can_invite {
-                    label.check {
-                        input type="checkbox" name="invite" value="yes" checked[self.import.invite]
-                            aria-describedby="about-invite";
-                        span { (locale.t("import-invite")) }
-                    }
-                    p.hint #about-invite { (locale.t("import-invite-hint")) }
+                    (Field::checkbox("invite", locale.t("import-invite"), self.import.invite)
+                        .hint(locale.t("import-invite-hint"))
+                        .show(ctx, None))
                 } @else if is_members {
                     p.fine { (locale.t("import-no-mail")) }
                 }
@@ -213,16 +210,13 @@ impl PreviewPage<'_> {
                                 .t_with("import-column-number", &[("number", (index + 1).into())]),
                             header => shortened(header),
                         };
-                        div.line {
+                        div {
                             @if column.is_secret {
                                 p.fine { strong { (header) } br; (locale.t("import-secret")) }
                             } @else {
-                                (choice(
-                                    &column_field(index),
-                                    &header,
-                                    options.clone(),
-                                    chosen(column),
-                                ))
+                                @let name = column_field(index);
+                                (Field::select(&name, header, options.clone(), chosen(column))
+                                    .show(ctx, None))
                                 ul.samples {
                                     @for cell in rows.iter().filter_map(|row| row.cells.get(index))
                                     {
@@ -240,11 +234,9 @@ impl PreviewPage<'_> {
                 @if self.target.kind == FileKind::Bookings {
                     details open[self.options.email.is_some()] {
                         summary { (locale.t("import-one-member")) }
-                        label.field {
-                            span { (locale.t("import-one-member-email")) }
-                            input type="text" inputmode="email" autocapitalize="none"
-                                autocomplete="off" name="email" value=[&self.options.email];
-                        }
+                        (Field::email("email", locale.t("import-one-member-email"))
+                            .value(self.options.email.clone().unwrap_or_default())
+                            .show(ctx, None))
                     }
                 }
                 button.main[self.result.is_err()] { (locale.t("import-update")) }

@@ -14,10 +14,7 @@ use super::{
     PATH, alert, is_blocked,
     provider::{MailProvider, is_locked, is_set, setting, tenant, token_url, value},
 };
-use crate::{
-    admin::inputs::{Draft, FormField},
-    shared::{context::PageContext, form::Form},
-};
+use crate::shared::{context::PageContext, draft::Draft, field::Field, form::Form};
 
 const TOKEN_URL: &str = "smtp_oauth_token_url";
 const CLIENT_ID: &str = "smtp_oauth_client_id";
@@ -178,7 +175,7 @@ impl Fields<'_> {
     fn field(
         &self,
         key: &str,
-        kind: &str,
+        kind: &'static str,
         label: &str,
         hint: Option<&str>,
         required: bool,
@@ -186,7 +183,6 @@ impl Fields<'_> {
         let Self { ctx, view, provider, sent } = *self;
         let locale = &ctx.locale;
         let draft = Draft::new(ctx, sent);
-        let problem = sent.map(|(_, problem)| problem);
 
         let initial = provider.initial(view, key);
         let (name, current) = match key {
@@ -197,23 +193,22 @@ impl Fields<'_> {
 
         let is_locked = is_locked(view, key);
         let hint = if is_locked { Some("mail-locked") } else { hint };
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            value: match kind {
-                "password" => String::new(),
-                _ if is_locked => current.clone(),
-                _ => draft.value(name, &current),
-            },
-            hint: (draft.clash(name, &current, &current)).or_else(|| hint.map(|id| locale.t(id))),
-            required,
+        let label = locale.t(label);
+        let field = match kind {
+            "email" => Field::email(name, label),
+            "password" => Field::new_password(name, label),
+            _ => Field::input(kind, name, label),
         };
+        let field = field.hint(hint.map(|id| locale.t(id))).required(required);
 
         html! {
             fieldset disabled[is_locked] {
-                (field.show(ctx, problem))
-                @if kind != "password" { (draft.shown(name, [current.as_str()])) }
+                // Neither a locked field nor a secret comes back with a refused form.
+                @if is_locked || kind == "password" {
+                    (field.value(current).show(ctx, draft.problem()))
+                } @else {
+                    (draft.field(field, &current))
+                }
             }
         }
     }

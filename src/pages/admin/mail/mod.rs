@@ -17,7 +17,6 @@ use self::provider::{MailProvider, overriding_nodes, value};
 use super::{
     context::AdminContext,
     form_problem,
-    inputs::FormField,
     layout::{Section, page},
 };
 use crate::{
@@ -25,9 +24,11 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::worded_alert,
         links,
+        notice::Notice,
     },
 };
 
@@ -80,7 +81,11 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             let write = form.write();
             let call = || service.change_cluster_config(admin, &write, changes.clone());
             match with_retries(call).await {
-                Ok(_) => return Ok(redirect(&format!("{PATH}?done=saved"), Vec::new())),
+                Ok(_) => {
+                    return Ok(Notice::new(ctx.locale.t("mail-saved"))
+                        .named("saved")
+                        .at(ctx, PATH, ""));
+                }
                 Err(Failure::Fields(errors)) => form::problem(errors),
                 Err(failure) => form_problem(failure, ctx, &form)?,
             }
@@ -139,15 +144,11 @@ async fn render(admin_ctx: &AdminContext, trigger: Trigger<'_>) -> PageResult {
     let has_server = value(view, "transport") == "smtp";
     let me = service.me(caller, Consistency::LOCAL).await?.value;
     let own_address = me.email.map(String::from).unwrap_or_default();
-    let is_saved = links::parameter(query, "done").is_some_and(|done| done == "saved");
     // A refused form goes first, so that its error is seen without scrolling.
     let shows_test = matches!(trigger, Trigger::Test(..)) || (has_server && sent.is_none());
 
     let main = html! {
         div.mail {
-            @if is_saved && has_server {
-                div.banner.done role="status" { strong { (locale.t("mail-saved")) } }
-            }
             div.page-head { h1 { (locale.t("mail-settings")) } }
             @if has_server {
                 p.lead {
@@ -248,14 +249,7 @@ fn test_form(ctx: &PageContext, own_address: String, trigger: Trigger<'_>) -> Ma
     };
     let problem = result.and_then(|result| result.as_ref().err());
 
-    let field = FormField {
-        name: "to",
-        label: locale.t("mail-test-to"),
-        kind: "email",
-        value: to.clone(),
-        hint: None,
-        required: true,
-    };
+    let field = Field::email("to", locale.t("mail-test-to")).value(&to).required(true);
 
     html! {
         form.card.stack method="post" action={ (PATH) "/test" } {
@@ -288,26 +282,23 @@ fn alert(ctx: &PageContext, title: &str, problem: &Problem) -> Markup {
     let report = errors.iter().find(|error| error.code == "unreachable");
     let advice = match report {
         Some(report) => SmtpProblem::of_report(&report.detail).map(advice),
-        None if problem.code() == Code::VersionMismatch => Some("mail-changed-meanwhile"),
+        None if problem.code() == Code::VersionMismatch => Some("problem-version-mismatch-why"),
         None if errors.is_empty() => Some("mail-ask-operator"),
-        None => Some("mail-check-fields"),
+        None => None,
     };
 
-    // An error about a key that the form lacks would be shown nowhere else.
-    let is_unplaced = |error: &&FieldError| {
+    // An error about the server, or about a key that the form lacks, has only its English report.
+    let has_field = |error: &FieldError| {
         let name = error.pointer.trim_start_matches('/');
-        !form::NAMES.contains(&name) && !matches!(name, "to" | "tenant")
+        form::NAMES.contains(&name) || matches!(name, "to" | "tenant")
     };
+    let (of_fields, reports): (Vec<_>, Vec<_>) = errors.iter().cloned().partition(has_field);
 
-    html! {
-        div.alert role="alert" {
-            strong { (locale.t(title)) }
-            @if let Some(advice) = advice { p { (locale.t(advice)) } }
-            @for error in errors.iter().filter(is_unplaced) {
-                p.report lang="en" { samp { (error.detail) } }
-            }
-        }
-    }
+    let content = html! {
+        @if let Some(advice) = advice { p { (locale.t(advice)) } }
+        @for error in reports { p.report lang="en" { samp { (error.detail) } } }
+    };
+    worded_alert(ctx, &locale.t(title), &content, &of_fields)
 }
 
 const fn advice(problem: SmtpProblem) -> &'static str {

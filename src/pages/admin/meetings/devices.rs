@@ -11,7 +11,7 @@ use mesto_booking::{
     spaces::layout::{Desk, DeskKind, Space},
 };
 use mesto_service::{
-    Failure, Write,
+    Failure, FieldError, Write,
     collation::sort_by_name,
     meetings::devices::{DeviceChange, ShownDevice},
 };
@@ -21,14 +21,16 @@ use crate::{
     admin::{
         context::AdminContext,
         form_problem,
-        inputs::{FormField, error_summary},
+        inputs::map_errors,
         layout::{Section, page},
         write_and_redirect,
     },
     shared::{
         calls::{all_spaces, read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
+        input::alert,
     },
 };
 
@@ -103,52 +105,34 @@ fn add_form(ctx: &PageContext, places: &RoomsBySpace, sent: Option<(&Form, &Prob
         }
     };
 
+    let options = html! {
+        @for (space, rooms) in places {
+            optgroup label=(space.details.name) {
+                @for room in rooms {
+                    (option(
+                        format!("display {} {}", space.id, room.id),
+                        locale.t_with("device-at-room", &[("room", room.label.to_string().into())]),
+                    ))
+                }
+                (option(format!("display {}", space.id), locale.t("device-in-lobby")))
+                (option(format!("door {}", space.id), locale.t("device-door")))
+            }
+        }
+    };
+
+    let name = Field::text("name", locale.t("name")).value(typed("name")).required(true);
+    let place = Field::select_of("place", locale.t("where"), options);
+    let shows_titles = !typed("show_titles").is_empty();
+    let titles = Field::checkbox("show_titles", locale.t("device-show-titles"), shows_titles);
+
     html! {
         form.card.stack method="post" action=(PATH) data-send {
             (ctx.hidden_fields())
             h2 { (locale.t("device-add")) }
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
 
-            div.columns {
-                (FormField {
-                    name: "name",
-                    label: locale.t("name"),
-                    kind: "text",
-                    value: typed("name"),
-                    hint: None,
-                    required: true,
-                }
-                .show(ctx, problem))
-                label.field {
-                    span { (locale.t("where")) }
-                    select name="place" {
-                        @for (space, rooms) in places {
-                            optgroup label=(space.details.name) {
-                                @for room in rooms {
-                                    (option(
-                                        format!("display {} {}", space.id, room.id),
-                                        locale.t_with(
-                                            "device-at-room",
-                                            &[("room", room.label.to_string().into())],
-                                        ),
-                                    ))
-                                }
-                                (option(
-                                    format!("display {}", space.id),
-                                    locale.t("device-in-lobby"),
-                                ))
-                                (option(format!("door {}", space.id), locale.t("device-door")))
-                            }
-                        }
-                    }
-                }
-            }
-
-            label.check {
-                input type="checkbox" name="show_titles" value="yes"
-                    checked[!typed("show_titles").is_empty()];
-                span { (locale.t("device-show-titles")) }
-            }
+            div.columns { (name.show(ctx, problem)) (place.show(ctx, problem)) }
+            (titles.show(ctx, problem))
             button.main { (locale.t("device-add")) }
         }
     }
@@ -248,7 +232,12 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match created.await {
         Ok(secret) => devices_page(&admin_ctx, Some(secret), None).await,
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            // Everything but the name comes from the choice of a place.
+            let problem = map_errors(form_problem(failure, ctx, &form)?, |error| {
+                if error.pointer != "/name" {
+                    *error = FieldError::new("/place", "not_an_option", "choose a place");
+                }
+            });
             devices_page(&admin_ctx, None, Some((&form, &problem))).await
         }
     }

@@ -5,11 +5,9 @@ use mesto_api::{meetings::wire::question::QuestionBody, problem::Problem};
 use mesto_booking::meetings::question::{
     GENERATED_KEY_PREFIX, MAX_QUESTIONS, Question, QuestionKind,
 };
+use mesto_service::FieldError;
 
-use crate::{
-    admin::inputs::{Draft, FormField},
-    shared::{context::PageContext, form::Form},
-};
+use crate::shared::{context::PageContext, draft::Draft, field::Field, form::Form};
 
 /// The name of one field of the question with this zero-based number.
 fn name(number: usize, part: &str) -> String {
@@ -26,25 +24,6 @@ pub(in crate::admin) fn fields(
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
-    let problem = sent.map(|(_, problem)| problem);
-    let is_wrong = problem.is_some_and(|problem| {
-        problem.errors().iter().any(|error| error.pointer.contains("questions"))
-    });
-
-    let text = |name: String, label: &str, kind, stored: String| {
-        html! {
-            (FormField {
-                name: &name,
-                label: locale.t(label),
-                kind,
-                value: draft.value(&name, &stored),
-                hint: None,
-                required: false,
-            }
-            .show(ctx, problem))
-            (draft.shown(&name, [stored.as_str()]))
-        }
-    };
 
     let row = |number: usize, question: Option<&Question>| {
         let kinds = QuestionKind::ALL.map(|kind| {
@@ -55,6 +34,10 @@ pub(in crate::admin) fn fields(
         )
         .join("\n");
         let key = question.map(|question| &question.key);
+        let label = question.map(|question| question.label.to_string()).unwrap_or_default();
+        let label_field = Field::text(&name(number, "label"), locale.t("question-label"));
+        let options_field =
+            Field::textarea(&name(number, "options"), locale.t("question-options"), 4);
         let required = name(number, "required");
         let is_required = question.is_some_and(|question| question.is_required);
 
@@ -63,43 +46,46 @@ pub(in crate::admin) fn fields(
                 legend { (locale.t_with("question-number", &[("number", (number + 1).into())])) }
                 input type="hidden" name=(name(number, "key")) value=[key];
                 div.columns {
-                    (text(
-                        name(number, "label"),
-                        "question-label",
-                        "text",
-                        question.map(|question| question.label.to_string()).unwrap_or_default(),
-                    ))
+                    (draft.field(label_field, &label))
                     (draft.choice(
                         &name(number, "type"),
                         &locale.t("question-type"),
                         kinds,
                         question.map_or("text", |question| question.kind.name()),
                     ))
-                    div.options {
-                        (text(name(number, "options"), "question-options", "textarea", options))
-                    }
+                    div.options { (draft.field(options_field, &options)) }
                 }
-
-                label.check {
-                    input type="checkbox" name=(required) value="yes"
-                        checked[draft.ticked(&required, "yes", is_required)];
-                    span { (locale.t("question-required")) }
-                }
-                (draft.shown(&required, is_required.then_some("yes")))
+                (draft.checkbox(&required, locale.t("question-required"), is_required))
             }
         }
     };
 
+    let rows = html! { @for number in 0..MAX_QUESTIONS { (row(number, questions.get(number))) } };
+    let all = Field::group("rules/questions", locale.t("questions"), rows).hide_label();
+
     html! {
-        details #questions open[is_wrong] {
+        details #questions {
             summary {
                 (locale.t("questions"))
                 @if !questions.is_empty() { " (" (questions.len()) ")" }
             }
             p.hint { (locale.t("questions-hint")) }
             (first)
-            @for number in 0..MAX_QUESTIONS { (row(number, questions.get(number))) }
+            (all.show(ctx, draft.problem()))
         }
+    }
+}
+
+/// An error names a question by its place in the list, which leaves out the blank rows. This makes
+/// it name the row.
+pub(in crate::admin) fn point_at_row(error: &mut FieldError, form: &Form) {
+    let mut rows = (0..MAX_QUESTIONS).filter(|row| form.optional(&name(*row, "label")).is_some());
+    let steps = error.pointer.strip_prefix("/rules/questions/");
+
+    if let Some((number, part)) = steps.and_then(|steps| steps.split_once('/'))
+        && let Some(row) = number.parse().ok().and_then(|number| rows.nth(number))
+    {
+        error.pointer = format!("/{}", name(row, part));
     }
 }
 

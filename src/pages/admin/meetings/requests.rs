@@ -4,7 +4,7 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::bookings::wire::info::CancelRequest;
+use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::{
     accounts::account::Role,
     bookings::{booking::Booking, group_and_series::MAX_SERIES_BOOKINGS},
@@ -12,7 +12,6 @@ use mesto_booking::{
     meetings::{Decision, approval::Approval},
     query::MAX_PAGE_ITEMS,
     spaces::layout::Space,
-    text::Notice as Reason,
 };
 use mesto_service::{
     Consistency, Failure, Indexed, Staff, Write,
@@ -35,7 +34,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         errors,
+        field::Field,
         form::Form,
+        input::alert,
         notice::Notice,
     },
     spaces::booking_id,
@@ -90,7 +91,14 @@ pub(in crate::admin) async fn pending(
     Ok(all)
 }
 
+/// A form whose reason for declining was refused, and why.
+type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
+
 pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
+    queue_page(&staff_ctx, None).await
+}
+
+async fn queue_page(staff_ctx: &StaffContext, sent: RefusedForm<'_>) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let locale = &staff_ctx.ctx.locale;
     let all = pending(ctx, &staff_ctx.staff).await?;
@@ -105,10 +113,14 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
             .map(|space| space.details.name.as_str())
     };
 
+    let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         h1 { (locale.t("requests")) }
+        (alert(ctx, problem))
         p.lead { (locale.t(if all.is_empty() { "requests-none" } else { "requests-why" })) }
-        @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, listed, &all, space_of(listed))) }
+        @for listed in all.iter().take(SHOWN_MAX) {
+            (card(ctx, listed, &all, space_of(listed), sent))
+        }
         @if all.len() > SHOWN_MAX {
             p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) }
         }
@@ -116,7 +128,27 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
             p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } }
         }
     };
-    Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
+
+    let status = problem.map(|problem| problem.code().status());
+    let page = page(ctx, Section::Requests, locale.t("requests"), &main);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+/// Renders the reason for declining. The page has many such fields, so its form also sends `id`,
+/// by which a refused reason returns to it.
+fn reason_field(ctx: &PageContext, id: &str, sent: RefusedForm<'_>) -> Markup {
+    let sent = sent.filter(|(form, _)| form.text("reason_field") == id);
+    let label = ctx.locale.t("decline-reason");
+    let field = Field::text("reason", &label)
+        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
+        .attribute("id", id)
+        .attribute("placeholder", label)
+        .hide_label();
+
+    html! {
+        input type="hidden" name="reason_field" value=(id);
+        (field.show(ctx, sent.map(|(_, problem)| problem)))
+    }
 }
 
 /// The addresses of the public request forms, for the spaces in use that offer a room to the
@@ -135,7 +167,12 @@ async fn public_request_links(ctx: &PageContext, spaces: &[Space]) -> Vec<String
 
 /// The forms that decide all pending bookings of a series at once. They send each booking with the
 /// version that was shown.
-fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> Markup {
+fn series_form(
+    ctx: &PageContext,
+    booking: &Booking,
+    all: &[ListedBooking],
+    sent: RefusedForm<'_>,
+) -> Markup {
     let dates = all
         .iter()
         .map(|listed| &listed.shown.details.booking)
@@ -164,9 +201,7 @@ fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> M
                     form.actions method="post" action=(PATH) data-send {
                         (hidden)
                         input type="hidden" name="decline" value="yes";
-                        input type="text" name="reason" maxlength=(Reason::MAX_CHARS)
-                            autocomplete="off" placeholder=(ctx.locale.t("decline-reason"))
-                            aria-label=(ctx.locale.t("decline-reason"));
+                        (reason_field(ctx, &format!("series-reason-{}", booking.id), sent))
                         button.danger.small { (ctx.locale.t("decline-all")) }
                     }
                 }
@@ -177,10 +212,8 @@ fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> M
 
 /// Approves or declines the requests of a series. One that has changed since it was shown stays in
 /// the queue.
-pub(crate) async fn approve_several(
-    StaffContext { ctx, staff, .. }: StaffContext,
-    form: Form,
-) -> PageResult {
+pub(crate) async fn approve_several(staff_ctx: StaffContext, form: Form) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
     let write = Write::unkeyed(&ctx.context);
 
     let mut seen = Vec::new();
@@ -189,21 +222,24 @@ pub(crate) async fn approve_several(
         seen.push((booking_id(id)?, version.parse().unwrap_or_default()));
     }
 
-    let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
+    let reason = match (CancelRequest { reason: form.optional("reason") }).parse() {
+        Ok(reason) => reason,
+        Err(failure) => return queue_page(&staff_ctx, Some((&form, &failure.into()))).await,
+    };
     let is_decline = form.optional("decline").is_some();
     let decision = if is_decline { Decision::Decline(reason) } else { Decision::Approve };
 
     let mut results = Vec::new();
     if let Ok(series) = form.text("series").parse() {
         let decide =
-            || ctx.service().decide_dates(&staff, &write, series, seen.clone(), decision.clone());
+            || ctx.service().decide_dates(staff, &write, series, seen.clone(), decision.clone());
         results.push(with_retries(decide).await);
     } else if !is_decline {
         // The form names no series while the cluster lacks `HAS_SERIES_DETAILS`, so each booking
         // is approved by a write of its own.
         for (id, version) in seen {
             let approved =
-                with_retries(|| ctx.service().approve(&staff, &write, id, Some(version))).await;
+                with_retries(|| ctx.service().approve(staff, &write, id, Some(version))).await;
             results.push(approved.map(|_| 1));
         }
     }
@@ -213,10 +249,10 @@ pub(crate) async fn approve_several(
     let count = results
         .into_iter()
         .sum::<Result<usize, _>>()
-        .map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
+        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let id = if is_decline { "notice-declined-several" } else { "notice-approved-several" };
-    Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(&ctx, PATH, ""))
+    Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(ctx, PATH, ""))
 }
 
 fn card(
@@ -224,6 +260,7 @@ fn card(
     listed: &ListedBooking,
     all: &[ListedBooking],
     space: Option<&str>,
+    sent: RefusedForm<'_>,
 ) -> Markup {
     let locale = &ctx.locale;
     let details = &listed.shown.details;
@@ -251,7 +288,7 @@ fn card(
                 @if booking.series.is_some() { span.tag { (locale.t("series")) } }
                 dl.facts { (crate::meetings::details::approved(ctx, details)) }
                 div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
-                (series_form(ctx, booking, all))
+                (series_form(ctx, booking, all, sent))
             }
 
             form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
@@ -265,9 +302,7 @@ fn card(
                 data-send
             {
                 (hidden())
-                input type="text" name="reason" maxlength=(Reason::MAX_CHARS) autocomplete="off"
-                    placeholder=(locale.t("decline-reason"))
-                    aria-label=(locale.t("decline-reason"));
+                (reason_field(ctx, &format!("reason-{}", booking.id), sent))
                 button.danger.small aria-label={ (locale.t("decline")) ": " (what) } {
                     (locale.t("decline"))
                 }
@@ -299,7 +334,10 @@ pub(crate) async fn decline(
     let booking = booking_id(&id)?;
     let version = form.text("version").parse().ok();
     let write = form.write();
-    let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
+    let reason = match (CancelRequest { reason: form.optional("reason") }).parse() {
+        Ok(reason) => reason,
+        Err(failure) => return queue_page(&staff_ctx, Some((&form, &failure.into()))).await,
+    };
 
     let declined = with_retries(|| {
         staff_ctx.ctx.service().decline(&staff_ctx.staff, &write, booking, version, reason.clone())

@@ -15,12 +15,12 @@ use mesto_booking::{
 use mesto_service::FieldError;
 
 use crate::{
-    admin::inputs::{Draft, FormField, number},
+    admin::inputs::number,
     memberships::{
         allowances::{self, describe},
         month_name, new_terms,
     },
-    shared::{context::PageContext, form::Form},
+    shared::{context::PageContext, draft::Draft, field::Field, form::Form},
 };
 
 /// The combinations of kinds that an allowance can be for. The empty one means all kinds.
@@ -59,15 +59,8 @@ pub(in crate::admin) fn terms(
         .and_then(|allowance| allowance.amount)
         .map(|amount| amount.to_string())
         .unwrap_or_default();
-    let name = format!("{prefix}amount");
-    let field = FormField {
-        name: &name,
-        label: locale.t("allowance-amount"),
-        kind: "number",
-        value: draft.value(&name, &amount),
-        hint: draft.clash(&name, &amount, &amount),
-        required: false,
-    };
+    let amount_field =
+        Field::input("number", &format!("{prefix}amount"), locale.t("allowance-amount"));
 
     html! {
         (draft.choice(
@@ -76,8 +69,7 @@ pub(in crate::admin) fn terms(
             none.into_iter().chain(choices),
             &current.map(|allowance| kinds_value(allowance.kinds)).unwrap_or_default(),
         ))
-        (field.show(ctx, sent.map(|(_, problem)| problem)))
-        (draft.shown(&name, [amount.as_str()]))
+        (draft.field(amount_field, &amount))
         div data-is-new[(current.is_none() || prefix.is_empty()) && sent.is_none()] {
             (draft.choice(
                 &format!("{prefix}unit"),
@@ -97,25 +89,21 @@ pub(super) fn rows(
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
-    html! {
-        fieldset.allowance-rows {
-            legend { (locale.t("allowances-monthly")) }
-            p.hint { (locale.t("allowances-hint")) }
-            @for row in 0..DeskKind::ALL.len() {
-                @let name = format!("allowances/{row}/overage");
-                @let permits = current.get(row).is_some_and(|allowance| allowance.overage);
-                div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
-                    (terms(ctx, sent, &format!("allowances/{row}/"), (current.get(row), true)))
-                    label.check {
-                        input type="checkbox" name=(name) value="yes"
-                            checked[draft.ticked(&name, "yes", permits)];
-                        span { (locale.t("allowance-permit-overage")) }
-                    }
-                    (draft.shown(&name, permits.then_some("yes")))
-                }
+    let rows = html! {
+        p.hint { (locale.t("allowances-hint")) }
+        @for row in 0..DeskKind::ALL.len() {
+            @let name = format!("allowances/{row}/overage");
+            @let permits = current.get(row).is_some_and(|allowance| allowance.overage);
+            div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
+                (terms(ctx, sent, &format!("allowances/{row}/"), (current.get(row), true)))
+                (draft.checkbox(&name, locale.t("allowance-permit-overage"), permits))
             }
         }
-    }
+    };
+
+    Field::group("allowances", locale.t("allowances-monthly"), rows)
+        .attribute("class", "allowance-rows")
+        .show(ctx, draft.problem())
 }
 
 /// The allowance in the fields whose names begin with `prefix`, unless they are blank.

@@ -2,7 +2,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::{accounts::account::User, ids::DeskId, spaces::layout::Desk};
@@ -14,31 +14,28 @@ use crate::{
         bookings,
         context::AdminContext,
         form_problem,
-        inputs::{choice, error_summary},
-        layout::{Section, page, success_banner},
+        layout::{Section, page},
         people,
     },
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
+        input::alert,
         notice::Notice,
         picker::{self, Picker},
     },
 };
 
-pub(crate) async fn list(
-    admin_ctx: AdminContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    list_page(&admin_ctx, &space, query.as_deref(), None).await
+pub(crate) async fn list(admin_ctx: AdminContext, Path(space): Path<String>) -> PageResult {
+    list_page(&admin_ctx, &space, None).await
 }
 
 async fn list_page(
     admin_ctx: &AdminContext,
     space: &str,
-    query: Option<&str>,
+
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
@@ -61,7 +58,6 @@ async fn list_page(
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     let options = free.into_iter().map(|(desk, name)| (desk.id.to_string(), name));
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1 { (locale.t("assignments")) }
             a.button.small href={ "/admin/spaces/" (whole.space.details.slug) } {
@@ -91,9 +87,10 @@ async fn list_page(
         form.card.stack method="post" action=(action) data-send {
             (ctx.hidden_fields())
             h2 { (locale.t("assignment-new")) }
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             div.columns {
-                (choice("desk", &locale.t("desk"), options, &typed("desk")))
+                (Field::select("desk", locale.t("desk"), options, &typed("desk"))
+                    .show(ctx, problem))
                 (Picker {
                     name: "assigned_to",
                     label: locale.t("who"),
@@ -147,7 +144,7 @@ pub(crate) async fn assign(
         Ok(notice) => Ok(notice.at(ctx, form.path(), "")),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            list_page(&admin_ctx, &space, None, Some((&form, &problem))).await
+            list_page(&admin_ctx, &space, Some((&form, &problem))).await
         }
     }
 }

@@ -4,11 +4,14 @@
 
 use std::{collections::BTreeSet, fmt::Display};
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
+use mesto_api::{
+    memberships::wire::plan::MembershipPlanChange,
+    problem::{Code, Problem},
+};
 use mesto_booking::{
-    memberships::plan::{MAX_HOURS_PER_MONTH, MembershipPlan},
+    memberships::plan::{MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan},
     spaces::desk_kind::DeskKind,
 };
 use mesto_service::{
@@ -22,31 +25,29 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        form_problem,
-        inputs::{Draft, FormField, error_summary, number, require_valid},
-        layout::{Section, page, success_banner},
+        done, form_problem,
+        inputs::{number, require_valid, too_many},
+        layout::{Section, page},
     },
     memberships::{kind_name, terms, zones},
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::alert,
     },
 };
 
 /// A form that was refused, and why.
 type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    list_page(&admin_ctx, query.as_deref(), None).await
+pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
+    list_page(&admin_ctx, None).await
 }
 
-async fn list_page(
-    admin_ctx: &AdminContext,
-    query: Option<&str>,
-    sent: RefusedForm<'_>,
-) -> PageResult {
+async fn list_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -55,7 +56,6 @@ async fn list_page(
     let places = &places.indexed.value;
 
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1 { (locale.t("membership-plans")) }
             a.button.small href="/admin/statement" { (locale.t("statement")) }
@@ -112,7 +112,7 @@ async fn plan_page(
 
     let main = html! {
         div.page-head { h1 { (plan.name) } }
-        (error_summary(ctx, not_deleted))
+        (alert(ctx, not_deleted))
         form.card.stack method="post" action={ "/admin/plans/" (plan.id) } data-send {
             (Draft::new(ctx, sent).version("version", plan.version))
             (fields(ctx, Some(plan), &places.indexed.value, sent))
@@ -146,17 +146,10 @@ fn fields(
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
 
-    let field = |name, label: &str, kind, current: String, hint: Option<String>| {
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            value: draft.value(name, &current),
-            required: hint.is_none(),
-            hint: draft.clash(name, &current, &current).or(hint),
-        };
-        html! { div { (field.show(ctx, problem)) (draft.shown(name, [current.as_str()])) } }
-    };
+    let name_field =
+        Field::text("name", locale.t("place-name")).required(true).refused_as(Code::PlanNameTaken);
+    let hours_field = Field::input("number", "hours_per_month", locale.t("membership-hours"))
+        .hint(locale.t("membership-hours-hint"));
 
     let name = plan.map(|plan| plan.name.to_string()).unwrap_or_default();
     let hours = plan
@@ -173,34 +166,22 @@ fn fields(
     let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
     let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
     let own_kinds = texts(plan.iter().flat_map(|plan| &plan.kinds).map(|kind| kind.name()));
+    let list =
+        |names, options, chosen| checkboxes(ctx, draft, names, options, chosen, MAX_PLAN_PLACES);
 
     html! {
         (ctx.hidden_fields())
-        (error_summary(ctx, problem))
-        div.columns {
-            (field("name", "place-name", "text", name, None))
-            (field(
-                "hours_per_month",
-                "membership-hours",
-                "number",
-                hours,
-                Some(locale.t("membership-hours-hint")),
-            ))
-        }
+        (alert(ctx, problem))
+        div.columns { (draft.field(name_field, &name)) (draft.field(hours_field, &hours)) }
 
         (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances)))
-        label.check {
-            input type="checkbox" name="charge_guests" value="yes"
-                checked[draft.ticked("charge_guests", "yes", charges_guests)];
-            span { (locale.t("allowance-charge-guests")) }
-        }
-        (draft.shown("charge_guests", charges_guests.then_some("yes")))
+        (draft.checkbox("charge_guests", locale.t("allowance-charge-guests"), charges_guests))
 
         p.hint { (locale.t("membership-lists-hint")) }
         div.columns {
-            (checkboxes(ctx, draft, ("spaces", "membership-spaces"), spaces.collect(), &own_spaces))
-            (checkboxes(ctx, draft, ("zones", "membership-zones"), zones.collect(), &own_zones))
-            (checkboxes(ctx, draft, ("kinds", "membership-kinds"), kinds.into(), &own_kinds))
+            (list(("spaces", "membership-spaces"), spaces.collect(), &own_spaces))
+            (list(("zones", "membership-zones"), zones.collect(), &own_zones))
+            (list(("kinds", "membership-kinds"), kinds.into(), &own_kinds))
         }
     }
 }
@@ -217,6 +198,7 @@ pub(super) fn checkboxes(
     (name, legend): (&str, &str),
     mut options: Vec<(String, String)>,
     chosen: &BTreeSet<String>,
+    ticked_max: usize,
 ) -> Markup {
     // A removed space or zone stays ticked: saving the form must not widen the plan by accident.
     for value in chosen {
@@ -225,21 +207,22 @@ pub(super) fn checkboxes(
         }
     }
 
-    html! {
-        @if !options.is_empty() {
-            fieldset {
-                legend { (ctx.locale.t(legend)) }
-                @for (value, word) in &options {
-                    label.check {
-                        input type="checkbox" name=(name) value=(value)
-                            checked[draft.ticked(name, value, chosen.contains(value))];
-                        span { (word) }
-                    }
-                }
-                (draft.shown(name, chosen.iter().map(String::as_str)))
-            }
-        }
+    if options.is_empty() {
+        return html! {};
     }
+
+    let is_ticked = |value: &String| draft.ticked(name, value, chosen.contains(value));
+    let boxes = html! {
+        @for (value, word) in &options {
+            (Field::checkbox(name, word, is_ticked(value)).value(value).show(ctx, None))
+        }
+        (draft.shown(name, chosen.iter().map(String::as_str)))
+    };
+
+    let ticked_count = options.iter().filter(|(value, _)| is_ticked(value)).count();
+    Field::group(name, ctx.locale.t(legend), boxes)
+        .error(too_many(&ctx.locale, ticked_count, ticked_max))
+        .show(ctx, draft.problem())
 }
 
 async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Result<(), Failure> {
@@ -269,10 +252,10 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let Err(failure) = save(&admin_ctx, None, &form).await else {
-        return Ok(redirect("/admin/plans?done=saved", Vec::new()));
+        return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, "/admin/plans", ""));
     };
     let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-    list_page(&admin_ctx, None, Some((&form, &problem))).await
+    list_page(&admin_ctx, Some((&form, &problem))).await
 }
 
 pub(crate) async fn change(
@@ -281,7 +264,7 @@ pub(crate) async fn change(
     form: Form,
 ) -> PageResult {
     let Err(failure) = save(&admin_ctx, Some(&plan), &form).await else {
-        return Ok(redirect("/admin/plans?done=saved", Vec::new()));
+        return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, "/admin/plans", ""));
     };
     let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
     plan_page(&admin_ctx, &plan, Some((&form, &problem)), None).await
@@ -296,7 +279,7 @@ pub(crate) async fn delete(
     let write = form.write();
     let call = || ctx.service().delete_plan(admin, &write, &plan);
     let Err(failure) = with_retries(call).await else {
-        return Ok(redirect("/admin/plans?done=removed", Vec::new()));
+        return Ok(done(ctx, "removed").at(ctx, "/admin/plans", ""));
     };
     let problem = form_problem(failure, ctx, &form)?;
     plan_page(&admin_ctx, &plan, None, Some(&problem)).await

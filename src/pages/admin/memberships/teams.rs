@@ -4,8 +4,15 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{memberships::wire::team::TeamPatch, problem::Problem};
-use mesto_booking::{accounts::account::User, gate, memberships::team::Team};
+use mesto_api::{
+    memberships::wire::team::TeamPatch,
+    problem::{Code, Problem},
+};
+use mesto_booking::{
+    accounts::account::User,
+    gate,
+    memberships::team::{MAX_TEAM_ZONES, Team},
+};
 use mesto_service::{
     Failure, Staff,
     accounts::{
@@ -24,17 +31,19 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        form_problem,
-        inputs::{Draft, FormField, error_summary, require_valid},
-        layout::{Section, page, success_banner},
+        done, form_problem,
+        inputs::require_valid,
+        layout::{Section, page},
         people::{self, terms::TermsField},
     },
     memberships::{allowances::describe, month_name, new_terms, zones},
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::{Form, NEXT_MONTH, TERMS_FROM},
-        layout::redirect,
+        input::alert,
         links,
         picker::{self, Picker},
         table::pager,
@@ -65,7 +74,6 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
         .map_or(0, |offset| offset as usize);
 
     let main = html! {
-        (success_banner(ctx, Some(query)))
         div.page-head {
             h1 { (locale.t("teams")) }
             a.button.small href="/admin/statement?by=team" { (locale.t("statement")) }
@@ -116,20 +124,11 @@ fn team_row(ctx: &PageContext, team: &Team) -> Markup {
     }
 }
 
-pub(crate) async fn show(
-    admin_ctx: AdminContext,
-    Path(team): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    team_page(&admin_ctx, &team, query.as_deref(), None).await
+pub(crate) async fn show(admin_ctx: AdminContext, Path(team): Path<String>) -> PageResult {
+    team_page(&admin_ctx, &team, None).await
 }
 
-async fn team_page(
-    admin_ctx: &AdminContext,
-    name: &str,
-    query: Option<&str>,
-    sent: RefusedForm<'_>,
-) -> PageResult {
+async fn team_page(admin_ctx: &AdminContext, name: &str, sent: RefusedForm<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -152,12 +151,11 @@ async fn team_page(
     let team_form = sent.filter(|(form, _)| !form.all("name").is_empty());
 
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1.user-text { (team.name) }
             a.button.small href={ "/admin/statement?team=" (team.id) } { (locale.t("statement")) }
         }
-        @if team_form.is_none() { (error_summary(ctx, problem)) }
+        @if team_form.is_none() { (alert(ctx, problem)) }
 
         section.card #members {
             h2 { (locale.t_with("membership-members", &[("count", team.members.into())])) }
@@ -264,21 +262,14 @@ fn fields(
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
     let current = team.map(|team| team.name.to_string()).unwrap_or_default();
-    let name = FormField {
-        name: "name",
-        label: locale.t("place-name"),
-        kind: "text",
-        value: draft.value("name", &current),
-        hint: draft.clash("name", &current, &current),
-        required: true,
-    };
+    let name =
+        Field::text("name", locale.t("place-name")).required(true).refused_as(Code::TeamNameTaken);
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
 
     html! {
         (ctx.hidden_fields())
-        (error_summary(ctx, problem))
-        (name.show(ctx, problem))
-        (draft.shown("name", [current.as_str()]))
+        (alert(ctx, problem))
+        (draft.field(name, &current))
         (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances)))
         (checkboxes(
             ctx,
@@ -286,6 +277,7 @@ fn fields(
             ("zones", "team-zones"),
             zones.collect(),
             &texts(team.iter().flat_map(|team| &team.zones)),
+            MAX_TEAM_ZONES,
         ))
     }
 }
@@ -313,7 +305,9 @@ async fn save(
     let saved =
         with_retries(|| service.save_team(&admin_ctx.admin, &write, team, &request, version))
             .await?;
-    Ok(redirect(&format!("{PATH}/{}?done=saved", saved.value.id), Vec::new()))
+
+    let ctx = &admin_ctx.ctx;
+    Ok(done(ctx, "saved").at(ctx, &format!("{PATH}/{}", saved.value.id), ""))
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -337,7 +331,7 @@ async fn finish(
         Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, form)?;
-            team_page(admin_ctx, team, None, Some((form, &problem))).await
+            team_page(admin_ctx, team, Some((form, &problem))).await
         }
     }
 }
@@ -359,7 +353,7 @@ pub(crate) async fn delete(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let write = form.write();
     let deleted = with_retries(|| ctx.service().delete_team(admin, &write, &team)).await;
-    let result = deleted.map(|_| redirect(&format!("{PATH}?done=removed"), Vec::new()));
+    let result = deleted.map(|_| done(ctx, "removed").at(ctx, PATH, ""));
     finish(&admin_ctx, &team, &form, result).await
 }
 

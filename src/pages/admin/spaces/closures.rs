@@ -2,15 +2,20 @@
 
 use mesto_api::spaces::wire::ClosureBody;
 use mesto_booking::spaces::calendar::LocalDate;
-use mesto_service::{Failure, FieldError};
+use mesto_service::{FieldError, imports::file::TypedDate};
 
-use crate::shared::form::Form;
+use crate::{
+    admin::typed_dates::{leading_date, meant},
+    shared::{form::Form, locale::Locale},
+};
 
-/// The separators allowed between the two dates of a range.
-const RANGE_MARKS: [&str; 16] = [
+/// The separators allowed between the two dates of a range. One that begins another comes after it.
+const RANGE_MARKS: [&str; 22] = [
     "--", "-", "‑", "–", "—", "−", "...", "..", "…", "/", "to", "until", "till", "through", "по",
-    "до",
+    "до", "bis zum", "bis", "hasta", "al", "au", "jusqu'au",
 ];
+/// The words that may come before a range.
+const RANGE_OPENERS: [&str; 6] = ["from ", "vom ", "von ", "desde ", "du ", "с "];
 
 /// How the names of the months begin.
 const MONTHS: &str = "jan feb mar apr may jun jul aug sep oct nov dec янв фев мар апр мая июн июл авг сен окт ноя дек";
@@ -38,13 +43,18 @@ pub(super) fn show(closures: &[ClosureBody]) -> String {
 /// The closures of a form. A line whose reason looks like a part of its time is noted in `wrong`,
 /// since it would close more or less than was meant; one that the form was shown with is left
 /// alone.
-pub(super) fn read(form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody> {
+pub(super) fn read(locale: &Locale, form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody> {
     let text = form.text("closures");
     let shown = form.text("first/closures");
 
     let mut closures = Vec::new();
     for (number, (_, line)) in lines(&text).enumerate() {
-        let closure = parse(line);
+        let Some(closure) = parse(locale, line) else {
+            let why = "the day and the month could be swapped";
+            wrong.push(FieldError::new(&format!("/closures/{number}"), "ambiguous", why));
+            continue;
+        };
+
         let is_new = !lines(&shown).any(|(_, old)| old == line);
         if is_new && let Some((code, why)) = closure.reason.as_deref().and_then(misread) {
             wrong.push(FieldError::new(&format!("/closures/{number}"), code, why));
@@ -54,20 +64,15 @@ pub(super) fn read(form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody>
     closures
 }
 
-/// Errors name a closure by its place in the list. This makes them name its line, since blank lines
-/// may come between.
-pub(super) fn by_line(mut failure: Failure, form: &Form) -> Failure {
-    if let Failure::Fields(errors) = &mut failure {
-        let text = form.text("closures");
-        for error in errors {
-            let steps = error.pointer.strip_prefix("/closures/");
-            let number = steps.and_then(|steps| steps.split('/').next()?.parse().ok());
-            if let Some((line, _)) = number.and_then(|number| lines(&text).nth(number)) {
-                error.pointer = format!("/closures/{line}");
-            }
-        }
+/// An error names a closure by its place in the list. This makes it name the line, since blank
+/// lines may come between.
+pub(super) fn point_at_line(error: &mut FieldError, form: &Form) {
+    let text = form.text("closures");
+    let steps = error.pointer.strip_prefix("/closures/");
+    let number = steps.and_then(|steps| steps.split('/').next()?.parse().ok());
+    if let Some((line, _)) = number.and_then(|number| lines(&text).nth(number)) {
+        error.pointer = format!("/closures/{line}");
     }
-    failure
 }
 
 /// The lines that are not blank, each with its number from 0.
@@ -75,24 +80,66 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     text.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty())
 }
 
-/// A line without a date is passed on unchanged, and is refused with the rest of the form.
-fn parse(line: &str) -> ClosureBody {
-    let line = &mesto_service::text::clean(line);
-    let (date, rest) = leading_date(line).unwrap_or((line, ""));
-    let until = after_range_mark(rest).and_then(leading_date);
-    let reason = until.map_or(rest, |(_, reason)| reason).trim_start_matches([':', ',', ' ']);
-    ClosureBody {
-        date: date.to_owned(),
-        until: until.map(|(until, _)| until.to_owned()),
+/// Returns `None` if a date of the line could mean two days. A line without a date is passed on
+/// unchanged, and is refused with the rest of the form.
+fn parse(locale: &Locale, line: &str) -> Option<ClosureBody> {
+    let line = mesto_service::text::clean(line);
+    let Some((first, last, rest)) = leading_range(without_opener(&line)) else {
+        return Some(ClosureBody { date: line, until: None, reason: None });
+    };
+
+    let until = match last {
+        Some(last) => Some(meant(locale, last)?.to_string()),
+        None => None,
+    };
+    let reason = rest.trim_start_matches([':', ',', '.', ' ']);
+    Some(ClosureBody {
+        date: meant(locale, first)?.to_string(),
+        until,
         reason: (!reason.is_empty()).then(|| reason.to_owned()),
-    }
+    })
 }
 
-/// The date with which a text begins, and the rest.
-fn leading_date(text: &str) -> Option<(&str, &str)> {
-    let (date, rest) = text.split_at_checked("YYYY-MM-DD".len())?;
-    let is_date = date.parse::<LocalDate>().is_ok() && !rest.starts_with(char::is_numeric);
-    is_date.then_some((date, rest.trim_start()))
+fn without_opener(line: &str) -> &str {
+    let after = |opener: &&str| {
+        let (start, rest) = line.split_at_checked(opener.len())?;
+        (start.to_lowercase() == *opener).then_some(rest)
+    };
+    RANGE_OPENERS.iter().find_map(after).unwrap_or(line)
+}
+
+/// The date with which a text begins, the last date if they make a range, and the rest.
+fn leading_range(text: &str) -> Option<(TypedDate, Option<TypedDate>, &str)> {
+    let Some((first, rest)) = leading_date(text) else {
+        return shortened_range(text);
+    };
+    Some(match after_range_mark(rest).and_then(leading_date) {
+        Some((last, rest)) => (first, Some(last), rest),
+        None => (first, None, rest),
+    })
+}
+
+/// Reads a range whose first date leaves its year, or its month too, to the last one, as in
+/// `24.12.–02.01.2028` and `24–26 December 2027`.
+fn shortened_range(text: &str) -> Option<(TypedDate, Option<TypedDate>, &str)> {
+    let end = text.find(|letter: char| !letter.is_ascii_digit() && letter != '.')?;
+    let (start, rest) = text.split_at(end);
+    let after_mark = after_range_mark(rest.trim_start())?;
+    let (TypedDate::Clear(last), reason) = leading_date(after_mark)? else {
+        return None;
+    };
+
+    let (last_year, last_month, _): (u16, u8, u8) = last.into();
+    let start = start.trim_end_matches('.');
+    let (day, month) = match start.split_once('.') {
+        Some((day, month)) => (day.parse().ok()?, month.parse().ok()?),
+
+        None => (start.parse().ok()?, last_month),
+    };
+
+    let year = if month > last_month { last_year - 1 } else { last_year };
+    let first = LocalDate::new(year, month, day).ok()?;
+    Some((TypedDate::Clear(first), Some(TypedDate::Clear(last)), reason))
 }
 
 fn after_range_mark(text: &str) -> Option<&str> {

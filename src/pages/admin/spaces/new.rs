@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use maud::{Markup, html};
 use mesto_api::{
-    problem::Problem,
+    problem::{Code, Problem},
     spaces::wire::{DayHours, HoursBody, RulesBody, SpaceDocument, VisibilityBody},
 };
 use mesto_booking::{
@@ -26,9 +26,9 @@ use mesto_service::{
 use crate::{
     admin::{
         context::AdminContext,
-        inputs::{DAYS, FormField, choice, number, require_valid},
+        inputs::{DAYS, number, require_valid},
     },
-    shared::{calls::with_retries, context::PageContext, form::Form},
+    shared::{calls::with_retries, context::PageContext, field::Field, form::Form},
 };
 
 const OPENS: &str = "08:00";
@@ -66,32 +66,31 @@ pub(in crate::admin) fn fields(
 ) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let name = FormField {
-        name: "name",
-        label: locale.t("place-name"),
-        kind: "text",
-        value: value_of(sent, "name", suggested.name),
-        hint: None,
-        required: true,
-    };
-    let slug = FormField {
-        name: "slug",
-        label: locale.t("space-slug"),
-        kind: "text",
-        value: value_of(sent, "slug", ""),
-        hint: Some(locale.t("space-slug-suggested")),
-        required: false,
-    };
-
-    let time_zone = value_of(sent, "time_zone", suggested.time_zone.unwrap_or("UTC"));
-    let is_wrong_zone = problem
-        .is_some_and(|problem| problem.errors().iter().any(|error| error.pointer == "/time_zone"));
+    let name = Field::text("name", locale.t("place-name"))
+        .value(value_of(sent, "name", suggested.name))
+        .required(true);
+    let slug = Field::text("slug", locale.t("space-slug"))
+        .value(value_of(sent, "slug", ""))
+        .hint(locale.t("space-slug-suggested"))
+        .refused_as(Code::SlugTaken);
+    let time_zone = Field::text("time_zone", locale.t("space-time-zone"))
+        .value(value_of(sent, "time_zone", suggested.time_zone.unwrap_or("UTC")))
+        .hint(locale.t("space-time-zone-hint"))
+        .required(true)
+        .attribute("list", "time-zones")
+        .flag("data-browser-zone", sent.is_none() && suggested.time_zone.is_none());
 
     let slots = SLOT_MINUTES.map(|minutes| {
         let length = locale.length(u64::from(minutes) * MINUTE_MS);
         (minutes.to_string(), length)
     });
     let whole_day = (MAX_SLOT_MINUTES.to_string(), locale.t("space-slot-day"));
+    let slot = Field::select(
+        "slot_minutes",
+        locale.t("space-slot-shortest"),
+        slots.into_iter().chain([whole_day]),
+        &value_of(sent, "slot_minutes", "60"),
+    );
 
     html! {
         (ctx.hidden_fields())
@@ -100,25 +99,8 @@ pub(in crate::admin) fn fields(
             (slug.show(ctx, problem))
         }
 
-        div.columns {
-            div.line {
-                label.field {
-                    span { (locale.t("space-time-zone")) }
-                    input type="text" name="time_zone" value=(time_zone) list="time-zones" required
-                        autocomplete="off" aria-invalid=[is_wrong_zone.then_some("true")]
-                        aria-describedby="about-time_zone"
-                        data-browser-zone[sent.is_none() && suggested.time_zone.is_none()];
-                }
-                p.hint #about-time_zone { (locale.t("space-time-zone-hint")) }
-                datalist #time-zones { @for zone in TIME_ZONES.iter() { option value=(zone) {} } }
-            }
-            (choice(
-                "slot_minutes",
-                &locale.t("space-slot-shortest"),
-                slots.into_iter().chain([whole_day]),
-                &value_of(sent, "slot_minutes", "60"),
-            ))
-        }
+        div.columns { (time_zone.show(ctx, problem)) (slot.show(ctx, problem)) }
+        datalist #time-zones { @for zone in TIME_ZONES.iter() { option value=(zone) {} } }
 
         (hours_fields(ctx, sent))
 
@@ -145,38 +127,31 @@ fn hours_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
         })
     };
 
-    html! {
-        fieldset.stack.new-hours {
-            legend { (locale.t("space-hours")) }
-            label.check {
-                input type="checkbox" name="always_open" value="yes"
-                    checked[!value_of(sent, "always_open", "").is_empty()];
-                span { (locale.t("space-always-open")) }
-            }
-            div.chips {
-                @for (number, day) in DAYS.iter().enumerate() {
-                    label.chip {
-                        input type="checkbox" name="days" value=(day) checked[is_ticked(number)];
-                        span { (locale.t(&format!("weekday-{}-short", number + 1))) }
-                    }
+    let is_always_open = !value_of(sent, "always_open", "").is_empty();
+    let always_open = Field::checkbox("always_open", locale.t("space-always-open"), is_always_open);
+    let time = |name, label, minutes, default| {
+        Field::select(name, locale.t(label), times(minutes), &value_of(sent, name, default))
+    };
+
+    let fields = html! {
+        (always_open.show(ctx, None))
+        div.chips {
+            @for (number, day) in DAYS.iter().enumerate() {
+                label.chip {
+                    input type="checkbox" name="days" value=(day) checked[is_ticked(number)];
+                    span { (locale.t(&format!("weekday-{}-short", number + 1))) }
                 }
             }
-            div.pair {
-                (choice(
-                    "opens",
-                    &locale.t("space-opens"),
-                    times(0..=DAY_MINUTES - 30),
-                    &value_of(sent, "opens", OPENS),
-                ))
-                (choice(
-                    "closes",
-                    &locale.t("space-closes"),
-                    times(30..=DAY_MINUTES),
-                    &value_of(sent, "closes", CLOSES),
-                ))
-            }
         }
-    }
+        div.pair {
+            (time("opens", "space-opens", 0..=DAY_MINUTES - 30, OPENS).show(ctx, None))
+            (time("closes", "space-closes", 30..=DAY_MINUTES, CLOSES).show(ctx, None))
+        }
+    };
+
+    Field::group("opening_hours", locale.t("space-hours"), fields)
+        .attribute("class", "stack new-hours")
+        .show(ctx, sent.map(|(_, problem)| problem))
 }
 
 fn hours_of(form: &Form, wrong: &mut Vec<FieldError>) -> HoursBody {

@@ -22,10 +22,10 @@ use mesto_service::{FieldError, spaces::layout::WholeSpace};
 
 use crate::{
     admin::{
-        inputs::{Draft, FormField, first, number},
+        inputs::{first, number},
         meetings::questions,
     },
-    shared::{context::PageContext, form::Form, locale::Locale},
+    shared::{context::PageContext, draft::Draft, field::Field, form::Form, locale::Locale},
 };
 
 pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";
@@ -220,14 +220,7 @@ pub(super) fn space_fields(
             legend { h3 { (locale.t("space-rules")) } }
             (meaning(locale, rules, slot_minutes))
 
-            @for (name, label, is_on) in switches {
-                label.check {
-                    input type="checkbox" name=(name) value="yes"
-                        checked[draft.ticked(name, "yes", is_on)];
-                    span { (locale.t(label)) }
-                }
-                (draft.shown(name, is_on.then_some("yes")))
-            }
+            @for (name, label, is_on) in switches { (draft.checkbox(name, locale.t(label), is_on)) }
 
             div.columns { @for rule in &RULES { (rule_field(ctx, rule, details, sent)) } }
             (questions::fields(ctx, details.questions(), sent, &html! {}))
@@ -259,19 +252,7 @@ fn rule_field(
     let current = value.map(|value| value.to_string()).unwrap_or_default();
 
     if let RuleUnit::Count(_) = rule.unit {
-        let hint = draft.clash(&name, &current, &current);
-        let field = FormField {
-            name: &name,
-            label: rule.label(locale),
-            kind: "number",
-            value: draft.value(&name, &current),
-            hint,
-            required: false,
-        };
-        return html! {
-            (field.show(ctx, sent.map(|(_, problem)| problem)))
-            (draft.shown(&name, [current.as_str()]))
-        };
+        return draft.field(Field::input("number", &name, rule.label(locale)), &current);
     }
 
     // The stored value and the one that was sent are offered even if they are unusual.

@@ -2,7 +2,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{
     meetings::wire::question::parse_questions,
@@ -23,18 +23,20 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
+        done,
         editor::forms::draft_of,
         editor_tools::slot_options,
         form_problem,
-        inputs::{DAYS, Draft, FormField, error_summary, number, require_valid},
-        layout::{Section, page, success_banner},
+        inputs::{map_errors, number, require_valid},
+        layout::{Section, page},
         meetings::questions,
     },
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::Draft,
         form::Form,
-        layout::redirect,
+        input::alert,
     },
 };
 
@@ -69,18 +71,14 @@ fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
     }
 }
 
-pub(crate) async fn show(
-    admin_ctx: AdminContext,
-    Path(names): Path<ZonePath>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    zone_page(&admin_ctx, &names, query.as_deref(), None).await
+pub(crate) async fn show(admin_ctx: AdminContext, Path(names): Path<ZonePath>) -> PageResult {
+    zone_page(&admin_ctx, &names, None).await
 }
 
 async fn zone_page(
     admin_ctx: &AdminContext,
     (space, hall, zone): &ZonePath,
-    query: Option<&str>,
+
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
@@ -110,7 +108,6 @@ async fn zone_page(
     let title = format!("{}: {}", locale.t("space-rules"), zone.name);
     let home = format!("/admin/spaces/{}", space.details.slug);
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1 {
                 (title) " "
@@ -123,7 +120,7 @@ async fn zone_page(
         {
             (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("version", floor.hall.version))
-            (error_summary(ctx, sent.map(|(_, problem)| problem)))
+            (alert(ctx, sent.map(|(_, problem)| problem)))
             (meaning(locale, &effective.rules, effective.slot_minutes))
             (fields.rules())
             (fields.opening_hours())
@@ -240,7 +237,7 @@ impl ZoneFields<'_> {
     }
 
     fn opening_hours(&self) -> Markup {
-        let Self { ctx, sent, own, effective, .. } = *self;
+        let Self { ctx, own, effective, .. } = *self;
         let locale = &ctx.locale;
         let draft = self.draft();
         let hours = show_hours(&effective.opening_hours);
@@ -258,22 +255,7 @@ impl ZoneFields<'_> {
                     if own.opening_hours.is_some() { "yes" } else { "" },
                 ))
 
-                div.columns.hours {
-                    @for (number, day) in DAYS.iter().enumerate() {
-                        @let name = format!("opening_hours/{day}");
-                        @let current = super::show_hours(hours.get(*day));
-                        (FormField {
-                            name: &name,
-                            label: locale.t(&format!("weekday-{}", number + 1)),
-                            kind: "text",
-                            value: draft.value(&name, &current),
-                            hint: draft.clash(&name, &current, &current),
-                            required: false,
-                        }
-                        .show(ctx, sent.map(|(_, problem)| problem)))
-                        (draft.shown(&name, [current.as_str()]))
-                    }
-                }
+                (super::hours_fields(ctx, draft, &hours))
             }
         }
     }
@@ -283,14 +265,8 @@ impl ZoneFields<'_> {
         let locale = &ctx.locale;
         let draft = self.draft();
         let has_questions = own.own_questions().is_some();
-        let own_questions = html! {
-            label.check {
-                input type="checkbox" name=(OWN_QUESTIONS) value="yes"
-                    checked[draft.ticked(OWN_QUESTIONS, "yes", has_questions)];
-                span { (locale.t("questions-of-zone")) }
-            }
-            (draft.shown(OWN_QUESTIONS, has_questions.then_some("yes")))
-        };
+        let own_questions =
+            draft.checkbox(OWN_QUESTIONS, locale.t("questions-of-zone"), has_questions);
 
         questions::fields(ctx, own.own_questions().map_or(&[], Vec::as_slice), sent, &own_questions)
     }
@@ -432,11 +408,24 @@ pub(crate) async fn save(
             } else {
                 None
             };
-            Ok(redirect(&format!("{}?done=saved", page.unwrap_or(form.path())), Vec::new()))
+            Ok(done(ctx, "saved").at(ctx, page.unwrap_or(form.path()), ""))
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            zone_page(&admin_ctx, &names, None, Some((&form, &problem))).await
+            let problem = map_errors(problem, |error| point_at_field(error, &form));
+            zone_page(&admin_ctx, &names, Some((&form, &problem))).await
         }
     }
+}
+
+/// A zone is saved with its hall, so an error names a rule by the zone's place there, or by the
+/// rule's name alone. This points it at the form's field.
+fn point_at_field(error: &mut FieldError, form: &Form) {
+    let path = error.pointer.trim_start_matches('/');
+    let rule = path.rsplit_once("rules/").map_or(path, |(_, rule)| rule);
+    if rule == "questions" || RULES.iter().any(|known| known.name == rule) {
+        error.pointer = format!("/rules/{rule}");
+    }
+
+    super::point_at_field(error, form);
 }

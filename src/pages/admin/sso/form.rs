@@ -10,26 +10,33 @@ use mesto_api::{
 };
 use mesto_booking::accounts::{
     account::Role,
-    sso::{DEFAULT_SESSION_HOURS, Provider, ProviderSettings, SESSION_HOURS},
+    sso::{
+        DEFAULT_SESSION_HOURS, MAX_CLIENT_SECRET_BYTES, MAX_ISSUER_BYTES, Provider,
+        ProviderSettings, SESSION_HOURS,
+    },
 };
 use mesto_service::{
-    Failure,
+    Failure, FieldError,
     accounts::sso::{
         callback_path,
         providers::{DEFAULT_SCOPES, ProviderRequest},
     },
+    text::Expected,
 };
 
 use super::RefusedForm;
 use crate::{
     admin::{
         context::AdminContext,
-        inputs::{Draft, FormField, choice, error_summary_with, number, require_valid},
+        inputs::{number, require_valid, too_many},
     },
     shared::{
         calls::{all_spaces, read},
         context::PageContext,
+        draft::Draft,
+        field::Field,
         form::Form,
+        input::alert_with,
     },
 };
 
@@ -60,19 +67,18 @@ pub(super) async fn fields(
         }
     };
 
+    let redirect_uri = Field::text("redirect_uri", locale.t("sso-redirect-uri"))
+        .value(format!("{}{}", ctx.origin(), callback_path(number)))
+        .hint(locale.t("sso-redirect-uri-hint"))
+        .attribute("id", "redirect-uri")
+        .flag("readonly", true);
+
     Ok(html! {
         (ctx.hidden_fields())
         @if let Some(provider) = provider { (fields.draft().version("version", provider.version)) }
-        (error_summary_with(ctx, problem, &cause))
+        (alert_with(ctx, problem, &cause))
 
-        div.line {
-            label.field {
-                span { (locale.t("sso-redirect-uri")) }
-                input #redirect-uri type="text" readonly
-                    value={ (ctx.origin()) (callback_path(number)) };
-            }
-            p.hint { (locale.t("sso-redirect-uri-hint")) }
-        }
+        (redirect_uri.show(ctx, None))
         (fields.connection())
         (fields.accounts())
         (fields.claims(&role_options, &plan_options))
@@ -120,21 +126,18 @@ impl ProviderFields<'_> {
         let has_secret = provider.is_some_and(|provider| provider.has_client_secret);
         let was_typed = sent.is_some_and(|(form, _)| form.optional("client_secret").is_some());
 
-        let secret = FormField {
-            name: "client_secret",
-            label: locale.t("sso-client-secret"),
-            kind: "password",
-            value: String::new(),
-            // A refused form comes back without the secret, and must not be saved without it by
-            // oversight.
-            required: was_typed,
-            hint: Some(locale.t(if has_secret && !was_typed {
-                "sso-client-secret-kept"
-            } else {
-                "sso-client-secret-hint"
-            })),
+        let hint = if has_secret && !was_typed {
+            "sso-client-secret-kept"
+        } else {
+            "sso-client-secret-hint"
         };
-        secret.show(ctx, self.problem())
+
+        // A refused form comes back without the secret, and must not be saved without it by
+        // oversight.
+        Field::new_password("client_secret", locale.t("sso-client-secret"))
+            .required(was_typed)
+            .hint(locale.t(hint))
+            .show(ctx, self.problem())
     }
 
     /// Whose addresses the provider may sign in, whether accounts are created, and for how long
@@ -163,9 +166,9 @@ impl ProviderFields<'_> {
                 (self.checkbox("any_domain", "sso-any-domain", false))
             }
             (self.checkbox("create_accounts", "sso-create-accounts", creates))
-            div.line {
+            div {
                 (self.checkbox("trust_unverified_emails", "sso-trust", trusts))
-                p.hint { (locale.t("sso-trust-hint")) }
+                p.fine { (locale.t("sso-trust-hint")) }
             }
 
             (self.text(
@@ -187,10 +190,7 @@ impl ProviderFields<'_> {
         let role_claim = settings.and_then(|settings| settings.role_claim.clone());
         let team_claim = settings.and_then(|settings| settings.team_claim.cloned());
         let plan_claim = settings.and_then(|settings| settings.plan_claim.clone());
-        let (roles, plans) = match sent {
-            Some((form, _)) => (rows(form, "role"), rows(form, "plan")),
-            None => provider.map(stored_rows).unwrap_or_default(),
-        };
+        let (roles, plans) = provider.map(stored_rows).unwrap_or_default();
 
         let has_claims = role_claim.is_some() || plan_claim.is_some() || team_claim.is_some();
         html! {
@@ -199,10 +199,10 @@ impl ProviderFields<'_> {
                 div.stack {
                     (self.text("scopes", "sso-scopes", "sso-scopes-hint", Some(scopes)))
                     (self.text("role_claim", "sso-role-claim", "sso-role-claim-hint", role_claim))
-                    (mappings(ctx, ("role", "user-role"), roles, role_options))
+                    (self.mappings("role", "user-role", &roles, role_options))
                     (self.text("team_claim", "sso-team-claim", "sso-team-claim-hint", team_claim))
                     (self.text("plan_claim", "sso-plan-claim", "sso-plan-claim-hint", plan_claim))
-                    (mappings(ctx, ("plan", "membership-plan"), plans, plan_options))
+                    (self.mappings("plan", "membership-plan", &plans, plan_options))
                 }
             }
         }
@@ -211,31 +211,56 @@ impl ProviderFields<'_> {
     /// Renders a text field. `label` and `hint` are message ids.
     fn text(&self, name: &str, label: &str, hint: &str, stored: Option<String>) -> Markup {
         let locale = &self.ctx.locale;
-        let draft = self.draft();
-        let current = stored.unwrap_or_default();
+        let is_required = matches!(name, "name" | "issuer" | "client_id" | "session_hours");
+        let field = Field::text(name, locale.t(label)).hint(locale.t(hint)).required(is_required);
 
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind: "text",
-            value: draft.value(name, &current),
-            required: matches!(name, "name" | "issuer" | "client_id" | "session_hours"),
-            hint: draft.clash(name, &current, &current).or_else(|| Some(locale.t(hint))),
+        let item_count = match (name, self.sent) {
+            ("domains" | "scopes", Some((form, _))) => words(form, name).len(),
+            _ => 0,
         };
-        html! { (field.show(self.ctx, self.problem())) (draft.shown(name, [current.as_str()])) }
+        let field = field.error(too_many(locale, item_count, MAX_ITEMS));
+        self.draft().field(field, &stored.unwrap_or_default())
     }
 
     fn checkbox(&self, name: &str, label: &str, is_on: bool) -> Markup {
-        let locale = &self.ctx.locale;
-        let draft = self.draft();
-        html! {
-            label.check {
-                input type="checkbox" name=(name) value="yes"
-                    checked[draft.ticked(name, "yes", is_on)];
-                span { (locale.t(label)) }
+        self.draft().checkbox(name, self.ctx.locale.t(label), is_on)
+    }
+
+    /// Renders the rows that map a claim's values to `options`, followed by empty ones.
+    fn mappings(&self, name: &str, label: &str, stored: &Pairs, options: &Pairs) -> Markup {
+        let ctx = self.ctx;
+        let label = ctx.locale.t(label);
+        let list = format!("{name}s");
+
+        // A target has no spaces, so a row can be merged as one text.
+        let joined = |rows: &Pairs| -> Vec<String> {
+            rows.iter().map(|(value, target)| format!("{target} {value}")).collect()
+        };
+        let stored = joined(stored);
+        let merged = self.draft().rows(&list, &stored, |form| joined(&rows(form, name)));
+
+        // A mapping to a deleted plan must not turn into one to no plan.
+        let mut rows: Vec<_> = merged.iter().filter_map(|row| row.split_once(' ')).collect();
+        rows.retain(|(target, _)| options.iter().any(|(known, _)| known == target));
+        rows.resize((rows.len() + EMPTY_ROWS).min(MAX_ITEMS), Default::default());
+
+        let fields = html! {
+            @for (number, (target, value)) in rows.into_iter().enumerate() {
+                div.mapping {
+                    (Field::text(&format!("{name}_value"), ctx.locale.t("sso-claim-value"))
+                        .value(value)
+                        .attribute("id", format!("{name}-value-{number}"))
+                        .errors_at(&format!("/{list}/{number}"))
+                        .show(ctx, self.problem()))
+                    (Field::select(name, &label, options.iter().cloned(), target).show(ctx, None))
+                }
             }
-            (draft.shown(name, is_on.then_some("yes")))
-        }
+            (self.draft().shown(&list, stored.iter().map(String::as_str)))
+        };
+        Field::group(&list, label, fields)
+            .attribute("class", "stack")
+            .hide_label()
+            .show(ctx, self.problem())
     }
 }
 
@@ -277,29 +302,6 @@ fn stored_rows(provider: &Provider) -> (Pairs, Pairs) {
     (roles.collect(), plans.collect())
 }
 
-/// Renders the rows that map a claim's values to `options`, followed by empty ones.
-fn mappings(
-    ctx: &PageContext,
-    (name, label): (&str, &str),
-    mut rows: Pairs,
-    options: &Pairs,
-) -> Markup {
-    // A mapping to a deleted plan must not turn into one to no plan.
-    rows.retain(|(_, target)| options.iter().any(|(known, _)| known == target));
-    rows.resize((rows.len() + EMPTY_ROWS).min(MAX_ITEMS), Default::default());
-
-    html! {
-        @for (value, target) in &rows {
-            div.mapping {
-                label.field { span { (ctx.locale.t("sso-claim-value")) }
-                    input type="text" name={ (name) "_value" } value=(value) autocomplete="off";
-                }
-                (choice(name, &ctx.locale.t(label), options.iter().cloned(), target))
-            }
-        }
-    }
-}
-
 /// The mappings of a form that have a value.
 fn rows(form: &Form, name: &str) -> Pairs {
     let rows =
@@ -307,12 +309,35 @@ fn rows(form: &Form, name: &str) -> Pairs {
     rows.filter(|(value, _)| !value.trim().is_empty()).collect()
 }
 
-pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
-    let words = |name| {
-        let text = form.text(name).replace([',', ';'], " ");
-        Some(text.split_whitespace().map(str::to_owned).collect())
-    };
+/// The items of a field that lists several.
+fn words(form: &Form, name: &str) -> Vec<String> {
+    let text = form.text(name).replace([',', ';'], " ");
+    text.split_whitespace().map(str::to_owned).collect()
+}
 
+/// Makes an error name its limit, where the API gives that only in English.
+pub(super) fn name_limit(error: &mut FieldError, form: &Form) {
+    if error.expected.is_some() {
+        return;
+    }
+
+    let field = error.pointer.split('/').nth(1).unwrap_or_default();
+    match (field, error.code) {
+        ("issuer", _) if form.text("issuer").len() > MAX_ISSUER_BYTES => {
+            *error = Expected::AtMost(MAX_ISSUER_BYTES).error("too_long").at("/issuer");
+        }
+        ("client_secret", "too_long") => {
+            error.expected = Some(Expected::AtMost(MAX_CLIENT_SECRET_BYTES));
+        }
+        (_, "too_long") => error.code = "too_long_for_provider",
+        ("scopes", "malformed") => error.code = "not_a_scope",
+        ("issuer", _) => {}
+        (_, "malformed") => error.expected = Some(Expected::Line),
+        _ => {}
+    }
+}
+
+pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
     let roles = rows(form, "role").into_iter().map(|(value, role)| {
         let (role, space) = match role.as_str() {
             "member" => (RoleBody::Member, None),
@@ -335,9 +360,9 @@ pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
         issuer: Some(form.text("issuer")),
         client_id: Some(form.text("client_id")),
         client_secret: form.optional("client_secret").map(Some),
-        scopes: words("scopes"),
+        scopes: Some(words(form, "scopes")),
         create_accounts: Some(form.optional("create_accounts").is_some()),
-        domains: words("domains"),
+        domains: Some(words(form, "domains")),
         trust_unverified_emails: Some(form.optional("trust_unverified_emails").is_some()),
         role_claim: Some(form.optional("role_claim")),
         roles: Some(roles.collect()),

@@ -4,7 +4,7 @@
 
 mod form;
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::{
@@ -15,10 +15,10 @@ use mesto_service::{Failure, accounts::sso::sign_in_path};
 
 use super::{
     context::AdminContext,
-    form_problem,
-    inputs::error_summary,
-    layout::{Section, page, success_banner},
-    write_and_redirect,
+    done, form_problem,
+    inputs::map_errors,
+    layout::{Section, page},
+    write_and_notify,
 };
 use crate::{
     PageResult,
@@ -26,25 +26,21 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         form::Form,
-        layout::redirect,
+        input::alert,
         links,
     },
 };
 
-const SAVED: &str = "/admin/identity-providers?done=saved";
+const PATH: &str = "/admin/identity-providers";
 
 /// A form that was refused, and why.
 type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    list_page(&admin_ctx, query.as_deref(), None).await
+pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
+    list_page(&admin_ctx, None).await
 }
 
-async fn list_page(
-    admin_ctx: &AdminContext,
-    query: Option<&str>,
-    sent: RefusedForm<'_>,
-) -> PageResult {
+async fn list_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -60,7 +56,6 @@ async fn list_page(
     };
 
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("sso")) } }
         p.lead { (locale.t("sso-why")) }
         @if !providers.is_empty() {
@@ -143,7 +138,7 @@ async fn provider_page(
 
     let main = html! {
         div.page-head { h1 { (provider.settings.name) } }
-        (error_summary(ctx, not_deleted))
+        (alert(ctx, not_deleted))
         form.card.stack.settings method="post" action={ "/admin/identity-providers/" (id) } {
             (fields)
             button.main { (locale.t("save")) }
@@ -178,10 +173,11 @@ async fn save(
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let Err(failure) = save(&admin_ctx, None, &form).await else {
-        return Ok(redirect(SAVED, Vec::new()));
+        return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, PATH, ""));
     };
     let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-    list_page(&admin_ctx, None, Some((&form, &problem))).await
+    let problem = map_errors(problem, |error| form::name_limit(error, &form));
+    list_page(&admin_ctx, Some((&form, &problem))).await
 }
 
 pub(crate) async fn change(
@@ -191,9 +187,10 @@ pub(crate) async fn change(
 ) -> PageResult {
     let id = provider_id(&id)?;
     let Err(failure) = save(&admin_ctx, Some(id), &form).await else {
-        return Ok(redirect(SAVED, Vec::new()));
+        return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, PATH, ""));
     };
     let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    let problem = map_errors(problem, |error| form::name_limit(error, &form));
     provider_page(&admin_ctx, id, Some((&form, &problem)), None).await
 }
 
@@ -207,7 +204,7 @@ pub(crate) async fn delete(
     let write = form.write();
     let Err(failure) = with_retries(|| ctx.service().delete_provider(admin, &write, id)).await
     else {
-        return Ok(redirect("/admin/identity-providers?done=removed", Vec::new()));
+        return Ok(done(ctx, "removed").at(ctx, PATH, ""));
     };
 
     let problem = form_problem(failure, ctx, &form)?;
@@ -219,5 +216,5 @@ pub(crate) async fn allow_passwords(admin_ctx: AdminContext, form: Form) -> Page
     let write = form.write();
     let allowed = form.text("enabled") != "false";
     let call = || ctx.service().allow_passwords(admin, &write, allowed);
-    write_and_redirect(ctx, &form, SAVED.to_owned(), call).await
+    write_and_notify(ctx, &form, "saved", PATH, call).await
 }

@@ -32,11 +32,13 @@ use crate::{
         context::AdminContext,
         imports,
         layout::{Section, page},
+        typed_dates,
     },
     memberships::{booked_kinds, lines, month_links, month_name},
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
         ignored_parameters::IgnoredParams,
         links,
@@ -64,7 +66,11 @@ impl Params {
         let value = |name| links::parameter(query, name).unwrap_or_default();
         let mut ignored = IgnoredParams::default();
         Self {
-            month: ignored.known("usage-month", &value("month"), value("month").parse().ok()),
+            month: ignored.known(
+                "usage-month",
+                &value("month"),
+                typed_dates::month(&value("month")),
+            ),
             team: ignored.known("team", &value("team"), value("team").parse().ok()),
             by: value("by"),
             search: value("q").chars().take(PersonSearch::MAX_CHARS).collect(),
@@ -131,7 +137,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             }
             (month_links(locale, &url, month))
         }
-        (filters(locale, &params, month))
+        (filters(ctx, &params, month))
 
         div #results {
             (params.ignored.show(locale))
@@ -168,7 +174,11 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         .show(ctx))
 }
 
-fn filters(locale: &Locale, params: &Params, month: Month) -> Markup {
+fn filters(ctx: &PageContext, params: &Params, month: Month) -> Markup {
+    let locale = &ctx.locale;
+    let search = Field::input("search", "q", locale.t("picker-placeholder"))
+        .value(&params.search)
+        .class("search");
     let by_team = params.is_by_team();
     html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
@@ -183,14 +193,8 @@ fn filters(locale: &Locale, params: &Params, month: Month) -> Markup {
                 }
             }
 
-            label.field.search {
-                span { (locale.t("picker-placeholder")) }
-                input type="search" name="q" value=(params.search) autocomplete="off";
-            }
-            label.field {
-                span { (locale.t("usage-month")) }
-                input type="month" name="month" value=(month) required pattern="[0-9]{4}-[0-9]{2}";
-            }
+            (search.show(ctx, None))
+            (typed_dates::month_field("month", locale.t("usage-month"), month).show(ctx, None))
             @for (name, value) in params.hidden_filters() {
                 @if !value.is_empty() { input type="hidden" name=(name) value=(value); }
             }

@@ -15,13 +15,14 @@ use crate::{
     admin::{
         context::AdminContext,
         imports,
-        inputs::choice,
         layout::{Section, page},
+        typed_dates,
     },
     memberships::{kind_name, lines, month_name},
     shared::{
         calls::{all_spaces, read},
         context::PageContext,
+        field::Field,
         ignored_parameters::IgnoredParams,
         links,
         table::pager,
@@ -46,7 +47,8 @@ impl Params {
         for (name, value) in form_urlencoded::parse(query.unwrap_or("").as_bytes()) {
             match &*name {
                 "month" => {
-                    params.month = params.ignored.known("usage-month", &value, value.parse().ok());
+                    let month = typed_dates::month(&value);
+                    params.month = params.ignored.known("usage-month", &value, month);
                 }
                 "space" if !value.is_empty() => params.space = Some(value.into_owned()),
                 "q" => params.q = value.chars().take(PersonSearch::MAX_CHARS).collect(),
@@ -95,16 +97,12 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         (imports::file_links(ctx, ExportKind::Usage, &pairs))
 
         form.filter method="get" action="/admin/usage" {
-            label.field {
-                span { (locale.t("usage-month")) }
-                input type="month" name="month" value=(usage.statement.month) required
-                    pattern="[0-9]{4}-[0-9]{2}";
-            }
-            (choice("space", &locale.t("space"), space_options, space))
-            label.field {
-                span { (locale.t("picker-placeholder")) }
-                input type="search" name="q" value=(params.q) autocomplete="off";
-            }
+            (typed_dates::month_field("month", locale.t("usage-month"), usage.statement.month)
+                .show(ctx, None))
+            (Field::select("space", locale.t("space"), space_options, space).show(ctx, None))
+            (Field::input("search", "q", locale.t("picker-placeholder"))
+                .value(&params.q)
+                .show(ctx, None))
             button { (locale.t("show")) }
         }
 

@@ -7,7 +7,7 @@ use axum::{
     response::Response,
 };
 use maud::html;
-use mesto_api::problem::Problem;
+use mesto_api::problem::{Code, Problem};
 use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
 use mesto_service::{
     Consistency, Failure,
@@ -21,7 +21,6 @@ use crate::{
         blocks::place,
         context::StaffContext,
         form_problem,
-        inputs::{FormField, choice, error_summary},
         layout::{Section, page},
         today,
         undo::{self, StaffAction},
@@ -29,7 +28,9 @@ use crate::{
     bookings::sheet::info_of,
     shared::{
         calls::{read, with_retries},
+        field::Field,
         form::Form,
+        input::alert,
         links,
         picker::{self, Picker},
     },
@@ -70,20 +71,15 @@ async fn visit_page(
 
     let field = |name, label, kind, default: String| {
         let value = Some(value(name)).filter(|text| !text.is_empty()).unwrap_or(default);
-        FormField { name, label: locale.t(label), kind, value, hint: None, required: true }
-            .show(ctx, problem)
+        Field::input(kind, name, locale.t(label)).value(value).required(true)
     };
-    let guest = |name, label, kind| {
-        FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            value: value(name),
-            hint: None,
-            required: false,
-        }
-        .show(ctx, problem)
-    };
+    let date = field("date", "date", "date", today.date.to_string());
+    let starts_at =
+        field("starts_at", "visit-from", "time", String::new()).refused_as(Code::OffGrid);
+    let ends_at = field("ends_at", "visit-until", "time", String::new());
+    let guest_name = Field::text(GUEST_NAME, locale.t("guest-name")).value(value(GUEST_NAME));
+    let guest_email =
+        Field::email("guest/email", locale.t("guest-email")).value(value("guest/email"));
 
     let title = locale.t("visit");
     let details = &today.space.details;
@@ -94,7 +90,7 @@ async fn visit_page(
         {
             (ctx.hidden_fields())
             p.hint { (locale.t("visit-why")) }
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
 
             (Picker {
                 name: "user",
@@ -105,17 +101,14 @@ async fn visit_page(
             .show(ctx, problem))
             details open[!value(GUEST_NAME).is_empty()] {
                 summary { (locale.t("visit-of-guest")) }
-                div.columns {
-                    (guest(GUEST_NAME, "guest-name", "text"))
-                    (guest("guest/email", "guest-email", "email"))
-                }
+                div.columns { (guest_name.show(ctx, problem)) (guest_email.show(ctx, problem)) }
             }
 
-            (choice("desk", &locale.t("desk"), desks, &value("desk")))
+            (Field::select("desk", locale.t("desk"), desks, &value("desk")).show(ctx, problem))
             div.columns {
-                (field("date", "date", "date", today.date.to_string()))
-                (field("starts_at", "visit-from", "time", String::new()))
-                (field("ends_at", "visit-until", "time", String::new()))
+                (date.show(ctx, problem))
+                (starts_at.show(ctx, problem))
+                (ends_at.show(ctx, problem))
             }
             button.main { (locale.t("visit-record")) }
         }
@@ -134,7 +127,7 @@ fn moment(
     zone: &TimeZoneName,
 ) -> Result<Instant, Failure> {
     local_time::instant_at(date, &form.text(name), zone).ok_or_else(|| {
-        Failure::field(&format!("/{name}"), "malformed", "it must be a time of day, such as 09:30")
+        Failure::field(&format!("/{name}"), "not_a_time", "it must be a time of day, such as 09:30")
     })
 }
 
@@ -163,13 +156,16 @@ async fn book_visit(
     let zone = &today.space.details.time_zone;
 
     let date: LocalDate = form.text("date").parse().map_err(|_| {
-        Failure::field("/date", "malformed", "it must be a date, such as 2027-03-01")
+        Failure::field("/date", "not_a_date", "it must be a date, such as 2027-03-01")
     })?;
     let starts_at = moment(form, "starts_at", date, zone)?;
     let mut ends_at = moment(form, "ends_at", date, zone)?;
     // The field has no 24:00, so 00:00 means the end of the day.
     if form.text("ends_at").starts_with("00:00") {
         ends_at = moment(form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
+    }
+    if ends_at <= starts_at {
+        return Err(Failure::field("/ends_at", "not_after_start", "it must be later"));
     }
 
     let has_guest = form.optional(GUEST_NAME).is_some();

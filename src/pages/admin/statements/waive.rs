@@ -15,14 +15,15 @@ use crate::{
         cancel::return_page,
         context::StaffContext,
         form_problem,
-        inputs::{FormField, error_summary},
         layout::{Section, page},
         undo,
     },
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
+        input::alert,
         links,
     },
     spaces::booking_id,
@@ -102,14 +103,10 @@ async fn confirmation_page(
     let details = &listed.shown.details;
 
     let problem = sent.map(|(_, problem)| problem);
-    let reason = FormField {
-        name: "reason",
-        label: locale.t("reason"),
-        kind: "text",
-        value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(),
-        hint: Some(locale.t("waive-reason-hint")),
-        required: true,
-    };
+    let reason = Field::text("reason", locale.t("reason"))
+        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
+        .hint(locale.t("waive-reason-hint"))
+        .required(true);
 
     let main = html! {
         section.narrow {
@@ -124,7 +121,7 @@ async fn confirmation_page(
                 dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
 
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             form.stack method="post" action={ "/admin/bookings/" (id) "/waive" } data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="back" value=(return_page(back));

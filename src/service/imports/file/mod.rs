@@ -18,6 +18,7 @@ mod table;
 #[cfg(test)]
 mod tests;
 mod times;
+mod typed_date;
 mod unread;
 mod vocabulary;
 mod workbook;
@@ -26,7 +27,7 @@ mod zones;
 use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
-pub use self::{error::FileError, rows::Rows, table::FileTable};
+pub use self::{error::FileError, rows::Rows, table::FileTable, typed_date::TypedDate};
 pub(crate) use rows::guest_cell;
 
 pub const MAX_FILE_BYTES: usize = 20 << 20;

@@ -337,6 +337,23 @@ async fn saving_checks_discovery_and_the_secret_is_never_shown() {
 }
 
 #[tokio::test]
+async fn a_stale_form_keeps_the_mappings_of_both_editors() {
+    let setup = Setup::new().await;
+    let mut root = super::admin::admin(&setup.app).await;
+    let page = setup.path.trim_start_matches("/api/v1");
+    let form = root.open(page).await.form(page).fill("role_claim", "groups");
+
+    let theirs = form.clone().fill("role_value", "boss").fill("role", "admin");
+    assert_eq!(root.submit(&theirs).await.status, 303);
+    let late = root.submit(&form.fill("role_value", "all staff").fill("role", "member")).await;
+    assert_eq!(late.status, 412);
+
+    let fields = late.form(page).fields;
+    let values = fields.iter().filter(|(name, value)| name == "role_value" && !value.is_empty());
+    assert_eq!(Vec::from_iter(values.map(|(_, value)| value)), ["boss", "all staff"]);
+}
+
+#[tokio::test]
 async fn a_new_address_keeps_the_second_factor_and_its_reset_ends_an_older_identity() {
     const NEW: &str = "a@example.com";
     let setup = Setup::new().await;

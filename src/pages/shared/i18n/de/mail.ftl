@@ -64,8 +64,6 @@ mail-test-failed = Die Test-E-Mail ist fehlgeschlagen
 
 # Errors
 mail-not-saved = Es wurde nichts geändert
-mail-check-fields = Prüfen Sie die markierten Felder.
-mail-changed-meanwhile = Jemand anderes hat diese Einstellungen inzwischen geändert. Prüfen Sie die Felder und speichern Sie erneut.
 mail-advice-name = Kein Server hat diesen Namen. Prüfen Sie die Schreibweise.
 mail-advice-private = Dieser Server steht in einem privaten Netz. Nur die Person, die Ihre Server betreibt, kann ihn zulassen.
 mail-advice-connection = Der Mailserver ist nicht erreichbar. Prüfen Sie Name, Port und Verschlüsselung. Manche Hoster sperren ausgehende E-Mails, bis man sie um Freigabe bittet.
@@ -83,3 +81,6 @@ field-smtp-port-malformed = Geben Sie eine Zahl von 1 bis 65535 ein.
 field-smtp-user-malformed = Prüfen Sie den Benutzernamen. Eine Anmeldung braucht außerdem Verschlüsselung.
 field-tenant-malformed = Geben Sie ID oder Domain des Mandanten oder eine vollständige https-Token-URL ein.
 field-public-url-malformed = Geben Sie eine Adresse ohne Pfad ein, etwa https://desks.example.com
+field-smtp-password-malformed = Geben Sie eine Zeile mit höchstens 2048 Zeichen ein.
+field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
+field-smtp-oauth-client-id-malformed = Geben Sie eine Zeile mit höchstens 512 Zeichen ein.

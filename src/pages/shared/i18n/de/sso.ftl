@@ -74,3 +74,6 @@ kind-identities-unlinked = Von Identitätsanbietern getrennt
 kind-email-changed = E-Mail-Adresse geändert
 kind-password-removed = Passwort entfernt
 sso-other-account = Der Anbieter hat Sie mit einer anderen Adresse angemeldet als der Ihres Kontos. Melden Sie sich zuerst ab, um diese Adresse zu nutzen, oder ändern Sie Ihre E-Mail-Adresse im Profil, um beide zu verknüpfen.
+limit-provider-size = Domains und Zuordnungen dürfen zusammen etwa 6000 Zeichen haben. Entfernen Sie einige.
+field-too-long-for-provider = Verwenden Sie höchstens 255 lateinische Buchstaben, in anderen Schriften weniger.
+field-not-a-scope = Ein Scope besteht nur aus lateinischen Buchstaben, Ziffern und Satzzeichen, z. B. email.

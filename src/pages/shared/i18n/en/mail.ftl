@@ -64,8 +64,6 @@ mail-test-failed = The test email failed
 
 # Errors
 mail-not-saved = Nothing was changed
-mail-check-fields = Check the marked fields.
-mail-changed-meanwhile = Someone else has changed these settings in the meantime. Check the fields, and save again.
 mail-advice-name = No server has this name. Check its spelling.
 mail-advice-private = This server is in a private network. Only the person who runs your servers can allow it.
 mail-advice-connection = The mail server cannot be reached. Check its name, port and encryption. Some hosting providers block outgoing email until you ask them.
@@ -83,3 +81,6 @@ field-smtp-port-malformed = Enter a number from 1 to 65535.
 field-smtp-user-malformed = Check the user name. A login also needs encryption.
 field-tenant-malformed = Enter the tenant's ID or domain, or a whole https token URL.
 field-public-url-malformed = Enter an address without a path, such as https://desks.example.com
+field-smtp-password-malformed = Enter one line of at most 2,048 characters.
+field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
+field-smtp-oauth-client-id-malformed = Enter one line of at most 512 characters.

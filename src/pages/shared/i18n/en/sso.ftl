@@ -74,3 +74,6 @@ kind-identities-unlinked = Unlinked from identity providers
 kind-email-changed = Email address changed
 kind-password-removed = Password removed
 sso-other-account = The provider has signed you in with another address than that of your present account. Sign out first to use that address, or change your email in your profile to link the two.
+limit-provider-size = The domains and mappings can have about 6,000 characters together. Remove some of them.
+field-too-long-for-provider = Use at most 255 Latin letters, or fewer in other alphabets.
+field-not-a-scope = A scope has only Latin letters, digits and punctuation, e.g. email.

@@ -64,8 +64,6 @@ mail-test-failed = El correo de prueba ha fallado
 
 # Errors
 mail-not-saved = No se ha cambiado nada
-mail-check-fields = Revise los campos marcados.
-mail-changed-meanwhile = Otra persona ha cambiado esta configuración mientras tanto. Revise los campos y guarde de nuevo.
 mail-advice-name = Ningún servidor tiene este nombre. Compruebe cómo está escrito.
 mail-advice-private = Este servidor está en una red privada. Solo puede permitirlo quien administra sus servidores.
 mail-advice-connection = No se puede contactar con el servidor de correo. Revise su nombre, puerto y cifrado. Algunos proveedores de alojamiento bloquean el correo saliente hasta que se les pide abrirlo.
@@ -83,3 +81,6 @@ field-smtp-port-malformed = Escriba un número entre 1 y 65535.
 field-smtp-user-malformed = Revise el nombre de usuario. Además, el acceso necesita cifrado.
 field-tenant-malformed = Escriba el ID o el dominio del inquilino, o una URL https completa de token.
 field-public-url-malformed = Escriba una dirección sin ruta, como https://desks.example.com
+field-smtp-password-malformed = Introduzca una línea de 2048 caracteres como máximo.
+field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
+field-smtp-oauth-client-id-malformed = Introduzca una línea de 512 caracteres como máximo.

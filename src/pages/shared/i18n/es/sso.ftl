@@ -74,3 +74,6 @@ kind-identities-unlinked = Desvinculado de los proveedores de identidad
 kind-email-changed = Dirección de correo cambiada
 kind-password-removed = Contraseña eliminada
 sso-other-account = El proveedor le ha identificado con una dirección distinta a la de su cuenta actual. Cierre sesión para usarla, o cambie su correo en el perfil para vincularlas.
+limit-provider-size = Los dominios y las asignaciones admiten unos 6000 caracteres en conjunto. Quite algunos.
+field-too-long-for-provider = Use como máximo 255 letras latinas, o menos en otros alfabetos.
+field-not-a-scope = Un ámbito solo lleva letras latinas, cifras y signos de puntuación, p. ej., email.

@@ -64,8 +64,6 @@ mail-test-failed = L’e-mail de test a échoué
 
 # Errors
 mail-not-saved = Rien n’a été modifié
-mail-check-fields = Vérifiez les champs signalés.
-mail-changed-meanwhile = Quelqu’un d’autre a modifié ces paramètres entre-temps. Vérifiez les champs et enregistrez à nouveau.
 mail-advice-name = Aucun serveur ne porte ce nom. Vérifiez son orthographe.
 mail-advice-private = Ce serveur se trouve dans un réseau privé. Seule la personne qui gère vos serveurs peut l’autoriser.
 mail-advice-connection = Le serveur de messagerie est injoignable. Vérifiez son nom, son port et le chiffrement. Certains hébergeurs bloquent les e-mails sortants tant qu’on ne leur demande pas de les autoriser.
@@ -83,3 +81,6 @@ field-smtp-port-malformed = Saisissez un nombre de 1 à 65535.
 field-smtp-user-malformed = Vérifiez le nom d’utilisateur. Une connexion exige aussi le chiffrement.
 field-tenant-malformed = Saisissez l’ID ou le domaine du locataire, ou une URL de jeton https complète.
 field-public-url-malformed = Saisissez une adresse sans chemin, comme https://desks.example.com
+field-smtp-password-malformed = Saisissez une ligne de 2048 caractères au plus.
+field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
+field-smtp-oauth-client-id-malformed = Saisissez une ligne de 512 caractères au plus.

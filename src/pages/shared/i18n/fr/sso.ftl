@@ -74,3 +74,6 @@ kind-identities-unlinked = Dissocié des fournisseurs d’identité
 kind-email-changed = Adresse e-mail modifiée
 kind-password-removed = Mot de passe supprimé
 sso-other-account = Le fournisseur vous a identifié avec une autre adresse que celle de votre compte. Déconnectez-vous pour l’utiliser, ou changez votre adresse dans le profil pour les lier.
+limit-provider-size = Les domaines et les correspondances peuvent compter environ 6 000 caractères au total. Retirez-en quelques-uns.
+field-too-long-for-provider = Utilisez au plus 255 lettres latines, ou moins dans d’autres alphabets.
+field-not-a-scope = Une portée ne contient que des lettres latines, des chiffres et de la ponctuation, p. ex. email.

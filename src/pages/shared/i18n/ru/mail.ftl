@@ -64,8 +64,6 @@ mail-test-failed = Тестовое письмо не прошло
 
 # Errors
 mail-not-saved = Ничего не изменено
-mail-check-fields = Проверьте отмеченные поля.
-mail-changed-meanwhile = Кто-то уже изменил эти настройки. Проверьте поля и сохраните ещё раз.
 mail-advice-name = Сервер с таким именем не найден. Проверьте написание.
 mail-advice-private = Этот сервер находится в частной сети. Разрешить его может только тот, кто обслуживает ваши серверы.
 mail-advice-connection = Почтовый сервер недоступен. Проверьте имя, порт и шифрование. Некоторые хостинги блокируют исходящую почту, пока их не попросят открыть её.
@@ -83,3 +81,6 @@ field-smtp-port-malformed = Введите число от 1 до 65535.
 field-smtp-user-malformed = Проверьте логин. Кроме того, для входа нужно шифрование.
 field-tenant-malformed = Введите ID или домен тенанта либо полный https-адрес выдачи токенов.
 field-public-url-malformed = Введите адрес без пути, например https://desks.example.com
+field-smtp-password-malformed = Введите одну строку не длиннее 2048 символов.
+field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
+field-smtp-oauth-client-id-malformed = Введите одну строку не длиннее 512 символов.
