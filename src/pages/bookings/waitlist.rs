@@ -14,6 +14,7 @@ use mesto_booking::{
     Instant, Interval, Refusal,
     bookings::info::NewInfo,
     ids::{DeskId, WaitId},
+    meetings::attendee::Person,
     spaces::layout::{Desk, DeskKind, Hall},
     text::{Amenity, Slug},
 };
@@ -296,6 +297,8 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     let interval: Interval = wait.placements.interval();
     let date = dates::local_date(interval.starts(), zone);
     let wanted: Vec<Amenity> = wait.wanted.features.iter().cloned().collect();
+    let details = &placed.waiting.details;
+    let people = Vec::from_iter(details.attendees.iter().map(Person::label));
 
     html! {
         li.booking.now[placed.held.is_some()] {
@@ -311,6 +314,8 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                     " · " (placed.space.details.name)
                     @if !wanted.is_empty() { " · " (features(ctx, &wanted).join(", ")) }
                 }
+                @if let Some(title) = &details.title { p.user-text { (title) } }
+                @if !people.is_empty() { p.fine.user-text { (people.join(", ")) } }
                 @match (&placed.held, wait.held) {
                     (Some(held), Some(hold)) => p { (held_until(ctx, held, hold.until)) },
                     _ => p.fine {

@@ -11,7 +11,7 @@ use mesto_service::{
 
 use super::{APPLY, Sheet, view::Shown};
 use crate::{
-    meetings::people_list::{Chip, PERSON, PeopleList, TYPED},
+    meetings::people_list::{PERSON, PeopleList, TYPED},
     shared::{errors, field::Field, layout::icon},
 };
 
@@ -29,10 +29,6 @@ pub(super) struct People {
 }
 
 impl People {
-    fn each(&self) -> impl Iterator<Item = (&(Chip, Person), &InvitationPreview)> {
-        self.list.chips.iter().zip(&self.previews)
-    }
-
     /// Whether a desk has seats for these people and their host.
     pub(super) fn fit_into(&self, desk: &Desk) -> bool {
         let is_coming = |preview: &&InvitationPreview| {
@@ -42,11 +38,18 @@ impl People {
         desk.capacity.get().is_none_or(|seats| coming < usize::from(seats))
     }
 
-    /// A hash for each person who gets no invitation for lack of an address, or a partial one.
+    fn is_host_unverified(&self) -> bool {
+        self.withheld_because == Some(WithheldBecause::HostUnverified)
+    }
+
+    /// A hash for each person who gets no invitation, or a partial one.
     fn warnings(&self) -> impl Iterator<Item = String> {
-        self.each().filter_map(|((chip, _), preview)| {
-            let lacks_address = preview.delivery == Delivery::NoAddress;
-            let warning = [lacks_address, preview.withholds_title, preview.withholds_description];
+        let each = self.list.chips.iter().zip(&self.previews);
+        each.filter_map(|((chip, _), preview)| {
+            // The daily limit is left out, since a sheet that is sent again may have used it up.
+            let is_left_out = preview.delivery == Delivery::NoAddress
+                || preview.delivery == Delivery::OverLimit && self.is_host_unverified();
+            let warning = [is_left_out, preview.withholds_title, preview.withholds_description];
             let text = format!("{} {warning:?}", chip.value());
             warning.contains(&true).then(|| blake3::hash(text.as_bytes()).to_hex()[..8].to_owned())
         })
@@ -113,9 +116,7 @@ impl Sheet<'_> {
             p.sheet-aside #people-count role="status" { (self.invitation_count(people)) }
             div.people-box.picker {
                 ul.people-chips aria-label=(locale.t("sheet-people")) {
-                    @for (number, ((chip, person), preview)) in people.each().enumerate() {
-                        (self.chip(number, chip, person, *preview))
-                    }
+                    @for number in 0..people.previews.len() { (self.chip(people, number)) }
                 }
                 (typed.show(ctx, shown.problem()))
                 button.small.without-script name=(APPLY) value="yes" formnovalidate {
@@ -146,13 +147,9 @@ impl Sheet<'_> {
         self.ctx.locale.t_with("sheet-invited", &[("count", invited.into()), ("all", all.into())])
     }
 
-    fn chip(
-        &self,
-        number: usize,
-        chip: &Chip,
-        person: &Person,
-        preview: InvitationPreview,
-    ) -> Markup {
+    fn chip(&self, people: &People, number: usize) -> Markup {
+        let (chip, person) = &people.list.chips[number];
+        let preview = people.previews[number];
         let locale = &self.ctx.locale;
         let name = [("name", person.label().into())];
         let is_left_out = matches!(
@@ -162,6 +159,7 @@ impl Sheet<'_> {
         let is_member = chip.email.is_none() && preview.delivery != Delivery::NoAddress;
 
         let withheld = match (preview.withholds_title, preview.withholds_description) {
+            _ if is_left_out => None,
             (true, true) => Some("chip-without-both"),
             (true, false) => Some("chip-without-title"),
             (false, true) => Some("chip-without-agenda"),
@@ -174,6 +172,7 @@ impl Sheet<'_> {
             Delivery::IsHost => "chip-host",
             Delivery::NoAddress => "chip-no-address",
             Delivery::MailIsOff => "chip-mail-off",
+            Delivery::OverLimit if people.is_host_unverified() => "chip-unverified",
             Delivery::OverLimit => "chip-over-limit",
         };
         // The usual case needs no words for those who see the chip's colour and the count.
