@@ -28,6 +28,7 @@ mod removal;
 mod rooms;
 mod running;
 mod setup;
+mod sheet;
 mod space_times;
 pub(crate) mod sso;
 mod statements;
