@@ -231,3 +231,9 @@ pub const KEEPS_DETAILS_OF_WAITS: Gate = Gate(10);
 /// Whether a member who was picked by name stays off the host's list of the day's recipients, so
 /// that a preview of invitations can count that list and reveal nobody's address.
 pub const REMEMBERS_ONLY_TYPED_RECIPIENTS: Gate = Gate(10);
+/// Whether the settings can link to a privacy notice, an imprint and house rules.
+pub const HAS_LEGAL_LINKS: Gate = Gate(10);
+/// Whether an imported member is invited again once their invitation has expired or ended.
+pub const REPEATS_EXPIRED_INVITATIONS: Gate = Gate(10);
+/// Whether imported rooms are booked by the hour in a space that is booked by whole days.
+pub const IMPORTS_ROOMS_BY_THE_HOUR: Gate = Gate(10);

@@ -58,6 +58,7 @@ pub mod instant;
 mod invalid;
 mod keys;
 pub mod ledger;
+pub mod legal_links;
 pub mod mail;
 pub mod meetings;
 pub mod memberships;

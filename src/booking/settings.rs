@@ -6,6 +6,7 @@ pub use crate::accounts::language::Language;
 use crate::{
     format::{Added, AddedFlag},
     ids::MembershipPlanId,
+    legal_links::LegalLinks,
     reply::Invalid,
     statistics::Month,
     text::{Email, MailDomain},
@@ -53,6 +54,8 @@ pub struct Settings {
     /// How many days after a month's end its lines keep the names of erased payers. Unset after an
     /// upgrade, which counts as 0.
     pub invoice_names_days: Added<9, u16>,
+    /// Unset if there is no link.
+    pub legal_links: Added<10, LegalLinks>,
 }
 
 /// A change of how long personal data is kept. A `None` leaves its setting unchanged.
@@ -91,6 +94,7 @@ impl Default for Settings {
             default_plan: Added(None),
             former_default_plan: Added(None),
             invoice_names_days: Added(None),
+            legal_links: Added(None),
         }
     }
 }

@@ -180,6 +180,13 @@ text!(
     StreetAddress, 200, line
 );
 text!(
+    /// An `http` or `https` URL in visible ASCII. Three of the longest fit into the settings'
+    /// record beside the longest list of domains.
+    WebAddress,
+    500,
+    web_address
+);
+text!(
     /// Why a space is closed on a date, or a desk blocked.
     Reason,
     40,
@@ -319,6 +326,12 @@ fn is_slug(text: &str) -> bool {
 fn question_key(text: &str) -> Option<String> {
     let is_allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_');
     text.bytes().all(is_allowed).then(|| text.to_owned())
+}
+
+fn web_address(text: &str) -> Option<String> {
+    let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"))?;
+    let is_valid = !rest.is_empty() && rest.bytes().all(|byte| byte.is_ascii_graphic());
+    is_valid.then(|| text.to_owned())
 }
 
 fn time_zone(text: &str) -> Option<String> {

@@ -1,10 +1,11 @@
-//! Cluster-wide settings: registration policy, email verification, language, common passwords and
-//! retention.
+//! Cluster-wide settings: registration policy, email verification, language, common passwords,
+//! retention and legal links.
 
 use mesto_booking::{
     accounts::access::AccessCommand,
     format::Added,
     gate::{self, Gate},
+    legal_links::LegalLinksChange,
     query,
     settings::{DEFAULT_GUEST_RETENTION_DAYS, Language, Registration, RetentionChange, Settings},
 };
@@ -31,6 +32,8 @@ pub struct SettingsChange {
     pub default_plan: Option<Option<String>>,
     /// How long personal data is kept.
     pub retention: RetentionChange,
+    /// The links to the owner's privacy notice, imprint and house rules.
+    pub legal_links: LegalLinksChange,
     /// Only if the settings still have this version.
     pub expected_version: Option<u32>,
 }
@@ -103,6 +106,7 @@ impl Service {
             .switch_to_send(gate::HAS_FRONT_DESK_SEARCH, change.front_desk_sees_members)
             .await?;
         let retention = self.retention_to_send(change.retention).await?;
+        let legal_links = self.legal_links_to_send(change.legal_links).await?;
 
         let default_plan = match &change.default_plan {
             Some(Some(name)) => Some(Some(self.plan_for_user(admin, "/default_plan", name).await?)),
@@ -118,6 +122,7 @@ impl Service {
             retention: Added(retention),
             default_plan: Added(default_plan),
             front_desk_sees_members: Added(front_desk_sees_members),
+            legal_links: Added(legal_links),
             registration: change.registration,
             verify_email: change.verify_email,
             language: change.language,
@@ -142,6 +147,20 @@ impl Service {
             Err(Failure::UpgradePending(_)) => Ok(None),
             active => active.map(|()| wanted),
         }
+    }
+
+    /// As [`Self::switch_to_send`], for the legal links: removing them is like switching them off.
+    async fn legal_links_to_send(
+        &self,
+        wanted: LegalLinksChange,
+    ) -> Result<Option<LegalLinksChange>, Failure> {
+        if wanted.is_empty() {
+            return Ok(None);
+        }
+
+        let sets_a_link = wanted.values().any(Option::is_some);
+        let switch = self.switch_to_send(gate::HAS_LEGAL_LINKS, Some(sets_a_link)).await?;
+        Ok(switch.map(|_| wanted))
     }
 
     /// As [`Self::switch_to_send`], for retention: its defaults are left out before its format.

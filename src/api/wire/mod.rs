@@ -73,7 +73,7 @@ impl Fields {
     }
 
     /// Returns a valid value, or notes its error at `pointer`.
-    fn checked<T>(&mut self, pointer: &str, value: Result<T, FieldError>) -> Option<T> {
+    pub(crate) fn checked<T>(&mut self, pointer: &str, value: Result<T, FieldError>) -> Option<T> {
         value.map_err(|error| self.note(error.at(pointer))).ok()
     }
 

@@ -11,6 +11,7 @@ use crate::{
     data_key::Wrappable,
     format::{Added, AddedFlag, Since},
     ids::{ApiTokenId, InviteId, SessionId, UserId},
+    legal_links::LegalLinksChange,
     secret::{PasswordHash, TokenHash, TotpSecret},
     settings::{Language, Registration, RetentionChange},
     text::{Email, Name},
@@ -32,6 +33,7 @@ pub enum AccessCommand {
         retention: Added<7, RetentionChange>,
         front_desk_sees_members: Added<8, bool>,
         default_plan: Added<8, Option<crate::ids::MembershipPlanId>>,
+        legal_links: Added<10, LegalLinksChange>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {

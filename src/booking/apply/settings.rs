@@ -9,7 +9,9 @@ use crate::{
     format::Added,
     gate,
     ids::MembershipPlanId,
-    keys, query,
+    keys,
+    legal_links::LegalLinksChange,
+    query,
     reply::{Outcome, Refusal},
     settings::{Language, Registration, RetentionChange, Settings},
 };
@@ -24,6 +26,7 @@ pub(super) struct SettingsChange {
     pub(super) retention: RetentionChange,
     /// `Some(None)` removes the default plan.
     pub(super) default_plan: Option<Option<MembershipPlanId>>,
+    pub(super) legal_links: LegalLinksChange,
 }
 
 impl SettingsChange {
@@ -34,6 +37,7 @@ impl SettingsChange {
             None => old.registration.clone(),
         };
         let retention = self.retention;
+        let old_links = old.legal_links.cloned().unwrap_or_default();
 
         Ok(Settings {
             registration,
@@ -60,6 +64,7 @@ impl SettingsChange {
             invoice_names_days: Added(
                 retention.invoice_names_days.or(old.invoice_names_days.get()),
             ),
+            legal_links: Added(old_links.changed(self.legal_links)),
         })
     }
 }

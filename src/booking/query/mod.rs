@@ -117,6 +117,7 @@ use crate::{
     ids::{DeskId, SpaceId},
     keys,
     ledger::Totals,
+    legal_links::LegalLinks,
     reply::Reply,
     secret::KeySecret,
     settings::{Settings, USUAL_INVOICE_NAMES_DAYS},
@@ -143,6 +144,12 @@ pub struct Page<T, C> {
 #[must_use]
 pub fn settings(store: &dyn Store) -> Settings {
     keys::SETTINGS.get_or_default(store)
+}
+
+/// The owner's legal links. Every page reads them, so they come from the cache of the settings.
+#[must_use]
+pub fn legal_links(store: &dyn Store) -> LegalLinks {
+    keys::settings::read(store, |settings| settings.legal_links.cloned().unwrap_or_default())
 }
 
 /// The settings with the defaults of a new cluster. A cluster is new if it has format 7 before it

@@ -3,12 +3,14 @@
 use mesto_booking::{
     accounts::invite::{Invite, MAX_INVITE_TTL_MS},
     instant::DAY_MS,
+    legal_links::{LegalLinksChange, LegalPage},
     settings::{Registration, RetentionChange, Settings},
     text::MailDomain,
 };
 use mesto_service::{
     Failure,
     accounts::{invites::NewInvite, sessions::Secret},
+    legal_links::parse_link,
     limits::INVITE_DAYS_DEFAULT,
     settings::SettingsChange,
 };
@@ -44,6 +46,12 @@ pub struct SettingsBody {
     pub anonymize_after_days: Option<u16>,
     /// For how many days after a month's end a line to invoice keeps the name and address of an erased payer. 60 in new clusters, 0 in upgraded ones.
     pub invoice_names_days: u16,
+    /// The link to the owner's privacy notice; `null` without one.
+    pub privacy_url: Option<String>,
+    /// The link to the owner's imprint; `null` without one.
+    pub imprint_url: Option<String>,
+    /// The link to the owner's house rules; `null` without one.
+    pub house_rules_url: Option<String>,
     /// Counts changes, from 0; also the `ETag`.
     pub version: u32,
 }
@@ -83,6 +91,18 @@ pub struct SettingsPatch {
     #[serde(default)]
     #[schema(minimum = 0, maximum = 3650)]
     pub invoice_names_days: Option<u16>,
+    /// The `http` or `https` URL of the owner's privacy notice, which every page and email links to. `null` or an empty text removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 500)]
+    pub privacy_url: Option<Option<String>>,
+    /// The `http` or `https` URL of the owner's imprint, which every page and email links to. `null` or an empty text removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 500)]
+    pub imprint_url: Option<Option<String>>,
+    /// The `http` or `https` URL of the owner's house rules, which every page and email links to. `null` or an empty text removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 500)]
+    pub house_rules_url: Option<Option<String>>,
 }
 
 /// The policy for self-registration. An invitation admits its holder under every policy.
@@ -179,6 +199,8 @@ impl SettingsBody {
             }
         };
 
+        let link = |page| Some(settings.legal_links.as_ref()?.get(page)?.to_string());
+
         Self {
             registration: RegistrationBody { policy, domains },
             verify_email: settings.verify_email,
@@ -189,6 +211,9 @@ impl SettingsBody {
             guest_retention_days: settings.guest_retention_days(),
             anonymize_after_days: settings.anonymize_after_days.get(),
             invoice_names_days: settings.invoice_names_days.unwrap_or(0),
+            privacy_url: link(LegalPage::Privacy),
+            imprint_url: link(LegalPage::Imprint),
+            house_rules_url: link(LegalPage::HouseRules),
             version: settings.version,
         }
     }
@@ -197,6 +222,7 @@ impl SettingsBody {
 impl SettingsPatch {
     pub fn parse(self, expected_version: Option<u32>) -> Result<SettingsChange, Failure> {
         let mut fields = Fields::new();
+        let legal_links = self.legal_links(&mut fields);
         let registration = match self.registration {
             None => Some(None),
             Some(body) => body.parse(&mut fields).map(Some),
@@ -214,9 +240,28 @@ impl SettingsPatch {
                 anonymize_after_days: self.anonymize_after_days,
                 invoice_names_days: mesto_booking::format::Added(self.invoice_names_days),
             },
+            legal_links,
             expected_version,
         });
         fields.finish(change)
+    }
+
+    fn legal_links(&self, fields: &mut Fields) -> LegalLinksChange {
+        let given = [
+            (LegalPage::Privacy, &self.privacy_url),
+            (LegalPage::Imprint, &self.imprint_url),
+            (LegalPage::HouseRules, &self.house_rules_url),
+        ];
+
+        let mut change = LegalLinksChange::new();
+        for (page, value) in given {
+            let Some(typed) = value else { continue };
+            let link = parse_link(typed.as_deref().unwrap_or_default());
+            if let Some(link) = fields.checked(&format!("/{}", page.setting()), link) {
+                change.insert(page, link);
+            }
+        }
+        change
     }
 }
 

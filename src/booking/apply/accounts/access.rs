@@ -22,6 +22,7 @@ impl Applier<'_> {
                 retention,
                 front_desk_sees_members,
                 default_plan,
+                legal_links,
             } => {
                 let change = SettingsChange {
                     registration,
@@ -31,6 +32,7 @@ impl Applier<'_> {
                     front_desk_sees_members: front_desk_sees_members.get(),
                     retention: retention.unwrap_or_default(),
                     default_plan: default_plan.get(),
+                    legal_links: legal_links.into_inner().unwrap_or_default(),
                 };
                 self.change_settings(change, expected_version)
             }

@@ -117,6 +117,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         golden.pin(&format!("format_{format}.settings"), settings);
     }
     let change = AccessCommand::ChangeSettings {
+        legal_links: Default::default(),
         front_desk_sees_members: Default::default(),
         retention: Default::default(),
         registration: None,

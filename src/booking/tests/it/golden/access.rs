@@ -48,6 +48,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             "change_settings",
             operator,
             AccessCommand::ChangeSettings {
+                legal_links: Default::default(),
                 front_desk_sees_members: Default::default(),
                 retention: Default::default(),
                 registration: Some(Registration::Domains(vec!["example.com".parse().unwrap()])),

@@ -144,6 +144,7 @@ pub(super) fn world() -> World {
         panic!("another outcome")
     };
     let settings = AccessCommand::ChangeSettings {
+        legal_links: Default::default(),
         registration: None,
         verify_email: None,
         language: None,
