@@ -297,7 +297,8 @@ impl Service {
         let configurator = self.configurator()?;
         let message_id = self.new_message_id(&configurator.origin());
         let now = Instant::from_ms(self.now_ms());
-        let email = Email::test(to.as_str(), language.tag(), &message_id, now);
+        let email = Email::test(to.as_str(), language.tag(), &message_id, now)
+            .with_legal_links(&self.local_legal_links());
 
         let reply = configurator.send_now(&email).await.map_err(ControlError::Refused)?;
         Ok(Indexed { value: reply, index })

@@ -256,5 +256,6 @@ impl Service {
         let message_id = self.new_message_id(origin);
         let at = mesto_booking::Instant::from_ms(self.now_ms());
         Email::notice(to.as_str(), texts.tag, &subject, &text, &message_id, at)
+            .with_legal_links(&self.local_legal_links())
     }
 }

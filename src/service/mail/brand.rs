@@ -1,8 +1,9 @@
-//! Branding in emails: the HTML layout with logo, name and accent colour.
+//! Branding in emails: the HTML layout with logo, name, accent colour and legal links.
 
 use maud::{DOCTYPE, Markup, html};
-use mesto_booking::{branding::Branding, query};
+use mesto_booking::{branding::Branding, legal_links::LegalLinks, query};
 
+use super::{i18n::Texts, legal_links};
 use crate::{
     Service,
     branding::{images::Image, palette::Palette},
@@ -17,11 +18,12 @@ const LOGO_HEIGHT: u32 = 48;
 /// The colour of buttons, and of the text on them, where no accent is set.
 const DEFAULT_COLOURS: (&str, &str) = ("#0d6854", "#ffffff");
 
-/// The branding with its logo.
+/// The branding with its logo, and the owner's legal links.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Brand {
     pub(super) branding: Branding,
     pub(super) logo: Option<Image>,
+    pub(super) legal_links: LegalLinks,
 }
 
 impl Service {
@@ -31,7 +33,7 @@ impl Service {
         let read = self.read_local(|view| {
             let branding = query::branding(view.store);
             let logo = branding.logo.and_then(|id| self.image_in(view, id));
-            Brand { branding, logo }
+            Brand { branding, logo, legal_links: query::legal_links(view.store) }
         });
         read.map(|indexed| indexed.value).unwrap_or_default()
     }
@@ -42,13 +44,18 @@ impl Brand {
         self.branding.display_name()
     }
 
+    /// A whole plain-text part. `body` ends with a line break.
+    pub(super) fn plain_text(&self, texts: &Texts, body: &str) -> String {
+        format!("{body}{}", legal_links::as_text(&self.legal_links, texts))
+    }
+
     /// A whole HTML part. Mail programs drop style sheets, and Outlook lays out only tables.
-    pub(super) fn document(&self, language: &str, title: &str, body: &Markup) -> Markup {
+    pub(super) fn document(&self, texts: &Texts, title: &str, body: &Markup) -> Markup {
         let (accent, _) = self.colours();
 
         html! {
             (DOCTYPE)
-            html lang=(language) {
+            html lang=(texts.tag) {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
@@ -65,6 +72,7 @@ impl Brand {
                             {
                                 (self.header())
                                 (body)
+                                (legal_links::as_html(&self.legal_links, texts))
                             }
                         }
                     }

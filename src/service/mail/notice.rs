@@ -1,9 +1,9 @@
 //! Plain emails without a booking or a token: notices to administrators, and the test email.
 
 use maud::html;
-use mesto_booking::Instant;
+use mesto_booking::{Instant, legal_links::LegalLinks};
 
-use super::{Email, i18n::Texts, languages};
+use super::{Email, i18n::Texts, languages, legal_links};
 
 impl Email {
     /// A plain text, which the HTML part shows escaped. `language` is a tag such as `en`; one that
@@ -42,6 +42,15 @@ impl Email {
         let subject = texts.get("test-email-subject");
         let text = texts.get("test-email");
         Self::notice(to, texts.tag, &subject, &text, id, at)
+    }
+
+    /// Ends a plain email with the owner's legal links, as the brand's layout does for the others.
+    #[must_use]
+    pub(crate) fn with_legal_links(mut self, links: &LegalLinks) -> Self {
+        let texts = texts(self.language);
+        self.text += &legal_links::as_text(links, texts);
+        self.html += &legal_links::as_html(links, texts).into_string();
+        self
     }
 }
 

@@ -74,14 +74,14 @@ impl BookingEmail {
             @if let Some(link) = &self.link { (brand.button(link, &open)) }
             p style="color:#52605a" { small { (footer) } }
         };
-        let html = brand.document(texts.tag, &title, &body);
+        let html = brand.document(texts, &title, &body);
 
         Email {
             id: self.id.clone(),
             to: self.to.clone(),
             language: texts.tag,
             subject,
-            text,
+            text: brand.plain_text(texts, &text),
             html: html.into_string(),
             calendar: attachment(&self.about.events),
             reply_to: self.reply_to.clone(),
