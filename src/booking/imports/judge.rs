@@ -1,12 +1,14 @@
 //! The rules for imported rows, which `apply` and the dry run share.
 
 use super::{
-    Batch, BookingRow, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome, needs_invitation,
+    Batch, BookingRow, INVITATION_DAYS, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome,
+    needs_invitation,
 };
 use crate::{
     View,
     accounts::{
         account::{Role, User},
+        token::Purpose,
         unproven::is_stranger,
     },
     authorization::{account_booked_for, check_role, host_booked_for, require_admin},
@@ -14,7 +16,7 @@ use crate::{
     command::{Actor, Grid, ImportRow, Placement},
     gate,
     ids::{SpaceId, UserId},
-    instant::Instant,
+    instant::{DAY_MS, Instant},
     keys,
     memberships::{anonymous, team::MAX_TEAMS},
     reply::{Invalid, RecordKind, Refusal},
@@ -32,7 +34,7 @@ pub(crate) enum RowChange<New, Old> {
 /// The result of a member's row that is not refused.
 pub(crate) struct MemberVerdict {
     pub(crate) change: RowChange<(), User>,
-    /// Whether the member needs an invitation, and has not been sent one.
+    /// Whether the member needs an invitation, and has none that is still open.
     pub(crate) is_uninvited: bool,
 }
 
@@ -111,9 +113,29 @@ pub(crate) fn member(
     }
 
     Ok(MemberVerdict {
-        is_uninvited: needs_invitation(store, &user) && !keys::INVITED.contains(store, user.id),
+        is_uninvited: needs_invitation(store, &user) && !has_open_invitation(view, user.id),
         change: if differs { RowChange::Update(user) } else { RowChange::Nothing },
     })
+}
+
+/// Whether a member was sent an invitation that has neither expired nor been ended.
+fn has_open_invitation(view: View<'_>, user: UserId) -> bool {
+    let store = view.store;
+    if !keys::INVITED.contains(store, user) {
+        return false;
+    }
+    if !gate::REPEATS_EXPIRED_INVITATIONS.is_enabled(view.format) {
+        return true;
+    }
+
+    // Older formats did not record the time, but the emailed link was made then.
+    let link_made_at = || {
+        let hash = keys::ONE_TIME_TOKEN_OF_USER.get(store, (user, Purpose::Invitation))?;
+        let token = keys::ONE_TIME_TOKEN.get(store, hash)?;
+        Some(token.expires_at.minus_ms(Purpose::Invitation.ttl_ms()))
+    };
+    let invited_at = keys::INVITED_AT.get(store, user).or_else(link_made_at);
+    invited_at.is_some_and(|at| view.now < at.plus_ms(u64::from(INVITATION_DAYS) * DAY_MS))
 }
 
 /// The importer of bookings, and the schedule that their rows were placed by.

@@ -30,14 +30,17 @@ pub const MAX_BOOKING_ROWS: usize = 250;
 /// The longest row with a guest takes no more room in a command than this many of the longest
 /// without one.
 pub const ROWS_PER_GUEST: usize = 3;
+/// The minimum number of days for which an invitation's link is valid, as its email states. After
+/// that, the member can be invited again.
+pub const INVITATION_DAYS: u16 = 14;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Batch {
     Members {
         /// At most [`MAX_MEMBER_ROWS`].
         rows: Vec<MemberRow>,
-        /// Whether members who cannot sign in yet are sent an invitation, unless they were sent one
-        /// before.
+        /// Whether members who cannot sign in yet are sent an invitation, unless they have one that
+        /// has not expired.
         invite: bool,
     },
     /// As [`Command::ImportBookings`], with titles.

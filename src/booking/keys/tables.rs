@@ -87,6 +87,8 @@ pub(crate) const INVITE_BY_HASH: Table<TokenHash, InviteId> = Table::new(0x0f);
 pub(crate) const PREFERENCES: Table<UserId, Preferences> = Table::new(0x67);
 /// The imported members who were sent an invitation, so that a repeated import sends no second one.
 pub(crate) const INVITED: Index<UserId> = Index::new(0x89);
+/// When a member was last sent an invitation, until its link is ended. From format 10.
+pub(crate) const INVITED_AT: Table<UserId, Instant> = Table::new(0x88);
 pub(crate) const PROVIDER: Table<ProviderId, Provider> = Table::new(0x92);
 pub(crate) const CLIENT_SECRET: Table<ProviderId, Wrappable<PrivateKey>> = Table::new(0x93);
 /// The one-time tokens that administrators have copied for an imported member, oldest first.

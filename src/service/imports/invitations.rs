@@ -5,13 +5,14 @@
 //! does not cancel itself. A link that an administrator copies also derives from that
 //! administrator, so that it can end with their right while the emailed one stays.
 
+pub use mesto_booking::imports::INVITATION_DAYS;
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
-    accounts::{account::User, token::Purpose},
+    accounts::token::Purpose,
     format::{Added, Since},
     gate,
     ids::UserId,
-    imports::{Batch, MemberRow},
+    imports::{Batch, MemberRow, needs_invitation},
     instant::DAY_MS,
     query,
     secret::{KeySecret, TokenHash},
@@ -24,8 +25,17 @@ use crate::{
     write::outcome,
 };
 
-/// The minimum number of days for which an issued link is valid, as the email states.
-pub const INVITATION_DAYS: u16 = 14;
+/// How many of some members were sent an invitation, and why the others were not.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct InvitationReport {
+    pub sent: usize,
+    /// Those whose earlier invitation has not expired.
+    pub still_invited: usize,
+    /// Those who have a password, or sign in through an identity provider.
+    pub can_sign_in: usize,
+    /// Those who are suspended or erased.
+    pub inactive: usize,
+}
 
 impl Service {
     /// Whether this node has a mail transport.
@@ -34,41 +44,51 @@ impl Service {
         !self.mail_queue.is_off()
     }
 
-    /// Emails their invitation to those of these members who have no password and have not been
-    /// sent one. Returns their number.
+    /// Emails their invitation to those of these members who cannot sign in yet, and have no
+    /// invitation that is still open.
     #[crate::boxed]
     pub async fn invite_members(
         &self,
         admin: &Admin,
         write: &Write,
         users: &[UserId],
-    ) -> Result<u16, Failure> {
+    ) -> Result<InvitationReport, Failure> {
         if !self.sends_email() {
             return Err(Failure::MailOff);
         }
 
-        let rows = self
-            .read_as_admin(admin, |view| {
-                let row = |email| MemberRow {
+        let mut report = InvitationReport::default();
+        let read = self.read_as_admin(admin, |view| {
+            let users = users.iter().filter_map(|id| query::user(view.store, *id));
+            Vec::from_iter(users.map(|user| (needs_invitation(view.store, &user), user)))
+        });
+        let mut rows = Vec::new();
+        for (is_needed, user) in read.await?.value {
+            let is_active = user.is_active();
+            match user.email {
+                Some(email) if is_needed => rows.push(MemberRow {
                     email,
                     name: None,
                     role: None,
                     plan: None,
                     phone: Added(None),
                     team: Added(None),
-                };
-                let users = users.iter().filter_map(|id| query::user(view.store, *id));
-                users.filter(User::is_active).filter_map(|user| user.email).map(row).collect()
-            })
-            .await?
-            .value;
+                }),
+                _ if is_active => report.can_sign_in += 1,
+                _ => report.inactive += 1,
+            }
+        }
 
         // The invitations are sent by importing the members again, with nothing but their
         // addresses.
+        let needed = rows.len();
         let batch = Batch::Members { rows, invite: true };
         let proposed =
             self.propose(admin.actor(), write, Command::Import { since: Since, batch }).await?;
-        Ok(outcome!(proposed, Batch)?.value.invited)
+
+        report.sent = outcome!(proposed, Batch)?.value.invited.into();
+        report.still_invited = needed.saturating_sub(report.sent);
+        Ok(report)
     }
 
     /// The path and query of the link with which an imported member sets their password. No email

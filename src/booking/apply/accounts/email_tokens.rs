@@ -158,6 +158,9 @@ impl Applier<'_> {
         self.forget_emailed_token(user, purpose);
         if purpose == Purpose::Invitation {
             self.forget_copied_invitations(user);
+            if keys::INVITED_AT.get(self.store, user).is_some() {
+                keys::INVITED_AT.delete(self.store, user);
+            }
         }
     }
 

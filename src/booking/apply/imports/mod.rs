@@ -11,6 +11,7 @@ use crate::{
     },
     bookings::{info::NewInfo, origin::Origin},
     command::{ImportRow, MAX_IMPORT_ROWS},
+    gate,
     ids::SpaceId,
     imports::{
         Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
@@ -98,6 +99,10 @@ impl Applier<'_> {
 
         if invite && verdict.is_uninvited {
             keys::INVITED.insert(self.store, user);
+            if self.is_enabled(gate::REPEATS_EXPIRED_INVITATIONS) {
+                let now = self.now();
+                keys::INVITED_AT.put(self.store, user, &now);
+            }
             self.note(AccountEvent::Invited { user });
             *invited += 1;
         }

@@ -15,6 +15,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure, Write,
     accounts::user_list::UserChange,
+    imports::invitations::{INVITATION_DAYS, InvitationReport},
     memberships::{new_terms::TermsStart, teams::MembershipRequest},
 };
 
@@ -26,6 +27,7 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
         notice::Notice,
     },
@@ -52,10 +54,8 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
             button.small name="status" value="active" { (locale.t("user-admit")) }
             details {
                 summary.grave { (locale.t("user-bar")) "…" }
-                label.check {
-                    input type="checkbox" name="cancel_bookings" value="yes";
-                    span { (locale.t("people-cancel-bookings")) }
-                }
+                (Field::checkbox("cancel_bookings", locale.t("people-cancel-bookings"), false)
+                    .show(ctx, None))
                 button.small.danger name="status" value="disabled" {
                     (locale.t("people-suspend-selected"))
                 }
@@ -190,10 +190,37 @@ async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> 
     let write = form.write();
 
     let invited = with_retries(|| ctx.service().invite_members(admin, &write, &users)).await;
-    let count = invited.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    let report = invited.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    Ok(invitation_notice(ctx, report).back(ctx, PATH))
+}
 
-    let text = ctx.locale.t_with("people-invited", &[("count", count.into())]);
-    Ok(Notice::new(text).back(ctx, PATH))
+/// Says how many invitations were sent, and why any selected member got none.
+fn invitation_notice(ctx: &PageContext, report: InvitationReport) -> Notice {
+    let locale = &ctx.locale;
+    if report == InvitationReport::default() {
+        return Notice::refusal(locale.t("invited-nobody-selected"));
+    }
+
+    let counts = [
+        ("invited-sent", report.sent),
+        ("invited-already", report.still_invited),
+        ("invited-can-sign-in", report.can_sign_in),
+        ("invited-inactive", report.inactive),
+    ];
+    let mut sentences = Vec::new();
+    for (id, count) in counts {
+        if count > 0 {
+            let with = [("count", count.into()), ("days", INVITATION_DAYS.into())];
+            sentences.push(locale.t_with(id, &with));
+        }
+    }
+
+    let text = sentences.join(" ");
+    if report.sent == 0 {
+        Notice::refusal(format!("{} {text}", locale.t("invited-none")))
+    } else {
+        Notice::new(text)
+    }
 }
 
 /// Changes one account. Returns it as it was before, or `None` if the write changed nothing.

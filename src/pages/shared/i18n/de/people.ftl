@@ -110,3 +110,11 @@ email-change-send = Bestätigungslink senden
 email-change-confirm = { $email } wird die Adresse des Kontos von { $name }. Wenn Sie das nicht sind, schließen Sie diese Seite.
 email-change-done = Ihre Adresse ist jetzt { $email }.
 field-has-account = Zu dieser Adresse gibt es schon ein Konto. Sie finden es unter „Personen“.
+
+# The result of sending invitations to the selected members
+invited-sent = Gesendete Einladungen: { $count }.
+invited-none = Es wurde keine Einladung gesendet.
+invited-nobody-selected = Wählen Sie zuerst die Mitglieder aus, die Sie einladen möchten.
+invited-already = Bereits eingeladen: { $count }. Eine Einladung lässt sich erneut senden, wenn sie { $days } Tage nach dem Versand abläuft. Bis dahin können Sie den Link auf der Seite des Mitglieds kopieren.
+invited-can-sign-in = Können sich bereits anmelden: { $count }.
+invited-inactive = Gesperrt oder gelöscht: { $count }.

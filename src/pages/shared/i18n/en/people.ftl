@@ -110,3 +110,11 @@ email-change-send = Send confirmation link
 email-change-confirm = { $email } becomes the address of the account of { $name }. If that is not you, close this page.
 email-change-done = Your address is now { $email }.
 field-has-account = This address already has an account. Find it under People.
+
+# The result of sending invitations to the selected members
+invited-sent = Invitations sent: { $count }.
+invited-none = No invitation was sent.
+invited-nobody-selected = Select the members to invite first.
+invited-already = Already invited: { $count }. An invitation can be sent again when it expires, { $days } days after it was sent. Until then, copy its link on the member’s page.
+invited-can-sign-in = Can sign in already: { $count }.
+invited-inactive = Suspended or deleted: { $count }.

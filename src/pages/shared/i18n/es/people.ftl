@@ -110,3 +110,11 @@ email-change-send = Enviar enlace de confirmación
 email-change-confirm = { $email } pasará a ser la dirección de la cuenta de { $name }. Si no es usted, cierre esta página.
 email-change-done = Su dirección es ahora { $email }.
 field-has-account = Esta dirección ya tiene una cuenta. Búsquela en Personas.
+
+# The result of sending invitations to the selected members
+invited-sent = Invitaciones enviadas: { $count }.
+invited-none = No se ha enviado ninguna invitación.
+invited-nobody-selected = Seleccione primero a los miembros que quiere invitar.
+invited-already = Ya invitados: { $count }. Una invitación se puede reenviar cuando caduca, { $days } días después de su envío. Hasta entonces, copie su enlace en la página del miembro.
+invited-can-sign-in = Ya pueden iniciar sesión: { $count }.
+invited-inactive = Suspendidos o eliminados: { $count }.

@@ -110,3 +110,11 @@ email-change-send = Envoyer le lien de confirmation
 email-change-confirm = { $email } devient l’adresse du compte de { $name }. Si ce n’est pas vous, fermez cette page.
 email-change-done = Votre adresse est désormais { $email }.
 field-has-account = Cette adresse a déjà un compte. Retrouvez-le dans Personnes.
+
+# The result of sending invitations to the selected members
+invited-sent = Invitations envoyées : { $count }.
+invited-none = Aucune invitation n’a été envoyée.
+invited-nobody-selected = Sélectionnez d’abord les membres à inviter.
+invited-already = Déjà invités : { $count }. Une invitation peut être renvoyée à son expiration, { $days } jours après l’envoi. D’ici là, copiez son lien sur la page du membre.
+invited-can-sign-in = Peuvent déjà se connecter : { $count }.
+invited-inactive = Suspendus ou supprimés : { $count }.

@@ -95,3 +95,11 @@ email-change-send = Отправить ссылку для подтвержде�
 email-change-confirm = { $email } станет адресом учётной записи «{ $name }». Если это не вы, закройте страницу.
 email-change-done = Ваш адрес теперь { $email }.
 field-has-account = У этого адреса уже есть учётная запись. Найдите её в разделе «Люди».
+
+# The result of sending invitations to the selected members
+invited-sent = Отправлено приглашений: { $count }.
+invited-none = Приглашения не отправлены.
+invited-nobody-selected = Сначала выберите, кого пригласить.
+invited-already = Уже приглашены: { $count }. Приглашение можно отправить снова, когда оно истечёт, через { $days } дн. после отправки. До этого ссылку можно скопировать на странице участника.
+invited-can-sign-in = Уже могут войти: { $count }.
+invited-inactive = Доступ закрыт или аккаунт удалён: { $count }.
