@@ -6,12 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::{
     Command,
     format::Added,
+    gate,
     ids::{HallId, SpaceId, ZoneId},
     query,
     spaces::layout::{
-        Desk, DeskKind, FloorDesk, FloorDraft, FloorPlan, Hall, HallDraft, MAX_DESKS_PER_HALL,
-        MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, Point, Space, ZoneDraft, ZoneRules,
-        digest_of_names,
+        DEFAULT_SLOT_MINUTES, Desk, DeskKind, FloorDesk, FloorDraft, FloorPlan, Hall, HallDraft,
+        MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, MAX_SLOT_MINUTES,
+        Point, Space, ZoneDraft, ZoneRules, digest_of_names,
     },
     text::{Amenity, Name},
 };
@@ -25,7 +26,8 @@ use super::{
     report::{RowError, Tally, check_space, parse},
 };
 use crate::{
-    Failure, Indexed, Service, spaces::layout::preflight::hall_too_large, text, write::outcome,
+    Failure, Indexed, Service, mail::i18n::Texts, spaces::layout::preflight::hall_too_large, text,
+    write::outcome,
 };
 
 /// This many desks with the longest amenities fit into one command, together with their hall.
@@ -79,6 +81,8 @@ struct Floors {
     space: Space,
     floors: Vec<PlannedHall>,
     by_name: NameIndex<usize>,
+    /// Set if the space is booked by whole days: the name of the zone for new rooms.
+    zone_of_rooms: Option<String>,
 }
 
 /// A hall as it will be after the import.
@@ -118,8 +122,16 @@ impl Floors {
             floors.push(PlannedHall::stored(hall, desks, &rules));
         }
 
+        let mut zone_of_rooms = None;
+        if space.details.slot_minutes == MAX_SLOT_MINUTES
+            && service.is_enabled(gate::IMPORTS_ROOMS_BY_THE_HOUR)
+        {
+            let language = service.read_local(|view| query::settings(view.store).language)?.value;
+            zone_of_rooms = Some(Texts::of(language).get("zone-of-rooms"));
+        }
+
         let names = floors.iter().map(|floor| floor.hall.name.to_string());
-        Ok(Self { by_name: names.zip(0..).collect(), space, floors })
+        Ok(Self { by_name: names.zip(0..).collect(), space, floors, zone_of_rooms })
     }
 
     fn merge(&mut self, rows: impl Iterator<Item = FileRow>, tally: &mut Tally) {
@@ -139,6 +151,9 @@ impl Floors {
         }
 
         for floor in &mut self.floors {
+            if let Some(name) = &self.zone_of_rooms {
+                floor.book_new_rooms_by_the_hour(name);
+            }
             floor.finish(tally);
         }
     }
@@ -290,6 +305,30 @@ impl PlannedHall {
             return Err(RowError::new(Field::Zone, "full", invalid.to_string()));
         }
         Ok(u8::try_from(self.hall.zones.len() - 1).expect("a valid hall has few zones"))
+    }
+
+    /// Keeps new rooms from being booked by whole days, like the desks around them. Only a zone can
+    /// have another slot length, so a room without one goes into the zone with this name.
+    fn book_new_rooms_by_the_hour(&mut self, zone_name: &str) {
+        let needs_zone = |desk: &PlannedDesk| {
+            desk.stored.is_none() && desk.kind() == DeskKind::Room && desk.draft.zone.is_none()
+        };
+        // A hall that has no room for another zone takes the rooms as they are.
+        if self.desks.iter().any(needs_zone)
+            && let Ok(zone) = self.zone(zone_name)
+        {
+            for room in self.desks.iter_mut().filter(|desk| needs_zone(desk)) {
+                room.draft.zone = Some(zone);
+            }
+        }
+
+        // A stored zone keeps its rules, and a zone with desks keeps the space's.
+        for (zone, position) in self.hall.zones.iter_mut().zip(0u8..) {
+            let mut inside = self.desks.iter().filter(|desk| desk.draft.zone == Some(position));
+            if zone.id.is_none() && inside.all(|desk| desk.kind() == DeskKind::Room) {
+                zone.rules.slot_minutes = Added(Some(Some(DEFAULT_SLOT_MINUTES)));
+            }
+        }
     }
 
     /// Completes the hall after its last row, and adds its rows to the report.

@@ -16,18 +16,19 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, Write, memberships::plans::PlanRequest, text};
 
-use super::{SetupStep, page, space_in};
+use super::{SetupStep, language, page, space_in};
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
         form_problem,
-        inputs::{FormField, choice, error_summary},
         settings::{POLICIES, default_plans, patch_of},
     },
     shared::{
         calls::{read, with_retries},
+        field::Field,
         form::Form,
+        input::alert,
         layout::redirect,
     },
 };
@@ -52,7 +53,7 @@ async fn step_page(
     let (form, problem) = sent.unzip();
 
     // Settings that were never saved suggest invitations, and a front desk that sees members.
-    let is_new = settings.version == 0;
+    let is_new = !language::has_chosen_settings(&settings);
     let stored = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy && !is_new);
     let policy = form.map_or_else(
         || stored.map_or("invitation", |(name, _)| name).to_owned(),
@@ -61,29 +62,29 @@ async fn step_page(
     let sees_members = form.map_or(is_new || body.front_desk_sees_members, |form| {
         form.optional("front_desk_sees_members").is_some()
     });
-    let domains = FormField {
-        name: "registration/domains",
-        label: locale.t("registration-which"),
-        kind: "text",
-        value: form.map_or_else(
-            || body.registration.domains.join(" "),
-            |form| form.text("registration/domains"),
-        ),
-        hint: Some(locale.t("setup-domains-hint")),
-        required: false,
-    };
+    let typed_domains = form.map_or_else(
+        || body.registration.domains.join(" "),
+        |form| form.text("registration/domains"),
+    );
+    let domains = Field::text("registration/domains", locale.t("registration-which"))
+        .value(typed_domains)
+        .hint(locale.t("setup-domains-hint"));
+    let front_desk =
+        Field::checkbox("front_desk_sees_members", locale.t("settings-front-desk"), sees_members);
 
     let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
     let plan_options = default_plans(ctx, &plans)
         .chain([(PASSES_ONLY.to_owned(), locale.t("default-plan-passes"))]);
     let default_plan = form
         .map_or(body.default_plan.clone().unwrap_or_default(), |form| form.text("default_plan"));
+    let plan = Field::select("default_plan", locale.t("default-plan"), plan_options, &default_plan)
+        .hint(locale.t("default-plan-hint"));
 
     let main = html! {
         form.card.stack method="post" action="/admin/setup/access" data-send {
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(space);
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
 
             fieldset {
                 legend { (locale.t("registration")) }
@@ -97,13 +98,8 @@ async fn step_page(
             p.hint { (locale.t("setup-access-hint")) }
             (domains.show(ctx, problem))
 
-            (choice("default_plan", &locale.t("default-plan"), plan_options, &default_plan))
-            p.hint { (locale.t("default-plan-hint")) }
-            label.check {
-                input type="checkbox" name="front_desk_sees_members" value="yes"
-                    checked[sees_members];
-                span { (locale.t("settings-front-desk")) }
-            }
+            (plan.show(ctx, problem))
+            (front_desk.show(ctx, problem))
             button.main { (locale.t("save")) }
         }
     };
@@ -127,6 +123,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
         }
 
+        language::adopt(&admin_ctx).await?;
         let write = form.write_terms();
         with_retries(|| ctx.service().change_settings(admin, &write, change.clone())).await
     };

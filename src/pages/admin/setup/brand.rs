@@ -6,13 +6,15 @@ use mesto_api::problem::Problem;
 use mesto_booking::branding::BrandingChange;
 use mesto_service::{Failure, limits::IMAGE_FILE_BYTES, text};
 
-use super::{SetupStep, page};
+use super::{SetupStep, language, page};
 use crate::{
     PageResult,
-    admin::{context::AdminContext, form_problem, inputs::error_summary},
+    admin::{context::AdminContext, form_problem},
     shared::{
         calls::{read, with_retries},
+        field::Field,
         form::Form,
+        input::alert,
         layout::redirect,
         upload::Upload,
     },
@@ -41,24 +43,24 @@ async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) ->
         None => name(admin_ctx).await?.unwrap_or_default(),
     };
 
+    let name_field = Field::text("name", locale.t("setup-brand-name"))
+        .attribute("autocomplete", "organization")
+        .flag("autofocus", name.is_empty() && sent.is_none())
+        .value(name);
+    let logo = Field::input("file", "logo", locale.t("setup-brand-logo"))
+        .attribute("accept", IMAGE_TYPES)
+        .hint(locale.t("setup-image-hint"));
+
     let main = html! {
         p.lead { (locale.t("setup-brand-why")) }
         form.card.stack method="post" action=(SetupStep::Brand.link(""))
             enctype="multipart/form-data"
         {
             (ctx.hidden_fields())
-            (error_summary(ctx, problem))
-            label.field {
-                span { (locale.t("setup-brand-name")) }
-                input type="text" name="name" value=(name) autocomplete="organization"
-                    autofocus[name.is_empty() && sent.is_none()];
-            }
-            label.field {
-                span { (locale.t("setup-brand-logo")) }
-                input type="file" name="logo" accept=(IMAGE_TYPES) aria-describedby="about-logo";
-            }
-            p.hint #about-logo {
-                (locale.t("setup-image-hint")) " "
+            (alert(ctx, problem))
+            (name_field.show(ctx, problem))
+            (logo.show(ctx, problem))
+            p.hint {
                 a href="/admin/branding" target="_blank" { (locale.t("setup-brand-colour")) }
             }
             button.main { (locale.t("setup-save")) }
@@ -86,6 +88,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
             ..BrandingChange::default()
         };
 
+        language::adopt(&admin_ctx).await?;
         let write = form.write();
         let call = || ctx.service().change_branding(admin, &write, change.clone());
         with_retries(call).await

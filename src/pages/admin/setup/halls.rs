@@ -20,7 +20,7 @@ use mesto_service::{
     text,
 };
 
-use super::{SetupStep, active_spaces, brand::IMAGE_TYPES, page, space_in};
+use super::{SetupStep, active_spaces, brand::IMAGE_TYPES, language, page, space_in};
 use crate::{
     PageResult,
     admin::{
@@ -28,13 +28,15 @@ use crate::{
         editor::forms::draft_of,
         form_problem,
         imports::ImportTarget,
-        inputs::{FormField, error_summary, number, require_valid},
+        inputs::{number, require_valid},
     },
     shared::{
         calls::{read, with_retries},
         context::PageContext,
         empty,
+        field::Field,
         form::Form,
+        input::alert,
         layout::redirect,
         links,
         upload::Upload,
@@ -97,11 +99,11 @@ async fn step_page(
             }
         }
 
-        (error_summary(ctx, problem))
+        (alert(ctx, problem))
         @if !whole.halls.is_empty() {
             ul.made {
                 @for (hall, desks) in &whole.halls {
-                    (hall_card(ctx, slug, hall, desks, Some(hall.id) == drawn))
+                    (hall_card(ctx, slug, hall, desks, Some(hall.id) == drawn, sent))
                 }
             }
         }
@@ -133,7 +135,14 @@ fn rooms_in(desks: &[Desk]) -> usize {
 }
 
 /// Renders a hall that exists, with a form for its picture if it has none.
-fn hall_card(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bool) -> Markup {
+fn hall_card(
+    ctx: &PageContext,
+    slug: &str,
+    hall: &Hall,
+    desks: &[Desk],
+    is_drawn: bool,
+    sent: RefusedForm<'_>,
+) -> Markup {
     let locale = &ctx.locale;
     let plain = desks.iter().filter(|desk| desk.kind() == DeskKind::Desk);
     let counts = [("desks", plain.count().into()), ("rooms", rooms_in(desks).into())];
@@ -143,6 +152,10 @@ fn hall_card(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_draw
         label: locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]),
         live: false,
     };
+
+    // The refused form may be that of another hall.
+    let sent = sent.filter(|(form, _)| form.text("hall") == hall.id.to_string());
+    let image = image_field(ctx).attribute("id", format!("image-{}", hall.id)).required(true);
 
     html! {
         li.card {
@@ -162,15 +175,16 @@ fn hall_card(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_draw
                     (ctx.hidden_fields())
                     input type="hidden" name="space" value=(slug);
                     input type="hidden" name="hall" value=(hall.id);
-                    label.field {
-                        span { (locale.t("setup-hall-image")) }
-                        input type="file" name="image" accept=(IMAGE_TYPES) required;
-                    }
+                    (image.show(ctx, sent.map(|(_, problem)| problem)))
                     button { (locale.t("setup-hall-upload")) }
                 }
             }
         }
     }
+}
+
+fn image_field(ctx: &PageContext) -> Field {
+    Field::input("file", "image", ctx.locale.t("setup-hall-image")).attribute("accept", IMAGE_TYPES)
 }
 
 fn drawn_as_free(desk: &Desk) -> DrawnDesk<'_> {
@@ -203,18 +217,21 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Mar
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let is_first = whole.halls.is_empty();
-    let field = |name, label: &str, kind, default: String, hint: Option<&str>| {
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            value: sent.map_or(default, |(form, _)| form.text(name)),
-            hint: hint.map(|id| locale.t(id)),
-            required: name == "name",
-        };
-        field.show(ctx, problem)
+    let field = |kind, name: &str, label: &str, default: String| {
+        let value = sent.map_or(default, |(form, _)| form.text(name));
+        Field::input(kind, name, locale.t(label)).value(value)
     };
+
     let number = [("number", (whole.halls.len() + 1).into())];
+    let name = field("text", "name", "place-name", locale.t_with("hall-new-name", &number))
+        .required(true)
+        .errors_at("/hall");
+    let desks = field("number", "desk_count", "setup-hall-desks", String::new());
+    let rooms = field("number", "room_count", "setup-hall-rooms", String::new());
+    let capacity =
+        field("number", "room_capacity", "setup-room-capacity", USUAL_CAPACITY.to_string());
+    let prefix = field("text", "prefix", "setup-hall-prefix", free_prefix(whole))
+        .hint(locale.t("setup-hall-prefix-hint"));
 
     html! {
         form.card.stack #new-hall method="post" action=(SetupStep::Halls.link(""))
@@ -223,30 +240,11 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Mar
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(whole.space.details.slug);
             h2 { (locale.t(if is_first { "setup-hall-first" } else { "setup-hall-another" })) }
-            (field("name", "place-name", "text", locale.t_with("hall-new-name", &number), None))
-            div.pair {
-                (field("desk_count", "setup-hall-desks", "number", String::new(), None))
-                (field("room_count", "setup-hall-rooms", "number", String::new(), None))
-            }
-            (field(
-                "room_capacity",
-                "setup-room-capacity",
-                "number",
-                USUAL_CAPACITY.to_string(),
-                None,
-            ))
-            (field(
-                "prefix",
-                "setup-hall-prefix",
-                "text",
-                free_prefix(whole),
-                Some("setup-hall-prefix-hint"),
-            ))
-            label.field {
-                span { (locale.t("setup-hall-image")) }
-                input type="file" name="image" accept=(IMAGE_TYPES) aria-describedby="about-image";
-            }
-            p.hint #about-image { (locale.t("setup-image-hint")) }
+            (name.show(ctx, problem))
+            div.pair { (desks.show(ctx, problem)) (rooms.show(ctx, problem)) }
+            (capacity.show(ctx, problem))
+            (prefix.show(ctx, problem))
+            (image_field(ctx).hint(locale.t("setup-image-hint")).show(ctx, problem))
             button.main[is_first] { (locale.t("setup-hall-add")) }
         }
     }
@@ -318,6 +316,7 @@ async fn add_hall(admin_ctx: &AdminContext, form: &Form, space: &str) -> Result<
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let (name, rows) = rows_of(ctx, form, &whole_space(admin_ctx, space).await?)?;
 
+    language::adopt(admin_ctx).await?;
     let service = ctx.service();
     let call = || Box::pin(service.import_desks(admin, &ctx.context, space, rows.clone()));
     let report = with_retries(call).await?.value;
@@ -353,10 +352,13 @@ async fn fit_to_picture(
     let width = scaled(old.height, image.width, image.height).max(old.width);
     let height = scaled(old.width, image.height, image.width).max(old.height);
 
-    // The drafts have no zone, so the desks of a hall with zones are left as they are.
-    let to_move = if spread && floor.hall.zones.is_empty() { floor.desks.as_slice() } else { &[] };
+    let to_move = if spread { floor.desks.as_slice() } else { &[] };
     let desks = to_move.iter().map(|desk| {
-        let mut draft = desk.to_draft().in_zone(None);
+        // A draft names its zone by its position in the hall.
+        let mut zones = floor.hall.zones.iter().zip(0..);
+        let zone = zones.find(|(zone, _)| Some(zone.id) == desk.zone);
+
+        let mut draft = desk.to_draft().in_zone(zone.map(|(_, position)| position));
         draft.at.x = scaled(draft.at.x, width.into(), old.width.into());
         draft.at.y = scaled(draft.at.y, height.into(), old.height.into());
         draft

@@ -6,6 +6,7 @@
 pub(crate) mod access;
 pub(crate) mod brand;
 pub(crate) mod halls;
+pub(super) mod language;
 pub(crate) mod space;
 
 use axum::extract::RawQuery;
@@ -102,7 +103,7 @@ impl SetupProgress {
         let totals = read(|consistency| service.setup_totals(admin, consistency)).await?;
         let settings = read(|consistency| service.settings(admin, consistency)).await?;
         Ok(Self {
-            has_settings: settings.indexed.value.version > 0,
+            has_settings: language::has_chosen_settings(&settings.indexed.value),
             totals: totals.indexed.value,
             branding: service.local_branding(),
         })

@@ -6,11 +6,11 @@ use axum::http::StatusCode;
 use maud::html;
 use mesto_api::problem::Problem;
 
-use super::{SetupStep, active_spaces, brand, page};
+use super::{SetupStep, active_spaces, brand, language, page};
 use crate::{
     PageResult,
-    admin::{context::AdminContext, form_problem, inputs::error_summary, spaces::new},
-    shared::{form::Form, layout::redirect},
+    admin::{context::AdminContext, form_problem, spaces::new},
+    shared::{form::Form, input::alert, layout::redirect},
 };
 
 pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
@@ -32,7 +32,7 @@ async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) ->
 
     let problem = sent.map(|(_, problem)| problem);
     let form = html! {
-        (error_summary(ctx, problem))
+        (alert(ctx, problem))
         (new::fields(ctx, &suggested, sent))
         button.main { (locale.t("space-make")) }
     };
@@ -72,7 +72,12 @@ async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) ->
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
-    match new::create(&admin_ctx, &form).await {
+    let created = async {
+        language::adopt(&admin_ctx).await?;
+        new::create(&admin_ctx, &form).await
+    };
+
+    match Box::pin(created).await {
         Ok(slug) => Ok(redirect(&SetupStep::Halls.link(slug.as_str()), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, &form)?;

@@ -1,0 +1,2 @@
+# Names that an import gives in the cluster's language.
+zone-of-rooms = Meeting rooms

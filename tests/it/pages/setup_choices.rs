@@ -1,0 +1,85 @@
+//! What follows from the language and the shortest booking that are chosen in the setup guide.
+
+use serde_json::{Value, json};
+
+use super::{admin::admin, branding::with_file, browser::Browser};
+use crate::api::{
+    branding::png,
+    fixture::{Fixture, OPERATOR, get, patch, post},
+    imports::send,
+};
+
+async fn read(app: &Fixture, path: &str) -> Value {
+    app.succeeds(get(&format!("/api/v1/{path}")).token(OPERATOR)).await
+}
+
+async fn make_space(root: &mut Browser<'_>, slot_minutes: &str) {
+    let form = root.open("/admin/setup/space").await.form("/admin/setup/space");
+    let form = form.fill("name", "Loft").fill("always_open", "yes");
+    let made = root.submit(&form.fill("slot_minutes", slot_minutes)).await;
+    assert_eq!(made.status, 303, "{}", made.text);
+}
+
+#[tokio::test]
+async fn the_language_of_the_setup_is_that_of_invitations_and_skips_no_step() {
+    let app = Fixture::new();
+    let mut root = admin(&app).await;
+    root.language = "ru";
+    make_space(&mut root, "60").await;
+
+    let form = root.open("/admin/invites").await.form("/admin/invites");
+    root.submit(&form.fill("email", "vera@example.com")).await;
+    let invitation = app.mail_queue.take_newest_to("vera@example.com").expect("an email");
+    assert_eq!(invitation.language.tag(), "ru");
+
+    assert_eq!(root.open("/admin/setup").await.text.matches("badge ticked").count(), 1);
+    let access = root.open("/admin/setup/access").await.text;
+    assert!(access.contains("value=\"invitation\" checked"), "{access}");
+}
+
+#[tokio::test]
+async fn a_chosen_language_and_that_of_a_site_in_use_stay() {
+    let chosen = Fixture::new();
+    let change = patch("/api/v1/admin/settings").token(OPERATOR).json(&json!({"language": "fr"}));
+    chosen.succeeds(change).await;
+    let in_use = Fixture::with_space().await;
+    in_use.register("anna@example.com").await;
+
+    for (app, language) in [(chosen, "fr"), (in_use, "en")] {
+        let mut root = admin(&app).await;
+        root.language = "ru";
+        make_space(&mut root, "60").await;
+        assert_eq!(read(&app, "admin/settings").await["language"], language);
+    }
+}
+
+#[tokio::test]
+async fn rooms_are_booked_by_the_hour_where_desks_are_booked_by_whole_days() {
+    let app = Fixture::new();
+    let mut root = admin(&app).await;
+    root.language = "ru";
+    make_space(&mut root, "1440").await;
+
+    let form = root.open("/admin/setup/halls").await.form("/admin/setup/halls");
+    let form = form.fill("desk_count", "2").fill("room_count", "1");
+    assert_eq!(root.send(with_file(&form, "image", &png(1, 8))).await.status, 303);
+    let file = "label,kind,zone\nBirch,room,\nOak,room,Upstairs\nU-1,desk,Window\n";
+    let report = send(&app, OPERATOR, "desks?space=loft", file.as_bytes()).await;
+    assert_eq!(report.body["created"], 3, "{report:?}");
+
+    let space = read(&app, "spaces/loft").await;
+    assert_eq!(space["halls"][0]["zones"][0]["name"], "Переговорные");
+
+    let anna = app.member("anna@example.com").await;
+    let desks = space["halls"][0]["desks"].as_array().expect("desks");
+    assert_eq!(desks.len(), 6);
+    for (desk, hour) in desks.iter().zip(10..) {
+        let body = json!({
+            "desk": desk["id"],
+            "starts_at": format!("2026-03-03T{hour}:00:00Z"),
+            "ends_at": format!("2026-03-03T{}:00:00Z", hour + 1),
+        });
+        let booked = app.send(post("/api/v1/bookings").token(&anna).json(&body)).await;
+        assert_eq!(booked.status == 201, desk["kind"] == "room", "{desk} {booked:?}");
+    }
+}
