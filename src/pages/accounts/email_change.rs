@@ -12,8 +12,9 @@ use crate::{
     shared::{
         calls::with_retries,
         context::PageContext,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page},
         notice::Notice,
     },
@@ -21,19 +22,16 @@ use crate::{
 
 pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
-    let input = Input {
-        name: "email",
-        label: locale.t("email-new"),
-        kind: "email",
-        complete: "email",
-        value: typed.to_owned(),
-        hint: Some(locale.t("email-new-hint")),
-        required: true,
-    };
+    let field = Field::email("email", locale.t("email-new"))
+        .value(typed)
+        .attribute("autocomplete", "email")
+        .required(true)
+        .hint(locale.t("email-new-hint"));
+
     html! {
         form.stack method="post" action="/profile/email" data-send {
             (ctx.hidden_fields())
-            (input.show(ctx, problem))
+            (field.show(ctx, problem))
             button { (locale.t("email-change-send")) }
         }
     }

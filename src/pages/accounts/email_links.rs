@@ -13,7 +13,7 @@ use axum::{
 use maud::{Markup, html};
 use mesto_api::{
     accounts::wire::credentials::{ForgottenBody, PasswordResetBody},
-    extract::{ClientAddress, ClientName},
+    extract::ClientAddress,
     problem::{Code, Problem},
 };
 use mesto_booking::{
@@ -28,15 +28,17 @@ use mesto_service::{
     mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
 };
 
-use super::{sign_in::opened_session, sso, welcome};
+use super::{browser::Browser, sign_in::opened_session, sso, welcome};
 use crate::{
     PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page},
+        legal_links,
         notice::Notice,
     },
 };
@@ -93,11 +95,11 @@ pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -
 pub(crate) async fn password(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
-    client_name: ClientName,
+    browser: Browser,
     form: Form,
 ) -> PageResult {
     match form.optional("token") {
-        Some(token) => set_password(&ctx, address, client_name, &form, &token).await,
+        Some(token) => set_password(&ctx, address, browser, &form, &token).await,
         None => send_reset_email(&ctx, address, &form).await,
     }
 }
@@ -106,7 +108,7 @@ pub(crate) async fn password(
 async fn set_password(
     ctx: &PageContext,
     address: IpAddr,
-    ClientName(label): ClientName,
+    browser: Browser,
     form: &Form,
     token: &str,
 ) -> PageResult {
@@ -136,7 +138,7 @@ async fn set_password(
         && link.is_invitation
         && let Some(email) = link.user.email.clone()
     {
-        let wanted = SignInRequest { email, password, code: None, label };
+        let wanted = SignInRequest { email, password, code: None, label: browser.label() };
         let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
         // If this fails, the password is set all the same, and the page below leads to the sign-in.
         if let Ok(session) = with_retries(call).await {
@@ -349,15 +351,10 @@ fn success_message(ctx: &PageContext, message: &str) -> Markup {
 
 fn forgotten_form(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
-    let input = Input {
-        name: "email",
-        label: locale.t("email"),
-        kind: "email",
-        complete: "username",
-        value: email.to_owned(),
-        hint: None,
-        required: true,
-    };
+    let field = Field::email("email", locale.t("email"))
+        .value(email)
+        .attribute("autocomplete", "username")
+        .required(true);
 
     html! {
         section.narrow {
@@ -366,7 +363,7 @@ fn forgotten_form(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> 
             p { (locale.t("password-forgotten-why")) }
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
                 (ctx.hidden_fields())
-                (input.show(ctx, problem))
+                (field.show(ctx, problem))
                 button.main { (locale.t("letter-send")) }
             }
         }
@@ -385,15 +382,8 @@ fn new_password_form(
     let invitee = link.filter(|link| link.is_invitation).map(|link| &link.user);
     let locale = &ctx.locale;
     let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
-    let input = Input {
-        name: "password",
-        label: locale.t("password-new"),
-        kind: "password",
-        complete: "new-password",
-        value: String::new(),
-        hint: Some(hint),
-        required: true,
-    };
+    let password =
+        Field::new_password("password", locale.t("password-new")).required(true).hint(hint);
 
     html! {
         section.narrow {
@@ -411,14 +401,16 @@ fn new_password_form(
                 input type="hidden" name="token" value=(token);
                 @if let Some(email) = link.and_then(|link| link.user.email.as_ref()) {
                     // A password manager stores the password under this name.
-                    label.field {
-                        span { (locale.t("email")) }
-                        input type="text" autocomplete="username" readonly value=(email);
-                    }
+                    (Field::text("username", locale.t("email"))
+                        .value(email.as_str())
+                        .attribute("autocomplete", "username")
+                        .flag("readonly", true)
+                        .show(ctx, None))
                 }
-                (input.show(ctx, problem))
+                (password.show(ctx, problem))
                 @if invitee.is_some() { (welcome::question(ctx, show_on_plan)) }
                 button.main { (locale.t(if invitee.is_some() { "welcome-start" } else { "save" })) }
+                @if invitee.is_some() { (legal_links::beside_button(ctx)) }
             }
             p { a href=(PASSWORD_RESET_PATH) { (locale.t("letter-again")) } }
         }

@@ -11,14 +11,18 @@ use mesto_service::{Failure, text};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::with_retries, context::PageContext, form::Form, layout::redirect, locale::Language,
+        calls::with_retries, context::PageContext, field::Field, form::Form, locale::Language,
     },
 };
 
 /// The form, as a card of the profile.
 pub(crate) fn card(ctx: &PageContext, current: &Preferences) -> Markup {
     let locale = &ctx.locale;
-    let chosen = current.language.map(Language::from);
+    let topic_field = |topic: Topic| {
+        let is_wanted = !current.silent.contains(&topic);
+        Field::checkbox("topic", locale.t(&word(topic)), is_wanted).value(topic.name())
+    };
+
     html! {
         section.card {
             h2 { (locale.t("notices")) }
@@ -26,49 +30,37 @@ pub(crate) fn card(ctx: &PageContext, current: &Preferences) -> Markup {
                 (ctx.hidden_fields())
                 fieldset {
                     legend { (locale.t("notices-about")) }
-                    @for topic in topics() {
-                        label.check {
-                            input type="checkbox" name="topic" value=(topic.name())
-                                checked[!current.silent.contains(&topic)];
-                            span { (locale.t(&word(topic))) }
-                        }
-                    }
+                    @for topic in topics() { (topic_field(topic).show(ctx, None)) }
                 }
 
-                label.field {
-                    span { (locale.t("language")) }
-                    select name="language" {
-                        option value="" selected[chosen.is_none()] { (locale.t("notices-usual")) }
-                        @for language in Language::all() {
-                            option value=(language.tag()) lang=(language.tag())
-                                selected[chosen == Some(language)]
-                            {
-                                (language.name())
-                            }
-                        }
-                    }
-                }
-
-                label.field {
-                    span { (locale.t("notices-remind")) }
-                    select name="reminder_minutes" {
-                        option value="" selected[current.reminder_minutes.is_none()] {
-                            (locale.t("notices-remind-never"))
-                        }
-                        @for minutes in lead_times(current.reminder_minutes) {
-                            option value=(minutes)
-                                selected[current.reminder_minutes == Some(minutes)]
-                            {
-                                (lead_time_label(ctx, minutes))
-                            }
-                        }
-                    }
-                }
-
+                (language_field(ctx, current.language.map(Language::from)).show(ctx, None))
+                (reminder_field(ctx, current.reminder_minutes).show(ctx, None))
                 button { (locale.t("save")) }
             }
         }
     }
+}
+
+fn language_field(ctx: &PageContext, chosen: Option<Language>) -> Field {
+    let options = html! {
+        option value="" selected[chosen.is_none()] { (ctx.locale.t("notices-usual")) }
+        @for language in Language::all() {
+            option value=(language.tag()) lang=(language.tag()) selected[chosen == Some(language)] {
+                (language.name())
+            }
+        }
+    };
+    Field::select_of("language", ctx.locale.t("language"), options)
+}
+
+fn reminder_field(ctx: &PageContext, chosen: Option<u16>) -> Field {
+    let never = (String::new(), ctx.locale.t("notices-remind-never"));
+    let times = lead_times(chosen).into_iter();
+    let times = times.map(|minutes| (minutes.to_string(), lead_time_label(ctx, minutes)));
+
+    let options = std::iter::once(never).chain(times);
+    let chosen = chosen.map(|minutes| minutes.to_string()).unwrap_or_default();
+    Field::select("reminder_minutes", ctx.locale.t("notices-remind"), options, &chosen)
 }
 
 /// Returns the email topics that a user can turn on or off. Reminders are controlled by their lead
@@ -121,7 +113,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     let service = ctx.service();
     let call = || service.set_preferences(&caller, &write, preferences.clone());
     match with_retries(call).await {
-        Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
+        Ok(_) => Ok(super::profile::saved(&ctx)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

@@ -8,7 +8,7 @@ use mesto_booking::accounts::account::{ProfileChange, User};
 
 use crate::{
     PageError, PageResult,
-    shared::{calls::with_retries, context::PageContext, form::Form, layout::redirect},
+    shared::{calls::with_retries, context::PageContext, field::Field, form::Form},
 };
 
 pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
@@ -17,25 +17,22 @@ pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
     let shown_hint =
         if user.display_name.is_some() { "privacy-shown-hint" } else { "privacy-shown-needs-name" };
 
+    let shown = Field::checkbox("show_on_plan", locale.t("privacy-shown"), privacy.show_on_plan)
+        .hint(locale.t(shown_hint));
+    let bookable = Field::checkbox(
+        "bookable_by_others",
+        locale.t("privacy-bookable"),
+        privacy.bookable_by_others,
+    )
+    .hint(locale.t("privacy-bookable-hint"));
+
     html! {
         section.card #privacy {
             h2 { (locale.t("privacy")) }
             form.stack method="post" action="/profile/privacy" data-send {
                 (ctx.hidden_fields())
-                label.check {
-                    input type="checkbox" name="show_on_plan" value="yes"
-                        checked[privacy.show_on_plan] aria-describedby="about-shown";
-                    span { (locale.t("privacy-shown")) }
-                }
-                p.hint #about-shown { (locale.t(shown_hint)) }
-
-                label.check {
-                    input type="checkbox" name="bookable_by_others" value="yes"
-                        checked[privacy.bookable_by_others] aria-describedby="about-bookable";
-                    span { (locale.t("privacy-bookable")) }
-                }
-                p.hint #about-bookable { (locale.t("privacy-bookable-hint")) }
-
+                (shown.show(ctx, None))
+                (bookable.show(ctx, None))
                 button { (locale.t("save")) }
             }
         }
@@ -53,7 +50,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     let write = form.write();
     let call = || ctx.service().change_profile(&caller, &write, change.clone(), None);
     match with_retries(call).await {
-        Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
+        Ok(_) => Ok(super::profile::saved(&ctx)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

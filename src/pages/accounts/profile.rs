@@ -3,8 +3,8 @@
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
-    extract::RawQuery,
-    http::{HeaderValue, header},
+    body::Body,
+    http::{HeaderValue, Response, header},
     response::IntoResponse,
 };
 use maud::{Markup, html};
@@ -13,24 +13,23 @@ use mesto_api::{
     bookings::wire::feeds::FeedBody,
     problem::{Code, Problem},
 };
-use mesto_booking::{Refusal, accounts::account::User, text::TimeZoneName};
+use mesto_booking::{Refusal, accounts::account::User};
 use mesto_service::{
-    Failure,
-    accounts::{sessions::Sessions, sso::sign_in::SignInMethods},
-    limits::PASSWORD_CHARS_MIN,
+    Failure, accounts::sso::sign_in::SignInMethods, limits::PASSWORD_CHARS_MIN,
     mail::PASSWORD_RESET_PATH,
 };
 
-use super::{notifications, privacy, sso};
+use super::{notifications, privacy, sessions, sso};
 use crate::{
     PageError, PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
-        dates,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page, redirect},
+        notice::Notice,
     },
 };
 
@@ -45,16 +44,16 @@ struct FormResult<'a> {
     calendar: Option<&'a str>,
 }
 
-pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let done = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="))
-        .filter(|done| matches!(*done, "name" | "password" | "calendar"));
-    page(&ctx, FormResult::default(), done).await
+pub(crate) async fn show(ctx: PageContext) -> PageResult {
+    page(&ctx, FormResult::default()).await
 }
 
-/// Renders the profile. `done` names the change that the banner confirms.
-async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> PageResult {
+/// Returns to the profile after one of its forms was saved.
+pub(super) fn saved(ctx: &PageContext) -> Response<Body> {
+    Notice::new(ctx.locale.t("profile-saved")).named("name").at(ctx, "/profile", "")
+}
+
+async fn page(ctx: &PageContext, sent: FormResult<'_>) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let user = read(|consistency| service.me(&caller, consistency)).await?;
@@ -67,14 +66,10 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> Pa
     let locale = &ctx.locale;
     let main = html! {
         h1 { (locale.t("nav-profile")) }
-        @if let Some(done) = done {
-            div.banner.done role="status" { strong { (locale.t(&format!("profile-done-{done}"))) } }
-        }
-
         div.cards.flow {
             (name_card(ctx, &user.indexed.value, sent.name))
             (password_card(ctx, &methods, has_password.indexed.value, sent.password))
-            (sessions_card(ctx, &sessions.indexed.value))
+            (sessions::card(ctx, &sessions.indexed.value))
             (calendar_card(ctx, sent.calendar))
             (crate::meetings::room_feed::list(ctx).await?)
             (notifications::card(ctx, &preferences.indexed.value))
@@ -95,15 +90,10 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
     let locale = &ctx.locale;
     let (problem, typed) = sent.unzip();
     let name = user.display_name.as_ref().map(ToString::to_string);
-    let input = Input {
-        name: "display_name",
-        label: locale.t("name"),
-        kind: "text",
-        complete: "name",
-        value: typed.map(str::to_owned).or(name).unwrap_or_default(),
-        hint: Some(locale.t("name-hint")),
-        required: false,
-    };
+    let field = Field::text("display_name", locale.t("name"))
+        .value(typed.map(str::to_owned).or(name).unwrap_or_default())
+        .attribute("autocomplete", "name")
+        .hint(locale.t("name-hint"));
 
     html! {
         section.card {
@@ -119,7 +109,7 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
 
             form.stack method="post" action="/profile/name" data-send {
                 (ctx.hidden_fields())
-                (input.show(ctx, problem))
+                (field.show(ctx, problem))
                 button { (locale.t("save")) }
             }
 
@@ -160,70 +150,19 @@ fn password_card(
 
 fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
-    let input = |name, label: &str, complete, hint| Input {
-        name,
-        label: locale.t(label),
-        kind: "password",
-        complete,
-        value: String::new(),
-        hint,
-        required: true,
-    };
-    let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
+    let current =
+        Field::current_password("current_password", locale.t("password-current")).required(true);
+    let new = Field::new_password("new_password", locale.t("password-new"))
+        .required(true)
+        .hint(locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]));
 
     html! {
         (alert(ctx, problem))
         form.stack method="post" action="/profile/password" {
             (ctx.hidden_fields())
-            (input("current_password", "password-current", "current-password", None)
-                .show(ctx, problem))
-            (input("new_password", "password-new", "new-password", Some(hint)).show(ctx, problem))
+            (current.show(ctx, problem))
+            (new.show(ctx, problem))
             button { (locale.t("password-change")) }
-        }
-    }
-}
-
-fn sessions_card(ctx: &PageContext, sessions: &Sessions) -> Markup {
-    let locale = &ctx.locale;
-    // A session belongs to no space, so its times are shown in UTC and labelled as such.
-    let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let format_time = |at| {
-        let date = locale.short_date(dates::local_date(at, &utc));
-        format!("{date}, {} UTC", locale.time(at, &utc))
-    };
-
-    html! {
-        section.card {
-            h2 { (locale.t("sessions")) }
-            ul.sessions {
-                @for session in sessions.open.iter().rev().take(10) {
-                    li {
-                        @if Some(session.id) == sessions.current {
-                            strong { (locale.t("session-this")) }
-                        }
-                        @else {
-                            span { (locale.t("session-other")) }
-                        }
-                        span.fine {
-                            (locale.t_with(
-                                "session-since",
-                                &[("at", format_time(session.created_at).into())],
-                            ))
-                        }
-                    }
-                }
-            }
-
-            div.actions {
-                form method="post" action="/sign-out" {
-                    (ctx.hidden_fields())
-                    button { (locale.t("sign-out")) }
-                }
-                form method="post" action="/profile/sign-out-everywhere" {
-                    (ctx.hidden_fields())
-                    button.quiet { (locale.t("sign-out-everywhere")) }
-                }
-            }
         }
     }
 }
@@ -236,10 +175,10 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
             p { (locale.t("calendar-why")) }
             @if let Some(address) = address {
                 div.banner.done role="status" {
-                    label.field {
-                        span { (locale.t("calendar-address")) }
-                        input type="text" readonly value=(address);
-                    }
+                    (Field::text("address", locale.t("calendar-address"))
+                        .value(address)
+                        .flag("readonly", true)
+                        .show(ctx, None))
                     p { (locale.t("calendar-secret")) }
                 }
             }
@@ -266,7 +205,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
             (alert(ctx, problem))
             p { a.button href="/profile/export" download="mesto.json" { (locale.t("export")) } }
 
-            details {
+            details open[problem.is_some()] {
                 summary.grave { (locale.t("erase")) }
                 p { (locale.t("erase-why")) (crate::memberships::lines::names_kept(ctx)) }
                 @if is_only_admin {
@@ -277,10 +216,9 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
                 }
                 form.stack method="post" action="/profile/erase" {
                     (ctx.hidden_fields())
-                    label.check {
-                        input type="checkbox" name="sure" value="yes" required;
-                        span { (locale.t("erase-sure")) }
-                    }
+                    (Field::checkbox("sure", locale.t("erase-sure"), false)
+                        .required(true)
+                        .show(ctx, problem))
                     button.danger { (locale.t("erase")) }
                 }
             }
@@ -302,7 +240,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
             let problem = Problem::from(failure);
             let typed = form.text("display_name");
             let sent = FormResult { name: Some((&problem, &typed)), ..FormResult::default() };
-            return page(&ctx, sent, None).await;
+            return page(&ctx, sent).await;
         }
     };
 
@@ -310,7 +248,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     let service = ctx.service();
     let call = || service.change_profile(&caller, &write, change.clone(), None);
     match with_retries(call).await {
-        Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
+        Ok(_) => Ok(saved(&ctx)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
@@ -340,7 +278,13 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
         // A user who changes the password may fear that this browser's session was copied.
         Ok(_) => {
             let cookies = ctx.rotate_session(key.as_ref()).await;
-            Ok(redirect("/profile?done=password", cookies))
+
+            let notice = Notice::new(ctx.locale.t("profile-password-changed")).named("password");
+            let mut response = notice.at(&ctx, "/profile", "");
+            for cookie in cookies {
+                response.headers_mut().append(header::SET_COOKIE, cookie);
+            }
+            Ok(response)
         }
         Err(failure) => {
             let problem = Problem::from(failure);
@@ -352,7 +296,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
                 return Err(problem.into());
             }
             let sent = FormResult { password: Some(&problem), ..FormResult::default() };
-            page(&ctx, sent, None).await
+            page(&ctx, sent).await
         }
     }
 }
@@ -367,7 +311,7 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
             let path = FeedBody::show(&indexed.value).path;
             let address = format!("{}{path}", ctx.origin());
             let sent = FormResult { calendar: Some(&address), ..FormResult::default() };
-            page(&ctx, sent, None).await
+            page(&ctx, sent).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -379,19 +323,10 @@ pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let write = form.write();
     let call = || ctx.service().close_feed(&caller, &write);
     match with_retries(call).await {
-        Ok(_) => Ok(redirect("/profile?done=calendar", Vec::new())),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
-}
-
-/// Closes every session of the user's.
-pub(crate) async fn sign_out_everywhere(ctx: PageContext, form: Form) -> PageResult {
-    let caller = ctx.member()?.caller;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.sign_out_everywhere(&caller, &write);
-    match with_retries(call).await {
-        Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
+        Ok(_) => {
+            let notice = Notice::new(ctx.locale.t("profile-calendar-closed")).named("calendar");
+            Ok(notice.at(&ctx, "/profile", ""))
+        }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
@@ -414,7 +349,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
     if form.optional("sure").is_none() {
         let problem = Problem::from(Failure::field("/sure", "missing_field", "it is needed"));
         let sent = FormResult { erase: Some(&problem), ..FormResult::default() };
-        return page(&ctx, sent, None).await;
+        return page(&ctx, sent).await;
     }
 
     let write = form.write();
@@ -424,7 +359,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));
             let sent = FormResult { erase: Some(&problem), ..FormResult::default() };
-            page(&ctx, sent, None).await
+            page(&ctx, sent).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -4,7 +4,7 @@
 //! form that created them. No URL or other page ever contains one. Only the key is shown again,
 //! after a confirmation with a wrong code.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, PreEscaped, html};
 use mesto_api::{
     accounts::wire::credentials::{NewTokenBody, ScopeBody, TotpBody},
@@ -23,8 +23,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         dates,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page, redirect},
     },
 };
@@ -44,7 +45,7 @@ struct FormResult<'a> {
     token: Option<&'a Secret>,
 }
 
-pub(crate) async fn show(ctx: PageContext, RawQuery(_): RawQuery) -> PageResult {
+pub(crate) async fn show(ctx: PageContext) -> PageResult {
     page(&ctx, FormResult::default()).await
 }
 
@@ -124,7 +125,7 @@ fn factor_setup(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -
         @if result.factor.is_some() || factor.pending {
             form.stack method="post" action="/profile/factor/confirm" {
                 (ctx.hidden_fields())
-                (code_input(ctx).show(ctx, result.factor_problem))
+                (code_field(ctx).show(ctx, result.factor_problem))
                 button.main { (locale.t("factor-confirm")) }
             }
         }
@@ -150,36 +151,27 @@ fn in_fours(key: &str) -> String {
     grouped
 }
 
-fn code_input(ctx: &PageContext) -> Input<'static> {
-    Input {
-        name: "code",
-        label: ctx.locale.t("code"),
-        kind: "text",
-        complete: "one-time-code",
-        value: String::new(),
-        hint: None,
-        required: true,
-    }
+/// The field for a code of the second factor.
+pub(super) fn code_field(ctx: &PageContext) -> Field {
+    Field::text("code", ctx.locale.t("code"))
+        .attribute("autocomplete", "one-time-code")
+        .required(true)
 }
 
 fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let name = Input {
-        name: "name",
-        label: locale.t("token-name"),
-        kind: "text",
-        complete: "off",
-        value: result.refused.map_or_else(String::new, |form| form.text("name")),
-        hint: None,
-        required: true,
-    };
+    let name = Field::text("name", locale.t("token-name"))
+        .value(result.refused.map_or_else(String::new, |form| form.text("name")))
+        .required(true);
 
     // A new form has every scope ticked, and a refused one keeps what was sent.
-    let is_ticked = |scope: &str| {
+    let scope_field = |scope: &str| {
         let sent = result.refused.map(|form| form.all("scope"));
-        sent.is_none_or(|sent| sent.iter().any(|name| name == scope))
+        let is_ticked = sent.is_none_or(|sent| sent.iter().any(|name| name == scope));
+        Field::checkbox("scope", locale.t(&format!("scope-{scope}")), is_ticked).value(scope)
     };
+    let [(first_scope, _), (last_scope, _)] = SCOPES;
 
     html! {
         section.card {
@@ -188,10 +180,10 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
             (alert(ctx, result.token_problem))
             @if let Some(token) = result.token {
                 div.banner.done role="status" {
-                    label.field {
-                        span { (locale.t("token-new")) }
-                        input type="text" readonly value=(token.reveal());
-                    }
+                    (Field::text("token", locale.t("token-new"))
+                        .value(token.reveal())
+                        .flag("readonly", true)
+                        .show(ctx, None))
                     p { (locale.t("token-once")) }
                 }
             }
@@ -205,13 +197,8 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
                 (name.show(ctx, result.token_problem))
                 fieldset {
                     legend { (locale.t("token-scopes")) }
-                    @for (scope, _) in SCOPES {
-                        label.check {
-                            input type="checkbox" name="scope" value=(scope)
-                                checked[is_ticked(scope)];
-                            span { (locale.t(&format!("scope-{scope}"))) }
-                        }
-                    }
+                    (scope_field(first_scope).show(ctx, None))
+                    (scope_field(last_scope).errors_at("/scopes").show(ctx, result.token_problem))
                 }
                 button { (locale.t("token-make")) }
             }

@@ -12,7 +12,7 @@ use axum::{
 use maud::html;
 use mesto_api::{
     accounts::wire::account::{Credentials, NewUser},
-    extract::{ClientAddress, ClientName},
+    extract::ClientAddress,
     problem::{Code, Problem},
 };
 use mesto_booking::{ids::UserId, text::Email};
@@ -23,16 +23,17 @@ use mesto_service::{
     mail::PASSWORD_RESET_PATH,
 };
 
-use super::{sso, welcome};
+use super::{browser::Browser, security::code_field, sso, welcome};
 use crate::{
     PageResult,
     shared::{
         calls::with_retries,
         context::PageContext,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page, redirect},
-        links,
+        legal_links, links,
     },
 };
 
@@ -66,26 +67,19 @@ async fn sign_in_page(
     }
 
     let locale = &ctx.locale;
-    let input = |name, label: &str, kind, complete| Input {
-        name,
-        label: locale.t(label),
-        kind,
-        complete,
-        value: email.to_owned(),
-        hint: None,
-        required: true,
-    };
     let code_wanted = problem.is_some_and(|problem| wants_code(problem.code()));
 
     // A page never contains the typed password. If a script still has it, the script refills it and
     // asks only for the code.
-    let credentials = html! {
-        (input("email", "email", "email", "username").show(ctx, problem))
-        (Input {
-            hint: code_wanted.then(|| locale.t("password-once-more")),
-            ..input("password", "password", "password", "current-password")
-        }.show_at(ctx, problem, code_wanted))
-    };
+    let email = Field::email("email", locale.t("email"))
+        .value(email)
+        .attribute("autocomplete", "username")
+        .required(true);
+    let password = Field::current_password("password", locale.t("password"))
+        .required(true)
+        .flag("autofocus", code_wanted)
+        .hint(code_wanted.then(|| locale.t("password-once-more")));
+    let credentials = html! { (email.show(ctx, problem)) (password.show(ctx, problem)) };
 
     let main = html! {
         section.narrow {
@@ -96,14 +90,11 @@ async fn sign_in_page(
             form.stack method="post" action="/sign-in" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="next" value=(next);
-                @if code_wanted { div.stack data-typed { (credentials) } } @else { (credentials) }
                 @if code_wanted {
-                    (Input {
-                        value: String::new(),
-                        hint: Some(locale.t("code-hint")),
-                        ..input("code", "code", "text", "one-time-code")
-                    }
-                    .show(ctx, problem))
+                    div.stack data-typed { (credentials) }
+                    (code_field(ctx).hint(locale.t("code-hint")).show(ctx, problem))
+                } @else {
+                    (credentials)
                 }
                 button.main { (locale.t("sign-in")) }
             }
@@ -123,7 +114,7 @@ async fn sign_in_page(
 pub(crate) async fn sign_in(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
-    ClientName(label): ClientName,
+    browser: Browser,
     form: Form,
 ) -> PageResult {
     let email = form.text("email");
@@ -135,7 +126,7 @@ pub(crate) async fn sign_in(
         code: form.optional("code"),
     };
 
-    let opened = match credentials.parse(label) {
+    let opened = match credentials.parse(browser.label()) {
         Ok(wanted) => {
             let key = form.write().key;
             let service = ctx.service();
@@ -253,24 +244,17 @@ async fn register_page(
     }
 
     let locale = &ctx.locale;
-    let input = |name, label: &str, kind, complete, value: &str| Input {
-        name,
-        label: locale.t(label),
-        kind,
-        complete,
-        value: value.to_owned(),
-        hint: None,
-        required: true,
-    };
-    let display_name = Input {
-        required: false,
-        hint: Some(locale.t("name-hint")),
-        ..input("display_name", "name", "text", "name", name)
-    };
-    let password = Input {
-        hint: Some(locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())])),
-        ..input("password", "password", "password", "new-password", "")
-    };
+    let email = Field::email("email", locale.t("email"))
+        .value(email)
+        .attribute("autocomplete", "email")
+        .required(true);
+    let display_name = Field::text("display_name", locale.t("name"))
+        .value(name)
+        .attribute("autocomplete", "name")
+        .hint(locale.t("name-hint"));
+    let password = Field::new_password("password", locale.t("password"))
+        .required(true)
+        .hint(locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]));
 
     let main = html! {
         section.narrow {
@@ -287,7 +271,7 @@ async fn register_page(
             form.stack method="post" action="/register" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="next" value=(next);
-                (input("email", "email", "email", "email", email).show(ctx, problem))
+                (email.show(ctx, problem))
                 (display_name.show(ctx, problem))
                 (password.show(ctx, problem))
                 (welcome::question(ctx, show_on_plan))
@@ -296,10 +280,10 @@ async fn register_page(
                         || problem.is_some_and(|problem| wants_invitation(problem.code()))]
                 {
                     summary { (locale.t("invite-have")) }
-                    (Input { required: false, ..input("invite", "invite", "text", "off", invite) }
-                        .show(ctx, problem))
+                    (Field::text("invite", locale.t("invite")).value(invite).show(ctx, problem))
                 }
                 button.main { (locale.t("register")) }
+                (legal_links::beside_button(ctx))
             }
 
             p {
@@ -322,7 +306,7 @@ fn wants_invitation(code: Code) -> bool {
 pub(crate) async fn register(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
-    ClientName(label): ClientName,
+    browser: Browser,
     form: Form,
 ) -> PageResult {
     let next = form.text("next");
@@ -334,7 +318,7 @@ pub(crate) async fn register(
     };
 
     let context: &Context = &ctx.context;
-    let wanted = SignInRequest { email, password, code: None, label };
+    let wanted = SignInRequest { email, password, code: None, label: browser.label() };
     let key = form.write().key;
     let service = ctx.service();
     let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());

@@ -11,7 +11,7 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{
-    extract::{ClientAddress, ClientName},
+    extract::ClientAddress,
     problem::{Code, Problem},
 };
 use mesto_booking::accounts::sso::Denial;
@@ -26,16 +26,16 @@ use mesto_service::{
     },
 };
 
-use super::sign_in::next_of;
+use super::{browser::Browser, security::code_field, sign_in::next_of};
 use crate::{
     PageResult,
     shared::{
         calls::with_retries,
         context::PageContext,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page, redirect},
-        links,
+        legal_links, links,
     },
 };
 
@@ -80,6 +80,8 @@ pub(super) fn without_passwords(
             (alert(ctx, problem))
             p { (ctx.locale.t("sso-only")) }
             (buttons(ctx, methods, next))
+            // A first sign-in through a provider makes the account.
+            (legal_links::beside_button(ctx))
         }
     };
     let status = problem.map(|problem| problem.code().status());
@@ -126,7 +128,7 @@ pub(crate) async fn callback(
     ctx: PageContext,
     Path(provider): Path<String>,
     ClientAddress(address): ClientAddress,
-    ClientName(label): ClientName,
+    browser: Browser,
     headers: HeaderMap,
     RawQuery(query): RawQuery,
 ) -> PageResult {
@@ -155,13 +157,14 @@ pub(crate) async fn callback(
     }
 
     let refresh_token = SecretToken::random(service.entropy());
-    finish(&ctx, &started, &SignInAttempt { label, code: None, refresh_token }).await
+    finish(&ctx, &started, &SignInAttempt { label: browser.label(), code: None, refresh_token })
+        .await
 }
 
 /// Takes the code of the second factor.
 pub(crate) async fn code(
     ctx: PageContext,
-    ClientName(label): ClientName,
+    browser: Browser,
     headers: HeaderMap,
     form: Form,
 ) -> PageResult {
@@ -170,7 +173,7 @@ pub(crate) async fn code(
     };
     let code = form.optional("code");
     let refresh_token = SecretToken::random(ctx.service().entropy());
-    finish(&ctx, &started, &SignInAttempt { label, code, refresh_token }).await
+    finish(&ctx, &started, &SignInAttempt { label: browser.label(), code, refresh_token }).await
 }
 
 /// Opens the session, or asks for the code of the second factor.
@@ -211,15 +214,7 @@ fn start_over(ctx: &PageContext, next: &str) -> String {
 fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Response<Body> {
     let locale = &ctx.locale;
     let start_over = start_over(ctx, next);
-    let input = Input {
-        name: "code",
-        label: locale.t("code"),
-        kind: "text",
-        complete: "one-time-code",
-        value: String::new(),
-        hint: Some(locale.t("code-hint")),
-        required: true,
-    };
+    let code = code_field(ctx).flag("autofocus", true).hint(locale.t("code-hint"));
 
     let main = html! {
         section.narrow {
@@ -227,7 +222,7 @@ fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Respon
             (alert(ctx, problem))
             form.stack method="post" action="/sign-in/code" {
                 (ctx.hidden_fields())
-                (input.show_at(ctx, problem, true))
+                (code.show(ctx, problem))
                 button.main { (locale.t("sign-in")) }
             }
             p { a href=(start_over) { (locale.t("sso-start-over")) } }

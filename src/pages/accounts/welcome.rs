@@ -1,11 +1,11 @@
 //! The first visit of a new member: the greeting, the question about their name, and the choices
 //! that are stored at sign-in.
 
-use maud::{Markup, html};
+use maud::Markup;
 use mesto_booking::accounts::account::ProfileChange;
 use mesto_service::{Failure, Write, accounts::sessions::SignedIn};
 
-use crate::shared::{calls::with_retries, context::PageContext, form::Form};
+use crate::shared::{calls::with_retries, context::PageContext, field::Field, form::Form};
 
 pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
     let brand = ("brand", ctx.service().local_branding().display_name().to_owned().into());
@@ -20,14 +20,9 @@ pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
 /// The checkbox that asks whether to show the member on the plan. Nobody is shown without ticking
 /// it.
 pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
-    html! {
-        label.check {
-            input type="checkbox" name="show_on_plan" value="yes" checked[is_ticked]
-                aria-describedby="about-shown";
-            span { (ctx.locale.t("welcome-shown")) }
-        }
-        p.hint #about-shown { (ctx.locale.t("privacy-shown-hint")) }
-    }
+    Field::checkbox("show_on_plan", ctx.locale.t("welcome-shown"), is_ticked)
+        .hint(ctx.locale.t("privacy-shown-hint"))
+        .show(ctx, None)
 }
 
 /// Stores the answer, and the page's language as that of the member's emails. The member is signed

@@ -38,7 +38,7 @@ pub struct OpenSessionBody {
     pub rotated_at: String,
     /// When it ends unless refreshed.
     pub expires_at: String,
-    /// The `User-Agent` at sign-in.
+    /// The `User-Agent` at sign-in. A sign-in on the pages keeps only its browser and system: `Firefox (Windows)`.
     pub user_agent: Option<String>,
     /// Whether it is the one in which this was asked.
     pub current: bool,

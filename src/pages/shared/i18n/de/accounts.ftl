@@ -21,9 +21,9 @@ password-hint = Mindestens { $min } Zeichen. Ein paar unzusammenhängende Wörte
 password-current = Aktuelles Passwort
 password-new = Neues Passwort
 password-change = Passwort ändern
-profile-done-name = Gespeichert.
-profile-done-calendar = Ihr Kalenderlink wurde deaktiviert.
-profile-done-password = Passwort geändert. Alle anderen Sitzungen wurden beendet.
+profile-saved = Gespeichert.
+profile-calendar-closed = Ihr Kalenderlink wurde deaktiviert.
+profile-password-changed = Passwort geändert. Alle anderen Sitzungen wurden beendet.
 privacy-shown = Meinen Namen im Grundriss zeigen
 privacy-shown-hint = Angemeldete Mitglieder sehen zu jeder Buchung Ihren Namen, den Platz und die Zeit, aber nie Ihre E-Mail-Adresse.
 privacy-shown-needs-name = Geben Sie zuerst oben Ihren Namen ein. Angemeldete Mitglieder sehen ihn mit Platz und Zeit, aber nie Ihre E-Mail-Adresse.
@@ -31,7 +31,12 @@ privacy-bookable = Andere Mitglieder dürfen für mich buchen
 privacy-bookable-hint = Ist dies aus, können Mitglieder Sie keiner Gruppenbuchung hinzufügen. Der Empfang kann weiterhin für Sie buchen.
 sessions = Sitzungen
 session-this = Dieser Browser
-session-other = Andere Sitzung
+session-browser = { $browser } auf { $system }
+session-unknown = Unbekannter Browser
+session-used = zuletzt genutzt: { $at }
+session-close = Sitzung beenden
+session-closed = Die Sitzung wurde beendet.
+sessions-unlisted = Nicht aufgeführte ältere Sitzungen: { $count }.
 session-since = angemeldet: { $at }
 sign-out-everywhere = Überall abmelden
 calendar-why = Sehen Sie Ihre Buchungen in Ihrer Kalender-App: Erstellen Sie einen Link und abonnieren Sie ihn dort.
@@ -90,3 +95,18 @@ invitation-signed-in = Sie sind als { $name } angemeldet.
 invitation-sign-out = Abmelden und annehmen
 only-admin = Sie sind der einzige Administrator. Ohne Sie kann niemand Standorte und Mitglieder verwalten, bis der Betreiber des Servers jemanden ernennt.
 only-admin-add = Ernennen Sie zuerst jemand anderen
+
+# The owner's legal links
+legal-privacy = Datenschutzerklärung
+legal-imprint = Impressum
+legal-house-rules = Hausordnung
+legal-links = Links zu Ihrer eigenen Website
+legal-links-hint = Optional. Ausgefüllte Links erscheinen auf jeder Seite, in jeder E-Mail und neben der Schaltfläche zum Registrieren.
+field-privacy-url-malformed = Geben Sie einen vollständigen Link ein, der mit https:// oder http:// beginnt, ohne Leerzeichen und Passwort.
+field-imprint-url-malformed = Geben Sie einen vollständigen Link ein, der mit https:// oder http:// beginnt, ohne Leerzeichen und Passwort.
+field-house-rules-url-malformed = Geben Sie einen vollständigen Link ein, der mit https:// oder http:// beginnt, ohne Leerzeichen und Passwort.
+
+# The navigation. Six of its labels share the width of a phone.
+nav-desks = Plätze
+nav-bookings-short = Buchungen
+nav-admin-short = Verwalten

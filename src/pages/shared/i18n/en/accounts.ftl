@@ -21,9 +21,9 @@ password-hint = At least { $min } characters. A few unrelated words make a stron
 password-current = Current password
 password-new = New password
 password-change = Change password
-profile-done-name = Saved.
-profile-done-calendar = Your calendar link has been disabled.
-profile-done-password = Password changed. You've been signed out of all other sessions.
+profile-saved = Saved.
+profile-calendar-closed = Your calendar link has been disabled.
+profile-password-changed = Password changed. You've been signed out of all other sessions.
 privacy-shown = Show my name on the plan
 privacy-shown-hint = Signed-in members see your name, desk and time for each booking. They never see your email address.
 privacy-shown-needs-name = Enter your name above first. Signed-in members will see it with your desk and time, but never your email address.
@@ -31,7 +31,12 @@ privacy-bookable = Let other members book for me
 privacy-bookable-hint = If this is off, members can't add you to a group booking. The front desk can still book for you.
 sessions = Sessions
 session-this = This browser
-session-other = Other session
+session-browser = { $browser } on { $system }
+session-unknown = Unknown browser
+session-used = last used { $at }
+session-close = End session
+session-closed = The session has ended.
+sessions-unlisted = Older sessions not listed: { $count }.
 session-since = signed in { $at }
 sign-out-everywhere = Sign out everywhere
 calendar-why = See your bookings in your calendar app: create a link, then subscribe to it in the app.
@@ -90,3 +95,18 @@ invitation-signed-in = You are signed in as { $name }.
 invitation-sign-out = Sign out and accept
 only-admin = You are the only administrator. Without you, nobody can manage the spaces and members until the server’s operator appoints another.
 only-admin-add = Make somebody else an administrator first
+
+# The owner's legal links
+legal-privacy = Privacy notice
+legal-imprint = Imprint
+legal-house-rules = House rules
+legal-links = Links to your own site
+legal-links-hint = Optional. Those that you fill in are shown on every page, in every email and beside the button to register.
+field-privacy-url-malformed = Enter a full link that starts with https:// or http://, without spaces or a password.
+field-imprint-url-malformed = Enter a full link that starts with https:// or http://, without spaces or a password.
+field-house-rules-url-malformed = Enter a full link that starts with https:// or http://, without spaces or a password.
+
+# The navigation. Six of its labels share the width of a phone.
+nav-desks = Desks
+nav-bookings-short = Bookings
+nav-admin-short = Manage

@@ -21,9 +21,9 @@ password-hint = Al menos { $min } caracteres. Unas cuantas palabras sin relació
 password-current = Contraseña actual
 password-new = Nueva contraseña
 password-change = Cambiar contraseña
-profile-done-name = Guardado.
-profile-done-calendar = Su enlace de calendario se ha desactivado.
-profile-done-password = Contraseña cambiada. Se han cerrado todas sus demás sesiones.
+profile-saved = Guardado.
+profile-calendar-closed = Su enlace de calendario se ha desactivado.
+profile-password-changed = Contraseña cambiada. Se han cerrado todas sus demás sesiones.
 privacy-shown = Mostrar mi nombre en el plano
 privacy-shown-hint = Los miembros con sesión iniciada ven su nombre, puesto y horario en cada reserva. Nunca ven su correo.
 privacy-shown-needs-name = Escriba primero su nombre arriba. Los miembros con sesión iniciada lo verán junto a su puesto y horario, pero nunca su correo.
@@ -31,7 +31,12 @@ privacy-bookable = Permitir que otros miembros reserven por mí
 privacy-bookable-hint = Si lo desactiva, los miembros no podrán añadirle a una reserva de grupo. Recepción podrá seguir reservando por usted.
 sessions = Sesiones
 session-this = Este navegador
-session-other = Otra sesión
+session-browser = { $browser } en { $system }
+session-unknown = Navegador desconocido
+session-used = último uso: { $at }
+session-close = Finalizar sesión
+session-closed = La sesión ha finalizado.
+sessions-unlisted = Sesiones anteriores que no se muestran: { $count }.
 session-since = inicio: { $at }
 sign-out-everywhere = Cerrar todas las sesiones
 calendar-why = Vea sus reservas en su aplicación de calendario: cree un enlace y suscríbase a él en la aplicación.
@@ -90,3 +95,18 @@ invitation-signed-in = Ha iniciado sesión como { $name }.
 invitation-sign-out = Cerrar sesión y aceptar
 only-admin = Es usted el único administrador. Sin usted, nadie podrá gestionar los espacios ni los miembros hasta que quien opera el servidor nombre a otro.
 only-admin-add = Nombre antes a otro administrador
+
+# The owner's legal links
+legal-privacy = Política de privacidad
+legal-imprint = Aviso legal
+legal-house-rules = Normas del espacio
+legal-links = Enlaces a su propio sitio web
+legal-links-hint = Opcional. Los que rellene aparecen en cada página, en cada correo y junto al botón de registro.
+field-privacy-url-malformed = Introduzca un enlace completo que empiece por https:// o http://, sin espacios ni contraseña.
+field-imprint-url-malformed = Introduzca un enlace completo que empiece por https:// o http://, sin espacios ni contraseña.
+field-house-rules-url-malformed = Introduzca un enlace completo que empiece por https:// o http://, sin espacios ni contraseña.
+
+# The navigation. Six of its labels share the width of a phone.
+nav-desks = Puestos
+nav-bookings-short = Reservas
+nav-admin-short = Gestión

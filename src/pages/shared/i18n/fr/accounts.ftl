@@ -21,9 +21,9 @@ password-hint = Au moins { $min } caractères. Quelques mots sans rapport entre 
 password-current = Mot de passe actuel
 password-new = Nouveau mot de passe
 password-change = Changer le mot de passe
-profile-done-name = Enregistré.
-profile-done-calendar = Votre lien de calendrier a été désactivé.
-profile-done-password = Mot de passe modifié. Toutes vos autres sessions ont été fermées.
+profile-saved = Enregistré.
+profile-calendar-closed = Votre lien de calendrier a été désactivé.
+profile-password-changed = Mot de passe modifié. Toutes vos autres sessions ont été fermées.
 privacy-shown = Afficher mon nom sur le plan
 privacy-shown-hint = Les membres connectés voient votre nom, votre poste et l’horaire de chaque réservation, mais jamais votre adresse e-mail.
 privacy-shown-needs-name = Saisissez d’abord votre nom ci-dessus. Les membres connectés le verront avec votre poste et votre horaire, mais jamais votre adresse e-mail.
@@ -31,7 +31,12 @@ privacy-bookable = Autoriser les autres membres à réserver pour moi
 privacy-bookable-hint = Sinon, les membres ne peuvent pas vous ajouter à une réservation de groupe. L’accueil peut toujours réserver pour vous.
 sessions = Sessions
 session-this = Ce navigateur
-session-other = Autre session
+session-browser = { $browser } sur { $system }
+session-unknown = Navigateur inconnu
+session-used = dernière utilisation : { $at }
+session-close = Fermer la session
+session-closed = La session a été fermée.
+sessions-unlisted = Sessions plus anciennes non affichées : { $count }.
 session-since = connexion : { $at }
 sign-out-everywhere = Se déconnecter partout
 calendar-why = Retrouvez vos réservations dans votre application de calendrier : créez un lien, puis abonnez-vous-y dans l’application.
@@ -90,3 +95,18 @@ invitation-signed-in = Votre session est celle de { $name }.
 invitation-sign-out = Se déconnecter et accepter
 only-admin = Vous êtes le seul administrateur. Sans vous, personne ne pourra gérer les espaces ni les membres tant que l’exploitant du serveur n’en aura pas nommé un autre.
 only-admin-add = Nommez d’abord un autre administrateur
+
+# The owner's legal links
+legal-privacy = Politique de confidentialité
+legal-imprint = Mentions légales
+legal-house-rules = Règlement intérieur
+legal-links = Liens vers votre propre site
+legal-links-hint = Facultatif. Ceux que vous renseignez figurent sur chaque page, dans chaque e-mail et à côté du bouton d’inscription.
+field-privacy-url-malformed = Saisissez un lien complet commençant par https:// ou http://, sans espace ni mot de passe.
+field-imprint-url-malformed = Saisissez un lien complet commençant par https:// ou http://, sans espace ni mot de passe.
+field-house-rules-url-malformed = Saisissez un lien complet commençant par https:// ou http://, sans espace ni mot de passe.
+
+# The navigation. Six of its labels share the width of a phone.
+nav-desks = Postes
+nav-bookings-short = Réservations
+nav-admin-short = Gestion

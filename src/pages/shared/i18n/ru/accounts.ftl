@@ -25,9 +25,9 @@ password-hint = { $min ->
 password-current = Текущий пароль
 password-new = Новый пароль
 password-change = Сменить пароль
-profile-done-name = Сохранено.
-profile-done-calendar = Ссылка на календарь отключена.
-profile-done-password = Пароль изменён. Остальные ваши сеансы закрыты.
+profile-saved = Сохранено.
+profile-calendar-closed = Ссылка на календарь отключена.
+profile-password-changed = Пароль изменён. Остальные ваши сеансы закрыты.
 privacy-shown = Показывать моё имя на плане
 privacy-shown-hint = Вошедшие участники видят ваше имя, стол и время каждой брони. Адрес почты они не видят.
 privacy-shown-needs-name = Сначала укажите имя выше. Вошедшие участники увидят его вместе со столом и временем, но не адрес почты.
@@ -35,7 +35,12 @@ privacy-bookable = Разрешить другим участникам брон
 privacy-bookable-hint = Если выключено, участники не смогут добавить вас в групповую бронь. Ресепшен по-прежнему сможет бронировать для вас.
 sessions = Сеансы
 session-this = Этот браузер
-session-other = Другой сеанс
+session-browser = { $browser } на { $system }
+session-unknown = Неизвестный браузер
+session-used = последняя активность: { $at }
+session-close = Завершить сеанс
+session-closed = Сеанс завершён.
+sessions-unlisted = Не показано более ранних сеансов: { $count }.
 session-since = вход: { $at }
 sign-out-everywhere = Выйти везде
 calendar-why = Чтобы видеть брони в своём календаре, создайте ссылку и подпишитесь на неё в приложении календаря.
@@ -97,3 +102,18 @@ invitation-signed-in = Вы вошли как { $name }.
 invitation-sign-out = Выйти и принять
 only-admin = Вы единственный администратор. Без вас никто не сможет управлять пространствами и участниками, пока оператор сервера не назначит другого.
 only-admin-add = Сначала назначьте другого администратора
+
+# The owner's legal links
+legal-privacy = Политика конфиденциальности
+legal-imprint = Реквизиты
+legal-house-rules = Правила посещения
+legal-links = Ссылки на ваш сайт
+legal-links-hint = Необязательно. Заполненные ссылки видны на каждой странице, в каждом письме и рядом с кнопкой регистрации.
+field-privacy-url-malformed = Введите полную ссылку, которая начинается с https:// или http://, без пробелов и пароля.
+field-imprint-url-malformed = Введите полную ссылку, которая начинается с https:// или http://, без пробелов и пароля.
+field-house-rules-url-malformed = Введите полную ссылку, которая начинается с https:// или http://, без пробелов и пароля.
+
+# The navigation. Six of its labels share the width of a phone.
+nav-desks = Столы
+nav-bookings-short = Брони
+nav-admin-short = Админ

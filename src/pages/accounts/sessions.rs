@@ -1,0 +1,130 @@
+//! The profile's card of open sessions, and the forms that close one of them or all.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use std::cmp::Reverse;
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_booking::{Instant, accounts::account::Session, text::TimeZoneName};
+use mesto_service::{Failure, accounts::sessions::Sessions};
+
+use super::browser::Browser;
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::with_retries, context::PageContext, dates, form::Form, layout::redirect,
+        locale::Locale, notice::Notice,
+    },
+};
+
+/// The most sessions that are listed. Closing one brings up the next.
+const SHOWN_MAX: usize = 10;
+
+pub(super) fn card(ctx: &PageContext, sessions: &Sessions) -> Markup {
+    let locale = &ctx.locale;
+    let is_current = |session: &Session| Some(session.id) == sessions.current;
+
+    let mut listed = Vec::from_iter(&sessions.open);
+    listed.sort_by_key(|session| Reverse((is_current(session), session.rotated_at, session.id)));
+    let unlisted = listed.len().saturating_sub(SHOWN_MAX);
+
+    html! {
+        section.card #sessions {
+            h2 { (locale.t("sessions")) }
+            ul.sessions {
+                @for session in listed.into_iter().take(SHOWN_MAX) {
+                    (item(ctx, session, is_current(session)))
+                }
+            }
+            @if unlisted > 0 {
+                p.fine { (locale.t_with("sessions-unlisted", &[("count", unlisted.into())])) }
+            }
+
+            div.actions {
+                form method="post" action="/sign-out" {
+                    (ctx.hidden_fields())
+                    button { (locale.t("sign-out")) }
+                }
+                form method="post" action="/profile/sign-out-everywhere" {
+                    (ctx.hidden_fields())
+                    button.quiet { (locale.t("sign-out-everywhere")) }
+                }
+            }
+        }
+    }
+}
+
+fn item(ctx: &PageContext, session: &Session, is_current: bool) -> Markup {
+    let locale = &ctx.locale;
+    let name = name(locale, session);
+    let since = locale.t_with("session-since", &[("at", time(locale, session.created_at).into())]);
+    let used = locale.t_with("session-used", &[("at", time(locale, session.rotated_at).into())]);
+
+    html! {
+        li {
+            span {
+                strong.user-text { (name) }
+                @if is_current { " " span.tag { (locale.t("session-this")) } }
+            }
+            span.fine { (since) }
+
+            @if !is_current {
+                @if session.rotated_at != session.created_at { span.fine { (used) } }
+                @let action = format!("/profile/sessions/{}/close", session.id);
+                @let close = locale.t("session-close");
+                form method="post" action=(action) data-send {
+                    (ctx.hidden_fields())
+                    button.quiet.small aria-label={ (close) ": " (name) ", " (since) } { (close) }
+                }
+            }
+        }
+    }
+}
+
+/// A session as its user knows it, such as "Firefox on Windows".
+fn name(locale: &Locale, session: &Session) -> String {
+    let label = session.label.as_ref().map_or("", |label| label.as_str());
+    let browser = Browser::of(label);
+    if let (Some(name), Some(system)) = (browser.name, browser.system) {
+        let names = [("browser", name.into()), ("system", system.into())];
+        return locale.t_with("session-browser", &names);
+    }
+
+    // A program that signs in through the API begins with its own name, such as `curl/8.5.0`.
+    let program = label.split_whitespace().next();
+    let known = browser.name.or(browser.system).or(program);
+    known.map_or_else(|| locale.t("session-unknown"), str::to_owned)
+}
+
+/// A session belongs to no space, so its times are shown in UTC and labelled as such.
+fn time(locale: &Locale, at: Instant) -> String {
+    let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
+    let date = locale.short_date(dates::local_date(at, &utc));
+    format!("{date}, {} UTC", locale.time(at, &utc))
+}
+
+/// Closes one session of the user's.
+pub(crate) async fn close(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = id.parse().map_err(|_| Failure::NotFound("session"))?;
+
+    let write = form.write();
+    match with_retries(|| ctx.service().close_session(&caller, &write, id)).await {
+        // A session that has ended since the page was shown is what the user asked for.
+        Ok(_) | Err(Failure::NotFound(_)) => {
+            Ok(Notice::new(ctx.locale.t("session-closed")).at(&ctx, "/profile", "sessions"))
+        }
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
+
+/// Closes every session of the user's.
+pub(crate) async fn close_all(ctx: PageContext, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let write = form.write();
+    match with_retries(|| ctx.service().sign_out_everywhere(&caller, &write)).await {
+        Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
