@@ -96,7 +96,7 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
     // Whatever the handler logs carries the request id.
     let span = tracing::info_span!("request", request_id);
 
-    let response = match admission::admit(&app, &head).await {
+    let mut response = match admission::admit(&app, &head).await {
         Ok(permit) => {
             // The guard holds the permit to the end of this block. The service can release it
             // earlier through the context, if the request must wait for its account's turn.
@@ -118,6 +118,12 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
         }
         Err(problem) => problem.into_response(),
     };
+
+    // A request may have failed before it reached the pages, and its error page has a footer too.
+    let is_failure = response.status().is_client_error() || response.status().is_server_error();
+    if error_page.is_some() && is_failure {
+        response.extensions_mut().insert(app.service.local_legal_links());
+    }
 
     let only_reads = is_read(&method) || READS_BY_POST.contains(&&*route);
     let mut response = render_failure(response, &request_id, only_reads, error_page.as_deref());

@@ -1,9 +1,8 @@
 //! The settings page: registration policy, the default plan, email verification, common passwords,
-//! the language of emails and retention.
+//! the language of emails, legal links and retention.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{
     accounts::wire::settings::{
@@ -12,7 +11,8 @@ use mesto_api::{
     problem::Problem,
 };
 use mesto_booking::{
-    Instant,
+    Instant, gate,
+    legal_links::LegalPage,
     memberships::plan::MembershipPlan,
     settings::{
         ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS,
@@ -25,8 +25,8 @@ use mesto_service::Failure;
 use super::{
     context::AdminContext,
     form_problem,
-    inputs::{Draft, FormField, error_summary, first, number, require_valid},
-    layout::{Section, page, success_banner},
+    inputs::{number, require_valid},
+    layout::{Section, page},
     mail,
 };
 use crate::{
@@ -35,9 +35,13 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        draft::{Draft, first},
+        field::Field,
         form::Form,
-        layout::redirect,
+        input::alert,
+        legal_links,
         locale::Language,
+        notice::Notice,
     },
 };
 
@@ -48,15 +52,11 @@ pub(super) const POLICIES: [(&str, PolicyBody); 3] = [
     ("domains", PolicyBody::Domains),
 ];
 
-pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    settings_page(&admin_ctx, query.as_deref(), None).await
+pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
+    settings_page(&admin_ctx, None).await
 }
 
-async fn settings_page(
-    admin_ctx: &AdminContext,
-    query: Option<&str>,
-    sent: Option<(&Form, &Problem)>,
-) -> PageResult {
+async fn settings_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
@@ -64,7 +64,6 @@ async fn settings_page(
 
     let locale = &ctx.locale;
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head {
             h1 { (locale.t("admin-settings")) }
             a.button href=(mail::PATH) { (locale.t("mail-settings")) }
@@ -95,35 +94,21 @@ fn settings_form(
         Language::all().map(|language| (language.tag().to_owned(), language.name().to_owned()));
 
     let checkbox = |name: &str, label: &str, is_on: bool| {
-        html! {
-            label.check {
-                input type="checkbox" name=(name) value="yes"
-                    checked[draft.ticked(name, "yes", is_on)];
-                span { (locale.t(label)) }
-            }
-            (draft.shown(name, is_on.then_some("yes")))
-        }
+        let field = Field::checkbox(name, locale.t(label), draft.ticked(name, "yes", is_on));
+        html! { (field.show(ctx, problem)) (draft.shown(name, is_on.then_some("yes"))) }
     };
-    let days = |name, label, hint, stored: Option<u16>| {
-        let text = stored.map(|days| days.to_string()).unwrap_or_default();
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind: "number",
-            hint: draft.clash(name, &text, &text).or_else(|| Some(locale.t(hint))),
-            value: draft.value(name, &text),
-            required: false,
-        };
-        html! { (field.show(ctx, problem)) (draft.shown(name, [text.as_str()])) }
+    let days = |name: &str, label: &str, hint: &str, stored: Option<u16>| {
+        let field = Field::input("number", name, locale.t(label)).hint(locale.t(hint));
+        draft.field(field, &stored.map(|days| days.to_string()).unwrap_or_default())
     };
 
     html! {
         form.card.stack.settings method="post" action="/admin/settings" data-send {
             (ctx.hidden_fields())
             (draft.version("version", body.version))
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
 
-            (registration_fields(ctx, &body.registration, sent))
+            (registration_fields(ctx, &body.registration, draft))
             div #default-plan {
                 (draft.choice(
                     "default_plan",
@@ -148,6 +133,10 @@ fn settings_form(
                 body.front_desk_sees_members,
             ))
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
+
+            @if ctx.service().is_enabled(gate::HAS_LEGAL_LINKS) {
+                (legal_fields(ctx, current, draft))
+            }
 
             (days(
                 "guest_retention_days",
@@ -177,11 +166,9 @@ fn settings_form(
 fn registration_fields(
     ctx: &PageContext,
     registration: &RegistrationBody,
-    sent: Option<(&Form, &Problem)>,
+    draft: Draft<'_>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let problem = sent.map(|(_, problem)| problem);
-    let draft = Draft::new(ctx, sent);
 
     let policy = POLICIES
         .iter()
@@ -192,25 +179,35 @@ fn registration_fields(
         ((*name).to_owned(), word)
     });
 
-    let named = registration.domains.join("\n");
-    let domains = FormField {
-        name: "registration/domains",
-        label: locale.t("registration-which"),
-        kind: "textarea",
-        hint: draft
-            .clash("registration/domains", &named, &named)
-            .or_else(|| Some(locale.t("registration-which-hint"))),
-        value: draft.value("registration/domains", &named),
-        required: false,
-    };
+    let domains = Field::textarea("registration/domains", locale.t("registration-which"), 4)
+        .hint(locale.t("registration-which-hint"));
 
     html! {
         (draft.choice("policy", &locale.t("registration"), policies, policy))
-        (domains.show(ctx, problem))
-        (draft.shown("registration/domains", [named.as_str()]))
+        (draft.field(domains, &registration.domains.join("\n")))
         p.fine {
             (locale.t("registration-invited")) " "
             a href="/admin/invites" { (locale.t("invites")) }
+        }
+    }
+}
+
+/// Renders the links to the owner's privacy notice, imprint and house rules.
+fn legal_fields(ctx: &PageContext, current: &Settings, draft: Draft<'_>) -> Markup {
+    let locale = &ctx.locale;
+    let links = current.legal_links.cloned().unwrap_or_default();
+    let field = |page: LegalPage| {
+        let field = Field::text(page.setting(), legal_links::label(locale, page))
+            .attribute("inputmode", "url")
+            .attribute("placeholder", "https://");
+        draft.field(field, links.get(page).map_or("", |address| address.as_str()))
+    };
+
+    html! {
+        fieldset.stack #legal-links {
+            legend { (locale.t("legal-links")) }
+            p.hint { (locale.t("legal-links-hint")) }
+            @for page in LegalPage::ALL { (field(page)) }
         }
     }
 }
@@ -249,10 +246,13 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     };
 
     match changed.await {
-        Ok(_) => Ok(redirect("/admin/settings?done=saved", Vec::new())),
+        Ok(_) => {
+            let notice = Notice::new(ctx.locale.t("admin-done-saved")).named("saved");
+            Ok(notice.at(ctx, "/admin/settings", ""))
+        }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            settings_page(&admin_ctx, None, Some((&form, &problem))).await
+            settings_page(&admin_ctx, Some((&form, &problem))).await
         }
     }
 }
@@ -287,7 +287,12 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     let had_names_days = form.optional(&first("invoice_names_days")).is_some();
     require_valid(wrong)?;
 
+    let link = |page: LegalPage| form.has(page.setting()).then(|| form.optional(page.setting()));
+
     Ok(SettingsPatch {
+        privacy_url: link(LegalPage::Privacy),
+        imprint_url: link(LegalPage::Imprint),
+        house_rules_url: link(LegalPage::HouseRules),
         invoice_names_days: names_days.and_then(|days| days.or(had_names_days.then_some(0))),
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,

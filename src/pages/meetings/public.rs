@@ -241,6 +241,7 @@ fn request_form(
             (input("email", "email"))
             (questions::inputs(ctx, &room.questions, true, &given, problem))
             button.main { (locale.t("request-send")) }
+            (crate::shared::legal_links::beside_button(ctx))
         }
     }
 }

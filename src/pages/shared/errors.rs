@@ -17,7 +17,7 @@ use mesto_api::{
     ErrorPage,
     problem::{Code, Outcome, Problem},
 };
-use mesto_booking::{Refusal, reply::RecordKind};
+use mesto_booking::{Refusal, legal_links::LegalLinks, reply::RecordKind};
 use mesto_service::{Failure, FieldError, RefusedPart};
 
 use super::{
@@ -170,7 +170,9 @@ fn page(
     };
     let page = Page::new(title, NavItem::Elsewhere, main);
 
-    let mut response = layout::html_response(code.status(), &layout::document(locale, ctx, &page));
+    let legal_links = original.extensions().get::<LegalLinks>().cloned().unwrap_or_default();
+    let document = layout::document(locale, ctx, &legal_links, &page);
+    let mut response = layout::html_response(code.status(), &document);
     let headers = response.headers_mut();
     if is_read && code.retryable() {
         layout::set_refresh_header(headers);

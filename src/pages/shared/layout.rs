@@ -9,11 +9,12 @@ use axum::{
 };
 use maud::{DOCTYPE, Markup, html};
 use mesto_api::middleware::{Rendered, ResponseIndex};
-use mesto_booking::{accounts::account::Role, branding::Branding};
+use mesto_booking::{accounts::account::Role, branding::Branding, legal_links::LegalLinks};
 
 pub use super::icons::{icon, mark};
 use super::{
     context::{PageContext, SignInState},
+    legal_links,
     locale::{Language, Locale, Theme},
 };
 use crate::{
@@ -118,7 +119,10 @@ impl Page {
 
     #[must_use]
     pub fn show(self, ctx: &PageContext) -> Response<Body> {
-        let mut response = html_response(self.status, &document(&ctx.locale, Some(ctx), &self));
+        let links = ctx.service().local_legal_links();
+        let document = document(&ctx.locale, Some(ctx), &links, &self);
+
+        let mut response = html_response(self.status, &document);
         if let Some(index) = self.index {
             response.extensions_mut().insert(ResponseIndex(index));
         }
@@ -177,7 +181,12 @@ pub(crate) fn set_security_headers(headers: &mut HeaderMap) {
 
 /// The whole HTML document. Without a context (a failure before the session middleware ran)
 /// navigation and branding are left out.
-pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> Markup {
+pub(crate) fn document(
+    locale: &Locale,
+    ctx: Option<&PageContext>,
+    links: &LegalLinks,
+    page: &Page,
+) -> Markup {
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());
     let logo = branding.logo.map(logo_url);
@@ -210,7 +219,7 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                     }
                 }
 
-                (footer(locale, footer_ctx))
+                (footer(locale, footer_ctx, links))
                 p #say .vh role="status" aria-live="polite" {}
             }
         }
@@ -305,15 +314,15 @@ fn top_bar(
                 nav.about aria-label=(locale.t("nav-label")) {
                     @if let SignInState::Member(member) = &ctx.visitor {
                         (item(NavItem::Home, "/", "nav-home", "home"))
-                        (item(NavItem::Find, "/find", "nav-find", "plan"))
+                        (item(NavItem::Find, "/find", "nav-desks", "plan"))
                         (item(NavItem::Calendar, "/calendar", "calendar", "calendar"))
-                        (item(NavItem::Bookings, "/bookings", "nav-bookings", "ticket"))
+                        (item(NavItem::Bookings, "/bookings", "nav-bookings-short", "ticket"))
                         (item(NavItem::Profile, "/profile", "nav-profile", "person"))
                         @if member.caller.role != Role::Member {
-                            (item(NavItem::Admin, "/admin", "nav-admin", "tools"))
+                            (item(NavItem::Admin, "/admin", "nav-admin-short", "tools"))
                         }
                     } @else {
-                        (item(NavItem::Find, "/find", "nav-find", "plan"))
+                        (item(NavItem::Find, "/find", "nav-desks", "plan"))
                         @if place == NavItem::SignIn {
                             (item(NavItem::SignIn, "/sign-in", "nav-sign-in", "key"))
                         } @else {
@@ -327,7 +336,7 @@ fn top_bar(
 }
 
 /// The footer. With a context it has the form that chooses the language and the theme.
-fn footer(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
+fn footer(locale: &Locale, ctx: Option<&PageContext>, links: &LegalLinks) -> Markup {
     html! {
         footer.foot {
             @if let Some(ctx) = ctx {
@@ -357,6 +366,7 @@ fn footer(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
                     }
                 }
             }
+            (legal_links::in_footer(locale, links))
             p { "Mesto · " (locale.t("foot")) " · " a href="/api/docs" { "API" } }
         }
     }

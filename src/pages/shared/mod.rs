@@ -20,6 +20,7 @@ mod icons;
 pub mod ignored_parameters;
 pub(crate) mod input;
 pub mod layout;
+pub(crate) mod legal_links;
 pub mod links;
 pub mod locale;
 pub(crate) mod notice;

@@ -28,7 +28,6 @@ const FAMILIES: &[&str] = &[
     "shape-",
     "show-",
     "done-",
-    "profile-done-",
     "admin-done-",
     "tool-",
     "act-",

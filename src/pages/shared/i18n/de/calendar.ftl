@@ -34,6 +34,5 @@ setup-room-capacity = Personen pro Raum
 zone-hours-of-space = Wie der Standort
 zone-hours-own = Eigene Zeiten dieser Zone
 people-invite-selected = Einladung senden
-people-invited = Gesendete Einladungen: { $count }. Wer ein Passwort hat oder schon eingeladen wurde, erhält keine.
 field-series-date = Spätere Termine lassen sich nur auf einen anderen Wochentag derselben Woche verschieben. Ändern Sie sonst nur diesen Termin.
 room-public-requests = Externe können diesen Raum anfragen

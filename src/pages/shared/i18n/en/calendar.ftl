@@ -34,6 +34,5 @@ setup-room-capacity = People in each room
 zone-hours-of-space = Same as the space
 zone-hours-own = This zone’s own hours
 people-invite-selected = Send invitation
-people-invited = Invitations sent: { $count }. Members who have a password or were invited before get none.
 field-series-date = Later dates can move only to another weekday of the same week. To move further, change this date alone.
 room-public-requests = The public can request this room

@@ -34,6 +34,5 @@ setup-room-capacity = Personas por sala
 zone-hours-of-space = Igual que el espacio
 zone-hours-own = Horario propio de esta zona
 people-invite-selected = Enviar invitación
-people-invited = Invitaciones enviadas: { $count }. No se envía a quien tiene contraseña o ya fue invitado.
 field-series-date = Las fechas siguientes solo se pueden mover a otro día de la misma semana. Para ir más lejos, cambie solo esta fecha.
 room-public-requests = El público puede solicitar esta sala

@@ -34,6 +34,5 @@ setup-room-capacity = Personnes par salle
 zone-hours-of-space = Comme l’espace
 zone-hours-own = Horaires propres à cette zone
 people-invite-selected = Envoyer l’invitation
-people-invited = Invitations envoyées : { $count }. Les membres qui ont un mot de passe ou ont déjà été invités n’en reçoivent pas.
 field-series-date = Les dates suivantes ne peuvent passer qu’à un autre jour de la même semaine. Sinon, modifiez cette date seule.
 room-public-requests = Le public peut demander cette salle
