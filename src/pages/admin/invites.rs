@@ -24,19 +24,21 @@ use mesto_service::{Failure, accounts::sessions::Secret, limits::INVITE_DAYS_DEF
 use super::{
     context::AdminContext,
     form_problem,
-    inputs::{FormField, choice, error_summary, number, require_valid},
-    layout::{Section, page, success_banner},
+    inputs::{number, require_valid},
+    layout::{Section, page},
     people::role,
-    write_and_redirect,
 };
 use crate::{
-    PageResult,
+    PageError, PageResult,
     shared::{
         calls::{all_spaces, read, with_retries},
         context::PageContext,
         dates,
+        field::Field,
         form::Form,
+        input::alert,
         links,
+        notice::Notice,
     },
 };
 
@@ -71,7 +73,6 @@ async fn list_page(
     let locale = &ctx.locale;
     let shown = &invites.indexed.value;
     let main = html! {
-        (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("invites")) } }
         (super::mail::not_set_up(ctx))
         @if let Some(token) = result.token { (token_banner(ctx, token, result.emailed_to)) }
@@ -130,10 +131,10 @@ fn token_banner(ctx: &PageContext, token: &Secret, emailed_to: Option<&Email>) -
                     }
                 }
             }
-            label.field {
-                span { (locale.t("invite-new")) }
-                input type="text" readonly value=(token.reveal());
-            }
+            (Field::text("token", locale.t("invite-new"))
+                .value(token.reveal())
+                .flag("readonly", true)
+                .show(ctx, None))
             p { (locale.t("invite-once")) }
         }
     }
@@ -175,14 +176,6 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
     let text = |name: &str, default: &str| {
         sent.map_or_else(|| default.to_owned(), |(form, _)| form.text(name))
     };
-    let field = |name, label: &str, kind, value: String, hint: &str| FormField {
-        name,
-        label: locale.t(label),
-        kind,
-        value,
-        hint: Some(locale.t(hint)),
-        required: false,
-    };
 
     let plain_roles =
         ["member", "admin"].map(|name| (name.to_owned(), locale.t(&format!("role-{name}"))));
@@ -190,30 +183,26 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
         let word = format!("{}: {}", locale.t("role-front-desk"), space.details.name);
         (format!("front_desk:{}", space.id), word)
     });
-    let days = INVITE_DAYS_DEFAULT.to_string();
+    let roles = plain_roles.into_iter().chain(front_desk_roles);
+
+    let email = Field::email("email", locale.t("email"))
+        .value(text("email", ""))
+        .hint(locale.t("invite-email-hint"));
+    let role = Field::select("role", locale.t("user-role"), roles, &text("role", "member"))
+        .errors_at("/space");
+    let days = Field::input("number", "expires_in_days", locale.t("invite-days"))
+        .value(text("expires_in_days", &INVITE_DAYS_DEFAULT.to_string()))
+        .hint(locale.t("invite-days-hint"));
 
     html! {
         form.card.stack method="post" action="/admin/invites" data-send {
             (ctx.hidden_fields())
             h2 { (locale.t("invite-make-title")) }
-            (error_summary(ctx, problem))
+            (alert(ctx, problem))
             div.columns {
-                (field("email", "email", "email", text("email", ""), "invite-email-hint")
-                    .show(ctx, problem))
-                (choice(
-                    "role",
-                    &locale.t("user-role"),
-                    plain_roles.into_iter().chain(front_desk_roles),
-                    &text("role", "member"),
-                ))
-                (field(
-                    "expires_in_days",
-                    "invite-days",
-                    "number",
-                    text("expires_in_days", &days),
-                    "invite-days-hint",
-                )
-                .show(ctx, problem))
+                (email.show(ctx, problem))
+                (role.show(ctx, problem))
+                (days.show(ctx, problem))
             }
             button.main { (locale.t("invite-make")) }
         }
@@ -286,5 +275,8 @@ pub(crate) async fn remove(
     let write = form.write();
     let service = ctx.service();
     let call = || service.delete_invite(admin, &write, id);
-    write_and_redirect(ctx, &form, "/admin/invites?done=removed".to_owned(), call).await
+    with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+
+    let notice = Notice::new(ctx.locale.t("admin-done-removed")).named("removed");
+    Ok(notice.at(ctx, "/admin/invites", ""))
 }

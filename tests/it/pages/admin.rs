@@ -530,7 +530,7 @@ async fn registration_policy_is_set_and_an_invitation_overrides_it() {
     let form = form.fill("email", "boris@example.com").fill("role", "front_desk:nevsky");
     let made = root.submit(&form).await;
     assert_eq!(made.status, StatusCode::OK, "{}", made.text);
-    let token = made.text.split("readonly value=\"").nth(1).expect("the token is shown");
+    let token = made.text.split("name=\"token\" value=\"").nth(1).expect("the token is shown");
     let token = token.split('"').next().expect("it ends").to_owned();
     let again = root.open("/admin/invites").await;
     assert!(!again.text.contains(&token), "it is shown once");

@@ -310,7 +310,7 @@ async fn form_errors_are_shown_at_their_fields() {
             && page.text.contains("This is too short")
     );
     assert!(
-        page.text.contains("aria-describedby=\"password-wrong password-hint\"")
+        page.text.contains("aria-describedby=\"about-password\"")
             && page.text.contains("A few unrelated words make a strong password."),
         "what helps stays where it is needed most"
     );

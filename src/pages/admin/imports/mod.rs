@@ -283,6 +283,9 @@ pub(crate) async fn submit(
     let form = &upload.form;
     let target = ImportTarget::new(&kind, |name| form.optional(name))?;
     let options = options_of(form);
+    if target.in_setup {
+        super::setup::language::adopt(&admin_ctx).await?;
+    }
 
     let (table, bytes) = match read_table(ctx, target.kind, &upload, &options).await {
         Ok(read) => read,

@@ -26,6 +26,7 @@ use crate::{
     },
     shared::{
         calls::{all_spaces, read, with_retries},
+        field::Field,
         form::Form,
         notice::Notice,
     },
@@ -223,13 +224,13 @@ pub(crate) async fn show_invitation(
         .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let title = locale.t("imported-link");
+    let link = Field::text("link", user.email.map(String::from).unwrap_or_default())
+        .value(format!("{}{}", ctx.origin(), path.reveal()))
+        .flag("readonly", true);
     let main = html! {
         h1 { (title) }
         div.banner.done role="status" {
-            label.field {
-                span { @if let Some(email) = &user.email { (email) } }
-                input type="text" readonly value={ (ctx.origin()) (path.reveal()) };
-            }
+            (link.show(ctx, None))
             p { (locale.t_with("imported-link-why", &[("days", INVITATION_DAYS.into())])) }
             p.fine { (locale.t("imported-link-ends")) }
         }

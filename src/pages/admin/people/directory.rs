@@ -27,7 +27,6 @@ use crate::{
     admin::{
         context::StaffContext,
         imports,
-        inputs::choice,
         layout::{Section, page},
     },
     shared::{
@@ -35,6 +34,7 @@ use crate::{
         context::PageContext,
         dates,
         empty::empty_state,
+        field::Field,
         ignored_parameters::IgnoredParams,
         links,
         table::{Sorting, pager},
@@ -229,32 +229,24 @@ fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> M
     let teams = any().chain(teams).chain([("none".to_owned(), locale.t("team-no-team"))]);
     let typed = if params.q.is_empty() { &params.email } else { &params.q };
 
+    let search = Field::input("search", "q", locale.t("picker-placeholder"))
+        .value(typed)
+        .attribute("maxlength", PersonSearch::MAX_CHARS)
+        .class("search");
+    let plan = Field::select("plan", locale.t("membership-plan"), plans, &params.plan);
+    let team = Field::select("team", locale.t("team"), teams, &params.team);
+    let roles = options("role", ["member", "front_desk", "admin"]);
+    let role = Field::select("role", locale.t("user-role"), roles, &params.role);
+    let statuses = options("account", ["active", "disabled", "erased"]);
+    let status = Field::select("status", locale.t("state"), statuses, &params.status);
+
     html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
-            label.field.search {
-                span { (locale.t("picker-placeholder")) }
-                input type="search" name="q" value=(typed) maxlength=(PersonSearch::MAX_CHARS)
-                    autocomplete="off";
-            }
-            @if !directory.plans.is_empty() {
-                (choice("plan", &locale.t("membership-plan"), plans, &params.plan))
-            }
-            @if !directory.teams.is_empty() {
-                (choice("team", &locale.t("team"), teams, &params.team))
-            }
-
-            (choice(
-                "role",
-                &locale.t("user-role"),
-                options("role", ["member", "front_desk", "admin"]),
-                &params.role,
-            ))
-            (choice(
-                "status",
-                &locale.t("state"),
-                options("account", ["active", "disabled", "erased"]),
-                &params.status,
-            ))
+            (search.show(ctx, None))
+            @if !directory.plans.is_empty() { (plan.show(ctx, None)) }
+            @if !directory.teams.is_empty() { (team.show(ctx, None)) }
+            (role.show(ctx, None))
+            (status.show(ctx, None))
             @if !params.sort.is_empty() { input type="hidden" name="sort" value=(params.sort); }
             button.show { (locale.t("show")) }
         }

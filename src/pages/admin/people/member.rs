@@ -27,10 +27,12 @@ use crate::{
     admin::{
         audit, cancel,
         context::StaffContext,
-        inputs::{Draft, FormField, choice, error_summary},
         layout::{Section, page},
     },
-    shared::{calls::read, context::PageContext, form::Form, links},
+    shared::{
+        calls::read, context::PageContext, draft::Draft, field::Field, form::Form, input::alert,
+        links,
+    },
 };
 
 /// The most upcoming bookings that are read, and the most of each list that are shown.
@@ -67,6 +69,7 @@ pub(super) async fn page_of(
 
     let can_change = is_admin && user.status != UserStatus::Erased;
     let user_param = user.email.as_ref().map_or_else(|| user.id.to_string(), ToString::to_string);
+    let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         div.page-head {
             h1.user-text {
@@ -74,7 +77,7 @@ pub(super) async fn page_of(
             }
             @if user.is_active() { (book_links(ctx, &spaces, &user_param)) }
         }
-        (error_summary(ctx, sent.map(|(_, problem)| problem)))
+        (alert(ctx, problem))
 
         div.member {
             div {
@@ -82,17 +85,17 @@ pub(super) async fn page_of(
                 @if let Some(history) = history { (history) }
             }
             div {
-                (membership::card(ctx, member, can_change))
+                (membership::card(ctx, member, can_change, problem))
                 @if user.status != UserStatus::Erased { (membership::passes(ctx, member, sent)) }
                 @if can_change { (details_form(ctx, member, sent)) } @else { (details(ctx, user)) }
                 @if can_change && user.id != caller.user {
-                    (access(ctx, member, &spaces, &upcoming))
+                    (access(ctx, member, &spaces, &upcoming, problem))
                 }
             }
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
+    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Users, name(ctx, user), &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
@@ -290,24 +293,19 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
     let sent = sent.filter(|(form, _)| !form.all("display_name").is_empty());
     let draft = Draft::new(ctx, sent);
 
-    let field = |name, label, kind, stored: Option<String>, hint: Option<&str>| {
-        let stored = stored.unwrap_or_default();
-        let field = FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            value: draft.value(name, &stored),
-            hint: draft.clash(name, &stored, &stored).or(hint.map(|id| locale.t(id))),
-            required: kind == "email",
-        };
-        html! {
-            (field.show(ctx, sent.map(|(_, problem)| problem)))
-            (draft.shown(name, [stored.as_str()]))
-        }
-    };
+    let field =
+        |field: Field, stored: Option<String>| draft.field(field, &stored.unwrap_or_default());
 
     let email_hint =
         if user.email_verified_at.is_some() { "person-email-hint" } else { "user-unproven" };
+
+    let name = Field::text("display_name", locale.t("name"));
+    let phone = Field::input("tel", "phone", locale.t("phone"));
+    let email = Field::email("email", locale.t("email")).required(true).hint(locale.t(email_hint));
+    let revokes = draft.ticked("revoke_access", "yes", false);
+    let revoke = Field::checkbox("revoke_access", locale.t("person-revoke"), revokes);
+    let note =
+        Field::textarea("note", locale.t("person-note"), 4).hint(locale.t("person-note-hint"));
 
     html! {
         form.card.stack #details method="post" action=(path(user)) data-send {
@@ -316,14 +314,8 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
             h2 { (locale.t("profile-you")) }
 
             div.columns {
-                (field(
-                    "display_name",
-                    "name",
-                    "text",
-                    user.display_name.clone().map(String::from),
-                    None,
-                ))
-                (field("phone", "phone", "tel", user.phone.cloned().map(String::from), None))
+                (field(name, user.display_name.clone().map(String::from)))
+                (field(phone, user.phone.cloned().map(String::from)))
             }
 
             @if user.role == Role::Admin {
@@ -333,28 +325,11 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
                     span.fine { (locale.t("person-email-admin")) }
                 }
             } @else {
-                (field(
-                    "email",
-                    "email",
-                    "email",
-                    user.email.clone().map(String::from),
-                    Some(email_hint),
-                ))
-                @if !needs_invitation {
-                    label.check {
-                        input type="checkbox" name="revoke_access" value="yes";
-                        span { (locale.t("person-revoke")) }
-                    }
-                }
+                (field(email, user.email.clone().map(String::from)))
+                @if !needs_invitation { (revoke.show(ctx, sent.map(|(_, problem)| problem))) }
             }
 
-            (field(
-                "note",
-                "person-note",
-                "textarea",
-                user.note.cloned().map(String::from),
-                Some("person-note-hint"),
-            ))
+            (field(note, user.note.cloned().map(String::from)))
             button { (locale.t("save")) }
         }
     }
@@ -366,6 +341,7 @@ fn access(
     member: &MemberDetails,
     spaces: &[Space],
     upcoming: &[ListedBooking],
+    problem: Option<&Problem>,
 ) -> Markup {
     let locale = &ctx.locale;
     let user = &member.user;
@@ -378,6 +354,12 @@ fn access(
         roles.push(user.role);
     }
     let roles = roles.into_iter().map(|role| (role_value(role), super::role(ctx, role, spaces)));
+    let role = Field::select("role", locale.t("user-role"), roles, &role_value(user.role))
+        .errors_at("/space");
+
+    let sure = Field::checkbox("sure", locale.t("person-erase-sure"), false).required(true);
+    let is_unconfirmed = problem
+        .is_some_and(|problem| problem.errors().iter().any(|error| error.pointer == "/sure"));
 
     let post = |action: &str, fields: Markup| {
         html! {
@@ -391,7 +373,7 @@ fn access(
         section.card #access {
             h2 { (locale.t("person-access")) }
             (change_form(ctx, user, &html! {
-                (choice("role", &locale.t("user-role"), roles, &role_value(user.role)))
+                (role.show(ctx, problem))
                 button { (locale.t("user-give-role")) }
             }))
             @if member.needs_invitation && !user.is_admin() {
@@ -417,16 +399,13 @@ fn access(
                 }))
             }
 
-            details.sure #erase {
+            details.sure #erase open[is_unconfirmed] {
                 summary.grave { (locale.t("erase")) "…" }
                 p.hint {
                     (locale.t("person-erase-why")) (crate::memberships::lines::names_kept(ctx))
                 }
                 (post("erase", html! {
-                    label.check {
-                        input type="checkbox" name="sure" value="yes" required;
-                        span { (locale.t("person-erase-sure")) }
-                    }
+                    (sure.show(ctx, problem))
                     button.small.danger { (locale.t("erase")) }
                 }))
             }
@@ -441,6 +420,7 @@ fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> M
         listed.shown.details.booking.interval.starts().as_ms() > ctx.service().now_ms()
     };
     let cancellable = upcoming.iter().filter(is_ahead).count();
+    let cancel = locale.t_with("person-cancel-bookings", &[("count", cancellable.into())]);
 
     html! {
         details.sure #suspend {
@@ -449,15 +429,7 @@ fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> M
             (change_form(ctx, user, &html! {
                 input type="hidden" name="status" value="disabled";
                 @if cancellable > 0 {
-                    label.check {
-                        input type="checkbox" name="cancel_bookings" value="yes";
-                        span {
-                            (locale.t_with(
-                                "person-cancel-bookings",
-                                &[("count", cancellable.into())],
-                            ))
-                        }
-                    }
+                    (Field::checkbox("cancel_bookings", cancel, false).show(ctx, None))
                 }
                 button.small.danger { (locale.t("user-bar")) }
             }))

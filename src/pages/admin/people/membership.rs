@@ -25,15 +25,14 @@ use super::{
 use crate::{
     PageError, PageResult,
     admin::{
-        context::StaffContext,
-        form_problem,
-        inputs::{FormField, choice, require_valid},
+        context::StaffContext, form_problem, inputs::require_valid,
         memberships::allowances as fields,
     },
     memberships::{allowances, month_name, new_terms, next_plan, next_team},
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
         notice::Notice,
     },
@@ -43,7 +42,12 @@ use crate::{
 const MONTHS_AHEAD: usize = 12;
 
 /// The card with the member's plan, team, use of this month and assigned desks.
-pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+pub(super) fn card(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    can_change: bool,
+    problem: Option<&Problem>,
+) -> Markup {
     let locale = &ctx.locale;
     let month = &member.allowance;
     let length = |ms| locale.length(ms).into();
@@ -55,8 +59,8 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
     html! {
         section.card #membership {
             h2 { (locale.t("membership")) }
-            (plan_section(ctx, member, can_change))
-            (team_section(ctx, member, can_change))
+            (plan_section(ctx, member, can_change, problem))
+            (team_section(ctx, member, can_change, problem))
             (allowances::balances(locale, &balances))
 
             dl.facts {
@@ -86,7 +90,12 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
 }
 
 /// The member's plan and next plan, as forms or as text.
-fn plan_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+fn plan_section(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    can_change: bool,
+    problem: Option<&Problem>,
+) -> Markup {
     let locale = &ctx.locale;
     let user = &member.user;
     let allowance = &member.allowance;
@@ -97,10 +106,17 @@ fn plan_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> 
         .take(MONTHS_AHEAD)
         .map(|month: Month| (month.to_string(), month_name(locale, month)));
 
+    let current = plan_value(user);
+    let plan_field = Field::select("plan", locale.t("membership-plan"), plans.clone(), &current);
+    let next_field = Field::select("next_plan/plan", locale.t("next-plan-which"), plans, &current);
+    let from_field = Field::select("next_plan/from", locale.t("next-plan-from"), months, "");
+    let errors = problem.map_or(&[][..], Problem::errors);
+    let is_next_refused = errors.iter().any(|error| error.pointer.starts_with("/next_plan"));
+
     html! {
         @if can_change && !member.plans.is_empty() {
             (change_form(ctx, user, &html! {
-                (choice("plan", &locale.t("membership-plan"), plans.clone(), &plan_value(user)))
+                (plan_field.show(ctx, problem))
                 (new_terms::choice(ctx, None))
                 button { (locale.t("membership-set")) }
             }))
@@ -123,16 +139,11 @@ fn plan_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> 
                 p { (next) }
             }
         } @else if can_change && !member.plans.is_empty() {
-            details #next-plan {
+            details #next-plan open[is_next_refused] {
                 summary { (locale.t("next-plan")) "…" }
                 (change_form(ctx, user, &html! {
-                    (choice(
-                        "next_plan/plan",
-                        &locale.t("next-plan-which"),
-                        plans,
-                        &plan_value(user),
-                    ))
-                    (choice("next_plan/from", &locale.t("next-plan-from"), months, ""))
+                    (next_field.show(ctx, problem))
+                    (from_field.show(ctx, problem))
                     button { (locale.t("next-plan-set")) }
                 }))
             }
@@ -141,25 +152,30 @@ fn plan_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> 
 }
 
 /// The member's team and next team, as forms or as text.
-fn team_section(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+fn team_section(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    can_change: bool,
+    problem: Option<&Problem>,
+) -> Markup {
     let locale = &ctx.locale;
     let user = &member.user;
     let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
     let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
     let is_manager = user.team.is_some_and(|membership| membership.is_manager);
 
+    let team = Field::select("team", locale.t("team"), teams, &team_value(user));
+    let manages = Field::checkbox("manages_team", locale.t("team-manages"), is_manager);
+
     html! {
         @if can_change && !member.teams.is_empty() {
             (change_form(ctx, user, &html! {
-                (choice("team", &locale.t("team"), teams, &team_value(user)))
+                (team.show(ctx, problem))
                 (new_terms::choice(ctx, None))
                 button { (locale.t("team-set")) }
                 input type="hidden" name="manages_team" value="no";
                 @if is_manager { input type="hidden" name="was_manager" value="yes"; }
-                label.check {
-                    input type="checkbox" name="manages_team" value="yes" checked[is_manager];
-                    span { (locale.t("team-manages")) }
-                }
+                (manages.show(ctx, problem))
             }))
         } @else if user.team().is_some() {
             p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) }
@@ -216,22 +232,10 @@ pub(super) fn passes(
         overage: false,
     };
 
-    let expiry = FormField {
-        name: "expires_on",
-        label: locale.t("pass-expires"),
-        kind: "date",
-        value: sent.map(|(form, _)| form.text("expires_on")).unwrap_or_default(),
-        hint: None,
-        required: false,
-    };
-    let name = FormField {
-        name: "name",
-        label: locale.t("pass-name"),
-        kind: "text",
-        value: sent.map(|(form, _)| form.text("name")).unwrap_or_default(),
-        hint: None,
-        required: false,
-    };
+    let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let expiry =
+        Field::input("date", "expires_on", locale.t("pass-expires")).value(typed("expires_on"));
+    let name = Field::text("name", locale.t("pass-name")).value(typed("name"));
 
     html! {
         section.card #passes {
