@@ -27,6 +27,7 @@ pub mod series;
 pub mod series_change;
 mod series_dates;
 pub(crate) mod series_event;
+pub mod several;
 pub mod shown;
 mod stored_command;
 pub mod suggestions;

@@ -1,0 +1,94 @@
+//! Dry run of several single bookings that are made one after another.
+//!
+//! Unlike in [`Service::check`], each has its own desk and counts against the limits of the next.
+
+use mesto_booking::{
+    Actor, Command, Interval, Placement, Refusal, View,
+    bookings::{
+        dry_run::{DryRun, check, uses},
+        judge::Verdict,
+    },
+    ids::DeskId,
+    memberships::balance::AllowanceUse,
+    read_after,
+};
+
+use super::placement::place_on;
+use crate::{Caller, Failure, ReadView, Service};
+
+/// What would come of several bookings.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Forecast {
+    /// For each booking, why it would be refused.
+    pub refusals: Vec<Option<Refusal>>,
+    /// The allowances that the others would use together.
+    pub uses: Vec<AllowanceUse>,
+}
+
+impl Service {
+    /// Judges the caller's bookings in order, as this node knows. Their desks are of one kind, and
+    /// the caller keeps the list short.
+    ///
+    /// # Errors
+    /// Fails if a desk does not exist, or a time lies beyond the calendar.
+    pub fn forecast(
+        &self,
+        caller: &Caller,
+        wanted: &[(DeskId, Interval)],
+    ) -> Result<Forecast, Failure> {
+        self.read_local(|view| forecast(view, caller.actor(), wanted))?.value
+    }
+}
+
+fn forecast(
+    view: &ReadView<'_>,
+    actor: Actor,
+    wanted: &[(DeskId, Interval)],
+) -> Result<Forecast, Failure> {
+    let mut placed = Vec::new();
+    for (desk, time) in wanted {
+        placed.push((*desk, place_on(view, *desk, |_| (time.starts(), time.ends()))?));
+    }
+
+    let mut refusals = Vec::new();
+    judge_in_order(view.judged(), view.index, actor, &placed, &mut refusals);
+
+    let passed = placed.iter().zip(&refusals).filter(|(_, refusal)| refusal.is_none());
+    let (desks, placements): (Vec<DeskId>, Vec<Placement>) = passed.map(|(part, _)| *part).unzip();
+    let Some(desk) = desks.first() else {
+        return Ok(Forecast { refusals, uses: Vec::new() });
+    };
+
+    let uses = uses(view.judged(), &DryRun::new(actor, None, *desk), &placements)
+        .map_err(|refusal| Failure::refused(refusal, view.index))?;
+    Ok(Forecast { refusals, uses })
+}
+
+/// Judges the first booking, and the rest in the state that it would leave.
+fn judge_in_order(
+    view: View<'_>,
+    index: u64,
+    actor: Actor,
+    placed: &[(DeskId, Placement)],
+    refusals: &mut Vec<Option<Refusal>>,
+) {
+    let Some((&(desk, placement), rest)) = placed.split_first() else {
+        return;
+    };
+
+    refusals.push(match check(view, &DryRun::new(actor, None, desk), &placement) {
+        Ok(results) => results.into_iter().find_map(|result| match result.verdict {
+            Verdict::Broken(refusal) => Some(refusal),
+            Verdict::Satisfied | Verdict::Open => None,
+        }),
+        Err(refusal) => Some(refusal),
+    });
+
+    let command = Command::CreateBooking { for_user: None, desk, placement };
+    let after = read_after(view, index, actor, command, |store| {
+        judge_in_order(View { store, ..view }, index + 1, actor, rest, refusals);
+    });
+    if after.is_none() {
+        judge_in_order(view, index, actor, rest, refusals);
+    }
+}
