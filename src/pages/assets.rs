@@ -90,6 +90,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("zoom.js", SCRIPT, include_bytes!("assets/zoom.js")),
     ("app.js", SCRIPT, include_bytes!("assets/app.js")),
     ("live.js", SCRIPT, include_bytes!("assets/live.js")),
+    ("home.js", SCRIPT, include_bytes!("assets/home.js")),
     ("filter.js", SCRIPT, include_bytes!("assets/filter.js")),
     ("plan.js", SCRIPT, include_bytes!("assets/plan.js")),
     ("event-calendar.css", STYLE, include_bytes!("assets/event-calendar/event-calendar.min.css")),

@@ -23,6 +23,8 @@ use crate::{
 pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Arc<App>> {
     RouteTable::default()
         .get("/", home::show)
+        .post("/", home::submit)
+        .post(home::UNDO_PATH, home::undo)
         // Registering, signing in and out.
         .get("/register", accounts::sign_in::register_form)
         .post("/register", accounts::sign_in::register)

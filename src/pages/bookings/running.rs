@@ -27,7 +27,7 @@ pub(crate) fn check_in_due(booking: &Booking, now: Instant) -> Option<Instant> {
 }
 
 /// The check-in button with its deadline, when it is due.
-pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
@@ -47,7 +47,7 @@ pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
 }
 
 /// When a check-in that is not possible yet opens, and its deadline.
-pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
     html! {
         @if awaits_check_in(booking)
@@ -63,7 +63,7 @@ pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
 }
 
 /// The buttons of a running booking.
-pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
     let leave = if is_anothers(ctx, placed) { "end-at" } else { "leave-at" };
 

@@ -1,5 +1,4 @@
-//! The calendar as tables: desks by days, a month, and the strip of the coming days on the home
-//! page.
+//! The calendar as tables: desks by days, and a month.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `today.js`.
 
@@ -11,7 +10,7 @@ use mesto_booking::{
 use mesto_service::spaces::calendar::{Calendar, CalendarItem, What};
 
 use super::{CalendarMode, RequestedCalendar, days::Unbookable};
-use crate::shared::{context::PageContext, dates, links};
+use crate::shared::{context::PageContext, dates};
 
 /// The most bookings that a day of a month names.
 const NAMED_MAX: usize = 3;
@@ -258,44 +257,6 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
                                 (day(7 * week + weekday, *date))
                             }
                         }
-                    }
-                }
-            }
-        }
-    }
-}
-
-/// The visitor's coming days, each with its first booking. A day with one leads to their week, and
-/// any other to `free`.
-pub(crate) fn coming_days(
-    ctx: &PageContext,
-    calendar: &Calendar,
-    free: impl Fn(LocalDate) -> String,
-) -> Markup {
-    let locale = &ctx.locale;
-    let days = by_date(calendar);
-    let path = format!("/spaces/{}/calendar", calendar.space.details.slug);
-    let week = |date: LocalDate| {
-        links::with_query(
-            &path,
-            [("view", CalendarMode::Mine.name().to_owned()), ("date", date.to_string())],
-        )
-    };
-
-    html! {
-        nav.my-week aria-label=(locale.t("calendar-mine")) {
-            @for (date, entries) in calendar.dates.iter().zip(&days) {
-                a.mine[!entries.is_empty()]
-                    href=(if entries.is_empty() { free(*date) } else { week(*date) })
-                    aria-current=[(*date == calendar.today).then_some("date")]
-                {
-                    span { (locale.t(&format!("weekday-{}-short", date.weekday() + 1))) }
-                    " "
-                    b { (date.day()) }
-                    " "
-                    small.user-text {
-                        @if let Some(first) = entries.first() { (first.label) }
-                        @if entries.len() > 1 { " +" (entries.len() - 1) }
                     }
                 }
             }

@@ -27,7 +27,6 @@ use mesto_booking::{
 };
 use mesto_service::spaces::calendar::{Calendar, CalendarFilter, CalendarPeriod, CalendarSubject};
 
-pub(crate) use self::agenda::coming_days;
 use self::days::{Days, Unbookable};
 use crate::{
     PageError, PageResult,

@@ -42,8 +42,6 @@ pub enum CalendarPeriod {
     Week,
     /// The whole weeks that hold a month.
     Month,
-    /// Today and the six days after it.
-    Coming,
 }
 
 /// Whose bookings a calendar shows.
@@ -250,7 +248,6 @@ impl CalendarPeriod {
     fn dates(self, date: LocalDate) -> Option<Vec<LocalDate>> {
         let (first, last) = match self {
             Self::Day => return Some(vec![date]),
-            Self::Coming => return (0..7).map(|days| date.plus_days(days)).collect(),
             Self::Week => (date, date),
             Self::Month => {
                 let first =

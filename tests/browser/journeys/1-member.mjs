@@ -1,12 +1,19 @@
 // A member's days.
 import assert from "node:assert/strict";
-import { api, clean, day, person, plan, register, shown, signIn, somebody, taken, token, until, withinTheHour } from "../lib.mjs";
+import { ADMIN, api, clean, day, person, plan, register, shown, signIn, somebody, taken, token, until, withinTheHour } from "../lib.mjs";
 import { inBoth } from "../words.mjs";
 
 const heading = (page) => page.locator("main h1").first().innerText();
 const days = { en: 3, ru: 4 };
-/** Desks of the example space alone: other journeys make spaces of their own. */
-const offered = { en: 0, ru: 1 };
+
+/** Makes a space in which Home has a desk to offer for today, at any hour. */
+async function openAllDay(slug) {
+  const opening_hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["00:00", "24:00"]]]));
+  const halls = [{ name: "Hall", plan: { width: 600, height: 300 }, desks: [{ label: "T-1", x: 150, y: 100 }] }];
+  const body = { slug, name: `Space ${slug}`, time_zone: "UTC", opening_hours, rules: { book_running_slot: true }, halls };
+  await api("PUT", `/admin/spaces/${slug}`, { token: await token(ADMIN), body });
+  return slug;
+}
 
 export const journeys = {
   ...inBoth("registers, and books in two clicks from the start page", async (language, say) => {
@@ -14,8 +21,8 @@ export const journeys = {
     await register(page);
     assert.equal(shown(page), "/");
     await withinTheHour();
-    await page.reload();
-    await page.locator('a.offer-desk[href*="/nevsky/"]').nth(offered[language]).click();
+    await page.goto(`/?space=${await openAllDay(`always-${language}`)}`);
+    await page.locator("#offer").click();
     await page.locator(".ticket button.main").click();
     await page.waitForURL(/\/bookings\/bkg_/);
     assert.ok((await page.innerText(".banner.done")).includes(say.yours));

@@ -2,9 +2,6 @@
 import assert from "node:assert/strict";
 import { ADMIN, api, clean, cluster, kill, leader, looked, person, register, signIn, somebody, token } from "../lib.mjs";
 
-/** The example space on the start page, where other journeys have added spaces. */
-const OFFER = 'section.offer:has-text("Nevsky 28")';
-
 /**
  * Moves the example space to where it is about noon now, and opens it every day so that a slot has just begun.
  * @param {string} admin
@@ -30,7 +27,7 @@ async function makeItNoon(admin) {
  * @returns {Promise<void>}
  */
 async function clicks(page, selectors, done) {
-  await page.goto("/");
+  await page.goto("/?space=nevsky");
   for (const selector of selectors) await page.locator(selector).first().click();
   await page.waitForURL(new RegExp(`done=${done}`));
 }
@@ -53,7 +50,7 @@ export const alone = {
     const member = await person(phone);
     const bearer = await token(await register(member));
     const bookings = async () => (await api("GET", "/bookings?status=active", { token: bearer, at: phone.at })).items;
-    await clicks(member, [`${OFFER} a.offer-desk`, ".ticket button.main"], "booked");
+    await clicks(member, ["#offer", ".ticket button.main"], "booked");
     const [first] = await bookings();
     assert.ok(Date.parse(first.starts_at) < Date.now(), "the running slot is booked");
     await desk.locator(`#today-expected [id="${first.id}"]`).waitFor();
@@ -113,7 +110,11 @@ export const alone = {
     await clicks(member, [`form[action$="${first.id}/end"] button`], "ended");
     const ended = (await bookings()).find((booking) => booking.id === first.id);
     assert.equal(Date.parse(ended.ends_at), Date.parse(first.starts_at) + 3600 * 1000, "it ends with the running slot");
-    await clicks(member, [`${OFFER} .shortcuts a:has-text("All day")`, "a.desk.free", "#desk-form button"], "booked");
+    await member.goto("/?space=nevsky");
+    await member.selectOption("#planner [name=time]", tomorrow.map((time) => time.slice(11)).join("-"));
+    await member.check(`#day-${tomorrow[0].slice(0, 10)} input`);
+    await member.click("#planner.answered button.main");
+    await member.waitForURL(/done=booked/);
     const [next] = await bookings();
     assert.deepEqual([next.starts_at.slice(0, 16), next.ends_at.slice(0, 16)], tomorrow);
     clean(member);

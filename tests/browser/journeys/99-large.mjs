@@ -68,18 +68,15 @@ export const alone = {
     };
     await busy(await person());
     const page = await open(MEMBER);
-    await busy(page);
-    await page.locator(".next .booking", { hasText: "Weekly review" }).waitFor();
+    await page.goto("/");
+    await page.locator(".home", { hasText: "Weekly review" }).waitFor();
 
     const { items } = await api("GET", "/bookings?limit=100", { token: await token(MEMBER) });
     for (const label of ["G-09", "Bellows"]) {
       const starts = items.filter(({ desk_label }) => desk_label === label).map(({ starts_at }) => Date.parse(starts_at));
       assert.ok(Math.min(...starts) < Date.now() && Math.max(...starts) > Date.now(), `${label} is booked in the past and in the future`);
     }
-    // The journey on a phone books that time.
-    const offer = page.locator(".offer", { hasText: "Foundry" });
-    assert.match(await offer.locator(".offer-head").innerText(), /Today/);
-    await offer.locator(".offer-desk", { hasText: "G-09" }).waitFor();
+    assert.equal(await page.innerText("#planner [name=desk] :checked"), "G-09 · your usual");
     clean(page);
   },
 
@@ -258,8 +255,8 @@ export const alone = {
 
   async "a day that is ticked while the total is on its way stays so"() {
     const page = await open(MEMBER, { phone: true });
-    await page.goto("/");
-    await page.getByRole("link", { name: "Monday to Friday" }).first().click();
+    const monday = [7, 8, 9, 10, 11, 12, 13].map((ahead) => day(ahead)).find((date) => new Date(date).getUTCDay() === 1);
+    await page.goto(`/spaces/foundry/again?date=${monday}&week=1`);
     await page.route("**/series", async (route) => (await new Promise((done) => setTimeout(done, 600)), route.continue()));
     const chip = (name) => page.locator(`.chip:has([name=weekday][value=${name}])`);
     for (const name of ["sat", "sun"]) await chip(name).click();

@@ -11,6 +11,7 @@ mod daily_work;
 mod dead_ends;
 mod email_links;
 mod guests;
+mod home;
 mod intervals;
 mod invitations;
 mod later_dates;

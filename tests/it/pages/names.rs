@@ -47,7 +47,9 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         hall("Floor 9", &["Other"])
     ]);
     put_space(&app, "nevsky", "Office 10", &halls).await;
-    put_space(&app, "second", "Office 9", &json!([])).await;
+    let desks = json!([{"label": "S", "x": 50, "y": 50}]);
+    let annex = json!([{"name": "Annex", "plan": {"width": 100, "height": 100}, "desks": desks}]);
+    put_space(&app, "second", "Office 9", &annex).await;
     let space = app.send(get("/api/v1/spaces/nevsky")).await;
     let first_hall = space.body["halls"][0]["id"].as_str().expect("an id");
     let mut browser = admin(&app).await;
@@ -74,7 +76,7 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         (of_space("/statistics"), &[&desks, &["Floor 9", "Floor 10"]]),
         (format!("{DOWNLOAD}desks"), &[&["Other", "Desk 1,", "Desk 2,", "desk 3,", "Desk 10,"]]),
         (format!("{DOWNLOAD}zones"), &[&["Floor 9", "Zone 9", "Zone 10,2"]]),
-        ("/".to_owned(), &[&spaces, &[">Desk 1", ">Desk 2"]]),
+        ("/?space=nevsky".to_owned(), &[&spaces, &[">Desk 1", ">Desk 2"]]),
         ("/find".to_owned(), &[&spaces]),
         ("/admin/spaces".to_owned(), &[&spaces]),
         ("/admin/bookings".to_owned(), &[&spaces]),

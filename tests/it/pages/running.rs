@@ -1,4 +1,4 @@
-//! Tests of the home page's shortcuts and of running bookings, click by click. The fixture starts
+//! Tests of the home page's offer and of running bookings, click by click. The fixture starts
 //! on Monday at 09:30.
 
 use serde_json::{Value, json};
@@ -48,7 +48,7 @@ async fn a_desk_now_takes_two_clicks_and_each_change_one() {
     let app = walk_in_space().await;
     let mut anna = Browser::signed_in(&app, ANNA).await;
     let home = anna.open("/").await;
-    let confirm = click(&mut anna, &home, "A-1").await;
+    let confirm = click(&mut anna, &home, "Book for today").await;
     press(&mut anna, &confirm, "/bookings").await;
     assert_eq!(newest(&app).await, json!(["A-1", today("09:00"), today("13:00")]));
 
@@ -75,25 +75,6 @@ async fn a_desk_now_takes_two_clicks_and_each_change_one() {
     assert_eq!(json!([rest["desk_label"], rest["ends_at"]]), json!(["A-2", today("11:00")]));
 }
 
-#[tokio::test]
-async fn tomorrow_takes_three_clicks_and_the_same_again_two() {
-    let app = Fixture::with_space().await;
-    let mut anna = Browser::signed_in(&app, ANNA).await;
-    let home = anna.open("/").await;
-    let plan = click(&mut anna, &home, "All day").await;
-    let confirm = click(&mut anna, &plan, "A-2").await;
-    press(&mut anna, &confirm, "/bookings").await;
-    let all_of = |day: u8| {
-        let at = |hour: u8| format!("2026-03-{day:02}T{hour:02}:00:00+03:00");
-        json!(["A-2", at(8), at(22)])
-    };
-    assert_eq!(newest(&app).await, all_of(3));
-    let home = anna.open("/").await;
-    let confirm = click(&mut anna, &home, "Same as last time").await;
-    press(&mut anna, &confirm, "/bookings").await;
-    assert_eq!(newest(&app).await, all_of(4));
-}
-
 /// The desk that the sheet chooses for next week, for somebody who usually has this one.
 async fn offered_for_a_week(browser: &mut Browser<'_>, usual: &str) -> String {
     let path = format!("/spaces/nevsky/again?date=2026-03-09&week=1&desk={usual}");
@@ -112,8 +93,7 @@ async fn next_week_is_offered_at_a_desk_that_is_free_on_all_its_days() {
     for (usual, is_offered) in [(&desks[0], false), (&desks[1], true)] {
         assert_eq!(offered_for_a_week(&mut anna, usual).await == *usual, is_offered);
     }
-    let home = anna.open("/").await;
-    let page = click(&mut anna, &home, "Monday to Friday").await;
+    let page = anna.open("/spaces/nevsky/again?date=2026-03-09&week=1").await;
     let mut form = page.form("/series").fill("desk", &desks[1]).fill("every", "week");
     for day in ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] {
         if page.text.contains(&format!("name=\"weekday\" value=\"{day}\" checked")) {

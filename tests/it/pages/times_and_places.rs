@@ -100,7 +100,7 @@ async fn times_name_their_city_only_where_spaces_keep_different_time() {
     for path in &pages {
         says(&browser.open(path).await, "10:00–\u{2060}12:00 (Moscow)");
     }
-    says(&browser.open("/").await, "(New\u{a0}York)");
+    says(&browser.open("/?space=broadway").await, "(New\u{a0}York)");
     says(&browser.open("/find").await, "<span>New\u{a0}York</span>");
 }
 
@@ -136,13 +136,13 @@ async fn members_are_told_why_a_desk_is_blocked() {
 }
 
 #[tokio::test]
-async fn start_page_offers_desks_for_times_without_a_booking() {
+async fn start_page_offers_a_desk_until_the_day_has_a_booking() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let token = app.access("anna@example.com").await;
     let offered = |page: &Response| {
-        let offer = page.text.split_once("class=\"offer-desk\"");
+        let offer = page.text.split_once("id=\"offer\"");
         offer.map(|(_, link)| {
             let hour = |name: &str| {
                 let at = link.split_once(&format!("{name}=2026-03-02T"));
@@ -155,13 +155,7 @@ async fn start_page_offers_desks_for_times_without_a_booking() {
     // In UTC, three hours behind the space.
     assert_eq!(offered(&browser.open("/").await), hours("07", "11"));
     let id = book_today(&app, &token, &desks[0], ("11", "14")).await;
-    assert_eq!(offered(&browser.open("/").await), hours("07", "08"));
-    book_today(&app, &token, &desks[0], ("10", "11")).await;
-    assert_eq!(offered(&browser.open("/").await), hours("11", "15"));
-    book_today(&app, &token, &desks[0], ("14", "22")).await;
-    let full = browser.open("/").await;
-    assert_eq!(offered(&full), None);
-    says(&full, "You already have a booking for the rest of that day.");
+    assert_eq!(offered(&browser.open("/").await), None);
 
     // A member who requests another desk for that time anyway gets a link to their existing
     // booking.
@@ -175,7 +169,7 @@ async fn start_page_offers_desks_for_times_without_a_booking() {
 }
 
 #[tokio::test]
-async fn the_usual_desk_of_no_zone_is_followed_by_nothing() {
+async fn the_usual_desk_is_chosen_on_the_start_page() {
     let app = Fixture::with_space().await;
     let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let attic = space["halls"][1]["desks"][0]["id"].as_str();
@@ -183,7 +177,7 @@ async fn the_usual_desk_of_no_zone_is_followed_by_nothing() {
     let token = app.access("anna@example.com").await;
     let booked = app.book(&token, attic.expect("an id"), "10:00", "12:00");
     assert_eq!(booked.await.status, StatusCode::CREATED);
-    says(&browser.open("/").await, "<span>Your usual desk</span>");
+    says(&browser.open("/").await, " · your usual</option>");
 }
 
 #[tokio::test]

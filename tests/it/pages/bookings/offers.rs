@@ -30,10 +30,40 @@ async fn home_offers_the_space_of_the_plan_and_nothing_past_the_allowance() {
 
     club.plan("boris", &[hours(1, "desk")]).await;
     let mut boris = Browser::signed_in_as(&club.app, &email("boris")).await;
-    assert!(!boris.open("/").await.links("/spaces/berlin/book").is_empty());
+    let desk_link = format!("/spaces/berlin/book?desk={}", club.desk);
+    assert!(!boris.open("/?space=berlin").await.links(&desk_link).is_empty());
     club.book("boris", &club.desk, "03-10", (9, 10)).await;
     let home = boris.open("/").await;
-    assert!(home.links("/spaces/berlin/book").is_empty() && home.text.contains("nothing is left"));
+    assert!(home.links(&desk_link).is_empty() && home.text.contains("nothing is left"));
+    assert!(!home.text.contains("type=\"checkbox\" name=\"day\""), "{}", home.text);
+}
+
+#[tokio::test]
+async fn home_offers_a_space_whose_hall_is_only_partly_in_the_plan() {
+    let club = Club::new(&["anna"]).await;
+    let mut space = nevsky();
+    space["halls"].as_array_mut().expect("halls").truncate(1);
+    let space = put_space(&club, &space).await;
+    let hall = &space["halls"][0];
+    let desks = hall["desks"].as_array().expect("desks");
+    let zone = &desks[0]["zone"];
+    let outside = desks.iter().find(|desk| desk["zone"] != *zone).expect("another zone");
+
+    // The plan has one zone of this hall, and the whole of another space.
+    let mut whole = nevsky();
+    whole["slug"] = "whole".into();
+    whole["halls"].as_array_mut().expect("halls").truncate(1);
+    let whole = put_space(&club, &whole).await;
+    let zones = whole["halls"][0]["zones"].as_array().expect("zones");
+    let zones = [&hall["zones"][0]["id"], &zones[0]["id"], &zones[1]["id"]];
+    let plan = json!({"name": "Part", "zones": zones});
+    club.app.give_plan(&email("anna"), &plan).await;
+
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    assert_eq!(anna.open("/").await.links("/?space=").len(), 2);
+    let home = anna.open("/?space=nevsky").await;
+    assert_eq!(home.form("/").value("desk"), desks[0]["id"]);
+    assert!(!home.text.contains(outside["id"].as_str().expect("an id")), "{}", home.text);
 }
 
 #[tokio::test]

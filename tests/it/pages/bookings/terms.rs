@@ -37,7 +37,7 @@ async fn a_cancellation_deadline_is_said_before_booking_and_cancel_goes_with_it(
             assert_eq!(page.forms(&cancel).len(), usize::from(can_cancel));
         }
     }
-    let any = browser.open("/").await.form("/spaces/berlin/any-desk");
+    let any = browser.open("/spaces/berlin").await.form("/spaces/berlin/any-desk");
     assert!(browser.submit(&any).await.header("location").starts_with("/spaces/berlin/book?"));
 }
 

@@ -1,0 +1,244 @@
+//! The cards that Home starts with: today's bookings, or the assigned desk, or one offer.
+
+use maud::{Markup, html};
+use mesto_booking::{
+    Instant, Interval,
+    spaces::layout::{Desk, DeskKind},
+};
+use mesto_service::{Failure, bookings::my_bookings::BookingWithPlace};
+
+use super::{
+    choice::{Hours, Seat},
+    member::Home,
+    planner::reason,
+    seats::{NoSeat, Seats},
+};
+use crate::{
+    bookings::{self, running, waitlist},
+    memberships,
+    shared::{context::PageContext, dates, links},
+    spaces::{DayParams, TimeRange},
+};
+
+/// The most desks in the picture of a desk's surroundings.
+const PICTURED: usize = 24;
+
+/// Whether a booking is of today, or waits for its member.
+pub(super) fn has_card(placed: &BookingWithPlace, now: Instant) -> bool {
+    let details = &placed.shown.details;
+    let booking = &details.booking;
+    booking.local.date <= dates::local_date(now, &details.time_zone)
+        || booking.hold.is_some()
+        || running::check_in_due(booking, now).is_some()
+}
+
+pub(super) async fn cards(home: &Home<'_>, seats: Option<&Seats<'_>>) -> Result<Markup, Failure> {
+    let booked = Vec::from_iter(home.active.iter().filter(|placed| has_card(placed, home.now)));
+    let is_today = |placed: &&BookingWithPlace| {
+        let details = &placed.shown.details;
+        details.booking.local.date <= dates::local_date(home.now, &details.time_zone)
+    };
+
+    let instead = if booked.iter().any(is_today) {
+        html! {}
+    } else if let Some(sentence) = memberships::own_desk(home.ctx).await?
+        && let Some(own) = home.assigned.first()
+    {
+        assigned(home, &own.desk, &sentence)
+    } else if let Some(seats) = seats {
+        offer(home, seats).await?
+    } else {
+        html! {}
+    };
+
+    Ok(html! { @for placed in booked { (booking(home, placed)) } (instead) })
+}
+
+fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
+    let Home { ctx, now, .. } = *home;
+    let locale = &ctx.locale;
+    let details = &placed.shown.details;
+    let booking = &details.booking;
+
+    let mut place = vec![placed.hall.name.as_str()];
+    place.extend(placed.zone_name());
+    if home.day().is_none_or(|day| day.space.id != placed.space.id) {
+        place.push(placed.space.details.name.as_str());
+    }
+
+    html! {
+        section.card.stub.mine {
+            div.stub-what {
+                div {
+                    p.eyebrow { (ctx.interval(booking.interval, &details.time_zone)) }
+                    h2 { a href={ "/bookings/" (booking.id) } { (title(ctx, &placed.desk)) } }
+                    p.user-text { (place.join(" · ")) }
+                    (bookings::title::lines(ctx, details))
+                    @if let Some(notice) = &details.notice { p.user-text { (notice) } }
+                    @if booking.is_pending() { span.tag.partly { (locale.t("status-pending")) } }
+                    @if booking.checked_in_at.is_some() {
+                        span.tag.free { (locale.t("home-checked-in")) }
+                    }
+                    (bookings::unavailable_tag(ctx, booking))
+                }
+                (surroundings(home, &placed.desk))
+            }
+
+            div.stub-do {
+                @if let Some(hold) = booking.hold {
+                    p { (waitlist::held_until(ctx, placed, hold.until)) }
+                    (waitlist::confirm_form(ctx, hold.wait))
+                    (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
+                } @else {
+                    (running::check_in_ahead(ctx, placed, now))
+                    (running::check_in(ctx, placed, now))
+                    (running::actions(ctx, placed, now))
+                }
+            }
+        }
+    }
+}
+
+fn assigned(home: &Home<'_>, desk: &Desk, sentence: &str) -> Markup {
+    let ctx = home.ctx;
+    html! {
+        section.card.stub.mine {
+            div.stub-what {
+                div {
+                    p.eyebrow { (ctx.locale.t("home-assigned")) }
+                    h2 { a href="/membership" { (title(ctx, desk)) } }
+                    p.user-text { (sentence) }
+                }
+                (surroundings(home, desk))
+            }
+        }
+    }
+}
+
+/// Offers a desk for the rest of the member's usual hours, or else for the next hours.
+async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Markup, Failure> {
+    let day = seats.day;
+    let booked = home.desk_bookings().map(|placed| placed.shown.details.booking.interval);
+    let next = TimeRange::beside(day, &Vec::from_iter(booked))
+        .and_then(|time| Interval::new(time.from, time.to).ok())
+        .filter(|time| dates::local_date(time.starts(), seats.time_zone()) == day.today)
+        .map(|time| Hours::of(time, seats.time_zone()));
+
+    let ranked = seats.ranked(seats.suggested);
+    let mut why = None;
+    for hours in seats.usual_hours().into_iter().chain(next) {
+        match seats.find(&ranked, day.today, hours).await? {
+            Ok(seat) => return Ok(offered(home, seats, seat)),
+            Err(no_seat) => why = Some(no_seat),
+        }
+    }
+
+    let why = why.or_else(|| seats.time_at(seats.suggested, day.today, Hours::WHOLE_DAY).err());
+    let locale = &home.ctx.locale;
+    Ok(html! {
+        section.card.stub.idle {
+            div.stub-what {
+                div {
+                    p.eyebrow { (locale.t("date-today")) }
+                    h2 { (locale.t("home-nothing-today")) }
+                    @if let Some(why) = why && why != NoSeat::Over {
+                        p.user-text { (reason(locale, &why)) }
+                    }
+                }
+            }
+        }
+    })
+}
+
+fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Markup {
+    let ctx = home.ctx;
+    let locale = &ctx.locale;
+    let day = seats.day;
+    let desk = seats.desk(seat.desk).unwrap_or(seats.suggested);
+
+    let hall = day.halls.iter().find(|hall| hall.id == desk.hall);
+    let zone = hall.and_then(|hall| hall.zones.iter().find(|zone| Some(zone.id) == desk.zone));
+    let mut place = Vec::new();
+    if seats.is_usual(desk) {
+        place.push(locale.t("usual"));
+    }
+    place.extend(hall.map(|hall| hall.name.to_string()));
+    place.extend(zone.map(|zone| zone.name.to_string()));
+    if home.days.len() > 1 {
+        place.push(day.space.details.name.to_string());
+    }
+
+    let path = format!("/spaces/{}", day.space.details.slug);
+    let pairs = [
+        ("desk", desk.id.to_string()),
+        ("starts_at", links::instant(seat.time.starts())),
+        ("ends_at", links::instant(seat.time.ends())),
+    ];
+    let plan = DayParams::at(seat.time.into(), seats.time_zone()).link(&path);
+    let free = seats.free_on(day, Hours::of(seat.time, seats.time_zone())).len().max(1);
+
+    html! {
+        section.card.stub {
+            div.stub-what {
+                div {
+                    p.eyebrow { (ctx.interval(seat.time, seats.time_zone())) }
+                    h2 { (title(ctx, desk)) }
+                    p.user-text { (place.join(" · ")) }
+                }
+                (surroundings(home, desk))
+            }
+
+            div.stub-do {
+                a #offer .button.main href=(links::with_query(&format!("{path}/book"), pairs)) {
+                    (locale.t("home-book-today"))
+                }
+                a.button href=(plan) {
+                    span { (locale.t_with("free-count", &[("count", free.into())])) }
+                }
+            }
+        }
+    }
+}
+
+/// "Desk A-08". A room, and a label that names its kind, need no word before them.
+fn title(ctx: &PageContext, desk: &Desk) -> String {
+    let kind = ctx.locale.t_of("desk-kind-name", desk.kind(), &[]);
+    let label = desk.label.as_str();
+    if desk.kind() == DeskKind::Room || label.to_lowercase().contains(&kind.to_lowercase()) {
+        label.to_owned()
+    } else {
+        format!("{kind} {label}")
+    }
+}
+
+/// A small picture of a desk among its neighbours, at the scale of the nearest one.
+fn surroundings(home: &Home<'_>, desk: &Desk) -> Markup {
+    let all = home.days.iter().flat_map(|day| &day.desks).map(|(other, _)| other);
+    let mut offsets: Vec<(i32, i32)> = all
+        .filter(|other| other.hall == desk.hall && other.kind() == desk.kind())
+        .map(|other| {
+            let across = i32::from(other.at.x) - i32::from(desk.at.x);
+            (across, i32::from(other.at.y) - i32::from(desk.at.y))
+        })
+        .filter(|offset| *offset != (0, 0))
+        .collect();
+
+    // A desk is drawn in a cell of 30 by 24, and the nearest one just fits beside it.
+    let cells = |(across, down): &(i32, i32)| (across.abs() * 4).max(down.abs() * 5);
+    offsets.sort_by_key(cells);
+    offsets.truncate(PICTURED);
+    let nearest = offsets.first().map_or(1, cells);
+
+    html! {
+        @if desk.kind() == DeskKind::Desk && !offsets.is_empty() {
+            svg viewBox="-70 -49 140 98" aria-hidden="true" {
+                @for (across, down) in offsets {
+                    rect x=(across * 120 / nearest - 12) y=(down * 120 / nearest - 8)
+                        width="24" height="16" rx="4" {}
+                }
+                rect.here x="-12" y="-8" width="24" height="16" rx="4" {}
+                rect.here x="-6" y="-14" width="12" height="4" rx="2" {}
+            }
+        }
+    }
+}
