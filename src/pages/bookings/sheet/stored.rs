@@ -47,7 +47,9 @@ impl Sheet<'_> {
         let chips = old.attendees.iter().map(|attendee| Chip::of_listed(&attendee.person).value());
         fields.push((PERSON.to_owned(), chips.collect()));
 
-        let asked = Asked::at(self.ctx, old.booking.desk).await;
+        // Another desk may ask another question under the same key.
+        let desk = self.form.text("desk").parse().unwrap_or(old.booking.desk);
+        let asked = Asked::at(self.ctx, desk).await;
         let answers = questions::as_fields(&self.ctx.locale, &asked.questions, &old.answers);
         fields.extend(answers.into_iter().map(|(name, value)| (name, vec![value])));
 
