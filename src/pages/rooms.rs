@@ -46,7 +46,9 @@ pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Markup {
                             &[("room", room.label.to_string().into())],
                         )) width="600" height="400";
                 }
-                @if let Some(text) = &details.description { p.lines.user-text { (text) } }
+                @if let Some(text) = &details.description {
+                    p.lines.user-text { (crate::meetings::linked_text::show(text.as_str())) }
+                }
             }
         }
     }

@@ -40,11 +40,8 @@ document.addEventListener("change", ({ target }) => {
 
 for (const undo of document.querySelectorAll("[data-expires-in-ms]")) setTimeout(() => undo.remove(), undo.dataset.expiresInMs);
 
-// A row of tabs that is wider than a phone shows the one where one is.
-for (const tab of document.querySelectorAll(".tabs [aria-current]")) {
-  const { parentElement: row } = tab;
-  row.scrollLeft = tab.offsetLeft - row.offsetLeft - (row.clientWidth - tab.offsetWidth) / 2;
-}
+// A message that is there when the page loads is read out only with the focus, and `autofocus` yields to an anchor in the URL.
+document.querySelector(".toast")?.focus({ preventScroll: true });
 
 // A browser may bring a page back as it was left, with a form that has been sent and with what has changed since.
 addEventListener("pageshow", (event) => {

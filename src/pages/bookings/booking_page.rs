@@ -1,8 +1,6 @@
 //! The page of one booking.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::{
     accounts::account::User,
@@ -15,8 +13,8 @@ use mesto_service::{
 };
 
 use super::{
-    actions, is_anothers, picture, promoted, running, series_page, sheet, status_label, terms,
-    title, unavailable_id, undo, waitlist, whose,
+    actions, is_anothers, picture, running, series_page, sheet, status_label, terms, title,
+    unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -26,16 +24,11 @@ use crate::{
         context::PageContext,
         dates,
         layout::{NavItem, Page, icon},
-        links,
     },
     spaces::{DayParams, TimeRange, booking_id, traits},
 };
 
-pub(crate) async fn show(
-    ctx: PageContext,
-    Path(id): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
+pub(crate) async fn show(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let read =
@@ -49,25 +42,10 @@ pub(crate) async fn show(
     let which = (WhichDay::On(date), nights);
     let day = ctx.service().days_of_booking(&caller, booking.space, which).await?;
 
-    let query = query.unwrap_or_default();
-    let param = |name: &str| links::parameter(&query, name);
-    let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
-    // The URL may be revisited later, so show the note only if it is still true.
-    let note = param("done").filter(|what| match what.as_str() {
-        "cancelled" => is_cancelled,
-        "booked" | "titled" | "details" | "moved" | "back" | "here" | "ended" => !is_cancelled,
-        _ => false,
-    });
-
     let view = BookingView {
         ctx: &ctx,
         placed,
         day: &day,
-        can_restore: note.as_deref() == Some("cancelled")
-            && ctx.service().may_restore(&caller, booking),
-        promoted: if note.is_some() { promoted(&ctx, &caller, booking) } else { Markup::default() },
-        note,
-        waited: param("waited").is_some(),
         related_links: related_links(&ctx, &caller, placed).await,
         asked: Asked::at(&ctx, booking.desk).await,
         holder: ctx.service().whose(&caller, booking)?,
@@ -114,14 +92,6 @@ struct BookingView<'a> {
     ctx: &'a PageContext,
     placed: &'a BookingWithPlace,
     day: &'a Day,
-    /// The name of the action that has just finished.
-    note: Option<String>,
-    /// Whether that action was a cancellation that the visitor may take back.
-    can_restore: bool,
-    /// The desks that the waitlist gave the visitor as a result.
-    promoted: Markup,
-    /// Whether the action took so long that the page explains it.
-    waited: bool,
     related_links: Markup,
     asked: Asked,
     holder: Option<User>,
@@ -143,11 +113,6 @@ impl BookingView<'_> {
         !self.is_archived() && !is_hidden
     }
 
-    /// Whether the booking belongs to no series and no group.
-    fn is_single(&self) -> bool {
-        self.booking().series.is_none() && self.booking().group.is_none()
-    }
-
     /// A message that does not address staff as the owner of another user's booking.
     fn message(&self, id: &str) -> String {
         self.ctx.locale.t_for(id, is_anothers(self.ctx, self.placed))
@@ -157,11 +122,11 @@ impl BookingView<'_> {
         let Self { ctx, placed, day, .. } = *self;
         let booking = self.booking();
         let is_active = placed.shown.status == BookingStatus::Active;
+        let is_upcoming = is_active && booking.interval.starts() > day.now;
+        let can_cancel = is_upcoming && !terms::is_past_deadline(ctx, placed);
         let time = TimeRange::from(booking.interval);
 
         html! {
-            @if let Some(note) = &self.note { (self.banner(note)) }
-
             div.confirm {
                 section.ticket {
                     p.eyebrow { (status_label(ctx, placed, day.now)) }
@@ -177,48 +142,15 @@ impl BookingView<'_> {
                     (self.related_links)
 
                     (running::actions(ctx, placed, day.now))
-                    // With a note, the banner has this button.
-                    @if self.note.is_none() && self.is_single() { (undo::button(ctx, booking)) }
                     @if is_active { (self.active_links()) }
-                    @if is_active && booking.interval.starts() > day.now {
-                        (self.upcoming_actions())
-                    }
+                    @if is_upcoming { (self.upcoming_actions()) }
+                    @if !can_cancel && undo::is_single(booking) { (undo::button(ctx, booking)) }
+                    @if !self.is_archived() { (undo::restore_button(ctx, booking)) }
                     (self.link_to_list())
                 }
 
                 @if self.is_place_visible() {
                     (picture(ctx, day, &placed.hall, &[placed.desk.id], time))
-                }
-            }
-        }
-    }
-
-    /// Says what has just been done, with the buttons that take it back.
-    fn banner(&self, note: &str) -> Markup {
-        let ctx = self.ctx;
-        let locale = &ctx.locale;
-        let booking = self.booking();
-        let is_ahead = booking.interval.starts() > self.day.now;
-
-        html! {
-            div.banner.done role="status" {
-                (icon(if note == "cancelled" { "cross" } else { "check" }))
-                div {
-                    @if booking.is_pending() && matches!(note, "booked" | "moved" | "back") {
-                        strong { (locale.t("done-requested")) }
-                    } @else {
-                        strong { (self.message(&format!("done-{note}"))) }
-                    }
-                    @if self.waited { p { (locale.t("done-waited")) } }
-                    (self.promoted)
-                }
-
-                @if self.is_single() { (undo::button(ctx, booking)) }
-                @if self.can_restore && !self.is_archived() && is_ahead {
-                    form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
-                        (ctx.hidden_fields())
-                        button.small { (locale.t("undo")) }
-                    }
                 }
             }
         }

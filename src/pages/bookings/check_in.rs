@@ -2,11 +2,18 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::{
+    extract::{Path, RawQuery},
+    response::Response,
+};
 use maud::{Markup, html};
-use mesto_api::bookings::wire::check_in::DeskCheckInRequest;
+use mesto_api::{
+    bookings::wire::check_in::DeskCheckInRequest,
+    problem::{Code, Problem},
+};
 use mesto_booking::{
     Instant, Interval,
+    bookings::booking::Booking,
     ids::DeskId,
     instant::HOUR_MS,
     spaces::layout::{Desk, Space},
@@ -15,16 +22,20 @@ use mesto_booking::{
 use mesto_service::{Caller, Failure, bookings::my_bookings::BookingWithPlace};
 
 use super::{
+    done,
     running::{check_in_due, move_form},
-    upcoming,
+    undo, upcoming,
 };
 use crate::{
     PageError, PageResult,
     shared::{
         calls::with_retries,
         context::PageContext,
+        errors,
+        field::Field,
         form::Form,
-        layout::{NavItem, Page, icon, redirect},
+        input::alert,
+        layout::{NavItem, Page, icon},
         links,
         notice::Notice,
     },
@@ -41,7 +52,7 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
     let write = form.write();
     let call = || ctx.service().check_in(&caller, &write, id);
     match with_retries(call).await {
-        Ok(_) => Ok(redirect(&format!("/bookings/{id}?done=here"), Vec::new())),
+        Ok(shown) => Ok(done(&ctx, &shown.value.details.booking, "here", false)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
@@ -63,21 +74,33 @@ pub(crate) async fn at_desk(
     Path(desk): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
+    ctx.member()?;
+    let code = links::parameter(&query.unwrap_or_default(), "code").unwrap_or_default();
+    desk_page(&ctx, desk_id(&desk)?, &code, None).await
+}
+
+async fn desk_page(
+    ctx: &PageContext,
+    desk: DeskId,
+    code: &str,
+    refused: Option<(&Form, &Problem)>,
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
-    let place = service.desk_with_space(ctx.viewer(), desk_id(&desk)?).await?;
+    let place = service.desk_with_space(ctx.viewer(), desk).await?;
     let (desk, space) = place.ok_or(Failure::NotFound("desk"))?;
 
     let now = Instant::from_ms(service.now_ms());
-    let own = upcoming(&ctx, &caller).await?.indexed.value;
-    let offer = scan_offer(&ctx, &caller, &own, &desk, &space, now).await?;
+    let own = upcoming(ctx, &caller).await?.indexed.value;
+    let offer = scan_offer(ctx, &caller, &own, &desk, &space, now).await?;
 
-    let code = links::parameter(&query.unwrap_or_default(), "code").unwrap_or_default();
+    let problem = refused.map(|(_, problem)| problem);
     let locale = &ctx.locale;
     let main = html! {
         section.narrow {
             p.eyebrow { (locale.t("check-in")) }
             h1 { (desk.label) }
+            (alert(ctx, problem))
             @match offer {
                 ScanOffer::Refused => {
                     p { (locale.t("scan-refused")) }
@@ -87,12 +110,14 @@ pub(crate) async fn at_desk(
                         }
                     }
                 },
-                ScanOffer::Move(placed) => (move_here(&ctx, placed, desk.id)),
+                ScanOffer::Move(placed) => (move_here(ctx, placed, desk.id)),
                 ScanOffer::CheckIn { ends } => {
                     form.stack method="post" action={ "/desks/" (desk.id) "/check-in" } data-send {
                         (ctx.hidden_fields())
                         input type="hidden" name="code" value=(code);
-                        @if !ends.is_empty() { (until(&ctx, &ends, now, &space.details.time_zone)) }
+                        @if !ends.is_empty() {
+                            (until(ctx, &ends, now, &space.details.time_zone, refused))
+                        }
                         button.main {
                             (icon("check"))
                             (locale.t(if ends.is_empty() { "check-in-here" } else { "scan-book" }))
@@ -102,7 +127,9 @@ pub(crate) async fn at_desk(
             }
         }
     };
-    Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).show(&ctx))
+
+    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
+    Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).status(status).show(ctx))
 }
 
 /// Chooses what to offer at `desk` to a member whose current and upcoming bookings are `own`.
@@ -174,21 +201,26 @@ fn move_here(ctx: &PageContext, placed: &BookingWithPlace, desk: DeskId) -> Mark
 }
 
 /// The choice of the end for a desk that is free now.
-fn until(ctx: &PageContext, ends: &[Instant], now: Instant, zone: &TimeZoneName) -> Markup {
+fn until(
+    ctx: &PageContext,
+    ends: &[Instant],
+    now: Instant,
+    zone: &TimeZoneName,
+    refused: Option<(&Form, &Problem)>,
+) -> Markup {
     let locale = &ctx.locale;
     let offered = ends.iter().rfind(|at| at.ms_since(now) <= OFFERED_MS);
+    let chosen = match refused {
+        Some((form, _)) => form.text("ends_at"),
+        None => offered.copied().map(links::instant).unwrap_or_default(),
+    };
+
+    let options = ends.iter().map(|at| (links::instant(*at), locale.time(*at, zone)));
+    let error = refused.map(|(_, problem)| errors::title(locale, problem));
+    let field = Field::select("ends_at", locale.t("scan-until"), options, &chosen).error(error);
     html! {
         p { (locale.t("scan-free")) }
-        label.field {
-            span { (locale.t("scan-until")) }
-            select name="ends_at" {
-                @for at in ends {
-                    option value=(links::instant(*at)) selected[Some(at) == offered] {
-                        (locale.time(*at, zone))
-                    }
-                }
-            }
-        }
+        (field.show(ctx, None))
     }
 }
 
@@ -201,7 +233,7 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
         ends_at: form.optional("ends_at"),
         answers: form.answers(),
     };
-    let scan = request.parse()?;
+    let scan = request.parse().map_err(scan_problem)?;
 
     let write = form.write();
     let service = ctx.service();
@@ -211,12 +243,38 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
         Ok(indexed) if indexed.value.details.booking.user != caller.user => {
             Ok(Notice::new(ctx.locale.t("attendance-arrived")).at(&ctx, "/bookings", ""))
         }
-        Ok(indexed) => {
-            let booking = indexed.value.details.booking.id;
-            Ok(redirect(&format!("/bookings/{booking}?done=here"), Vec::new()))
+        Ok(indexed) if scan.ends_at.is_some() => {
+            Ok(walked_in(&ctx, &indexed.value.details.booking))
+        }
+        Ok(indexed) => Ok(done(&ctx, &indexed.value.details.booking, "here", false)),
+        Err(failure @ Failure::Refused(_)) => {
+            let problem = Problem::from(failure.clone());
+            // Another end may help, unless the code itself is wrong.
+            if scan.ends_at.is_some() && problem.code() != Code::WrongDeskCode {
+                desk_page(&ctx, desk, &request.code, Some((&form, &problem))).await
+            } else {
+                Err(PageError::of_form(failure, &ctx, &form))
+            }
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
+}
+
+/// The code comes from a link and has no field, so a malformed one is reported as a wrong one.
+fn scan_problem(failure: Failure) -> Problem {
+    let problem = Problem::from(failure);
+    if problem.errors().iter().any(|error| error.pointer == "/code") {
+        Problem::new(Code::WrongDeskCode, "this is not the code of a desk")
+    } else {
+        problem
+    }
+}
+
+/// The message after one press has booked a desk and checked in. It names both, since its Undo
+/// reverts both.
+fn walked_in(ctx: &PageContext, booking: &Booking) -> Response {
+    let notice = Notice::new(ctx.locale.t("done-walked-in")).named("here");
+    undo::offer(ctx, notice, booking).at(ctx, &format!("/bookings/{}", booking.id), "")
 }
 
 fn desk_id(text: &str) -> Result<DeskId, Failure> {

@@ -3,7 +3,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_booking::{Instant, Interval, bookings::booking::BookingStatus, ids::GroupId};
 use mesto_service::{
@@ -11,14 +11,14 @@ use mesto_service::{
     bookings::{groups::ShownGroup, my_bookings::BookingWithPlace},
 };
 
-use super::{status_label, terms};
+use super::{messages::done_to_several, status_label, terms};
 use crate::{
     PageError, PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
         form::Form,
-        layout::{NavItem, Page, icon, redirect},
+        layout::{NavItem, Page},
     },
 };
 
@@ -48,11 +48,7 @@ pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Mar
 }
 
 /// A group that the visitor made.
-pub(crate) async fn group(
-    ctx: PageContext,
-    Path(id): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
+pub(crate) async fn group(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = group_id(&id)?;
     let service = ctx.service();
@@ -78,29 +74,10 @@ pub(crate) async fn group(
     };
     let seats = Vec::from_iter(placed.iter().filter(|booking| !has_left(booking)));
     let open_seats = seats.iter().filter(|seat| is_open(seat, now));
-    let cancellable =
-        open_seats.clone().filter(|seat| !terms::is_past_deadline(&ctx, seat)).count();
-
-    // The URL may be revisited later, so show the note only if it is still true.
-    let has_open_seats = open_seats.count() > 0;
-    let note = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="))
-        .filter(|what| *what == "cancelled" || (*what == "booked" && has_open_seats));
+    let cancellable = open_seats.filter(|seat| !terms::is_past_deadline(&ctx, seat)).count();
 
     let locale = &ctx.locale;
     let main = html! {
-        @if let Some(note) = note {
-            div.banner.done role="status" {
-                (icon("check"))
-                strong { (locale.t(&format!("done-group-{note}"))) }
-                @if note == "cancelled" { (super::promoted_after(&ctx, &caller, &placed)) }
-                @if note == "booked" && let Some(first) = placed.first() {
-                    (super::undo::button(&ctx, &first.shown.details.booking))
-                }
-            }
-        }
-
         @if let Some(first) = placed.first() {
             @let details = &first.shown.details;
             p.eyebrow { (first.space.details.name) }
@@ -183,9 +160,16 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let service = ctx.service();
     let call = || service.cancel_group(&caller, &write, id);
     match with_retries(call).await {
-        Ok(_) => Ok(redirect(&format!("/groups/{id}?done=cancelled"), Vec::new())),
+        Ok(cancelled) => Ok(done(&ctx, cancelled.value, "cancelled")),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
+}
+
+/// Redirects to a group's page, which says what has been done.
+pub(super) fn done(ctx: &PageContext, shown: ShownGroup, what: &str) -> Response {
+    let page = format!("/groups/{}", shown.group.id);
+    let bookings = Vec::from_iter(shown.bookings.into_iter().map(|seat| seat.details.booking));
+    done_to_several(ctx, &page, &bookings, what, &format!("done-group-{what}"))
 }
 
 fn group_id(text: &str) -> Result<GroupId, Failure> {

@@ -15,7 +15,7 @@ use mesto_api::{
         group::{GroupRequest, SeatRequest},
         suggestion::SuggestRequest,
     },
-    problem::{Code, Problem},
+    problem::Problem,
 };
 use mesto_booking::{
     bookings::group_and_series::MAX_SEATS,
@@ -29,17 +29,18 @@ use mesto_service::{
     meetings::questions::GivenAnswers,
 };
 
-use super::picture;
+use super::{group_page, picture};
 use crate::{
     PageError, PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
         errors,
+        field::Field,
         form::{ANSWER_PREFIX, Form},
         ignored_parameters::IgnoredParams,
         input::alert,
-        layout::{NavItem, Page, icon, redirect},
+        layout::{NavItem, Page, icon},
         links, picker,
     },
     spaces::{DayParams, DayView, DeskState, SelectedTime, when},
@@ -196,18 +197,23 @@ fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let params = &when.params;
     let view = DayView { ctx, day, params, chosen: Some(when.time), moving: None };
 
+    let date = Field::input("date", "date", locale.t("date"))
+        .value(day.date.to_string())
+        .attribute("min", day.today)
+        .attribute("max", day.last)
+        .required(true);
+    let seats = Field::input("number", "seats", locale.t("together-seats"))
+        .value(seats.to_string())
+        .attribute("min", 1)
+        .attribute("max", MAX_SEATS)
+        .required(true)
+        .class("time");
+
     html! {
         form.filter #wanted method="get" action=(path(when)) {
-            label.field {
-                span { (locale.t("date")) }
-                input type="date" name="date" value=(day.date) min=(day.today) max=(day.last)
-                    required;
-            }
+            (date.show(ctx, None))
             (view.times())
-            label.field.time {
-                span { (locale.t("together-seats")) }
-                input type="number" name="seats" value=(seats) min="1" max=(MAX_SEATS) required;
-            }
+            (seats.show(ctx, None))
             @for (name, value) in [("hall", &params.hall), ("zone", &params.zone)] {
                 @if let Some(value) = value { input type="hidden" name=(name) value=(value); }
             }
@@ -265,7 +271,13 @@ fn seats_page(
     let first = day.desks.iter().find(|(desk, _)| ids.first() == Some(&desk.id));
     let hall = first.and_then(|(desk, _)| day.halls.iter().find(|hall| hall.id == desk.hall));
     let count = [("count", seats.len().into())];
-    let suggestions_link = DayParams::at(when.time, &day.space.details.time_zone).link(&path(when));
+    let wanted = DayParams {
+        hall: when.params.hall.clone(),
+        zone: when.params.zone.clone(),
+        features: when.params.features.clone(),
+        ..DayParams::at(when.time, &day.space.details.time_zone)
+    };
+    let suggestions_link = wanted.link(&path(when));
 
     let main = html! {
         div.confirm {
@@ -310,7 +322,18 @@ fn seats_page(
 fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
     let locale = &ctx.locale;
     let (id, label) = &seat.desk;
-    let error_id = format!("seat-{number}");
+    let with_desk = |id| locale.t_with(id, &[("desk", label.clone().into())]);
+
+    let person = Field::text("email", with_desk("together-email"))
+        .value(&seat.email)
+        .attribute("id", format!("seat-{number}"))
+        .attribute("data-picker", locale.t("picker-nobody"))
+        .attribute("placeholder", locale.t("together-self"))
+        .attribute("autocapitalize", "none")
+        .attribute("spellcheck", "false")
+        .error(seat.error.clone())
+        .class("picker")
+        .hide_label();
 
     html! {
         div.seat {
@@ -318,26 +341,12 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
                 input type="hidden" name="desk" value=(id);
                 strong { (label) }
             } @else {
-                select name="desk"
-                    aria-label=(locale
-                        .t_with("together-instead", &[("desk", label.clone().into())]))
-                {
-                    option value=(id) selected { (label) }
-                    @for (id, label) in &seat.alternatives { option value=(id) { (label) } }
-                }
+                @let desks = [&seat.desk].into_iter().chain(&seat.alternatives).cloned();
+                (Field::select("desk", with_desk("together-instead"), desks, id)
+                    .hide_label()
+                    .show(ctx, None))
             }
-
-            div.picker {
-                label.field {
-                    span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
-                    input type="text" data-picker=(locale.t("picker-nobody")) autocapitalize="none"
-                        spellcheck="false" name="email" value=(seat.email) autocomplete="off"
-                        placeholder=(locale.t("together-self"))
-                        aria-invalid=[seat.error.is_some().then_some("true")]
-                        aria-describedby=[seat.error.is_some().then_some(error_id.as_str())];
-                }
-            }
-            @if let Some(error) = &seat.error { p.wrong id=(error_id) { (error) } }
+            (person.show(ctx, None))
         }
     }
 }
@@ -363,9 +372,7 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     };
 
     match booked {
-        Ok(indexed) => {
-            Ok(redirect(&format!("/groups/{}?done=booked", indexed.value.group.id), Vec::new()))
-        }
+        Ok(indexed) => Ok(group_page::done(&ctx, indexed.value, "booked")),
         Err(failure) => conflicts_page(&ctx, &form, &request, failure).await,
     }
 }
@@ -373,14 +380,27 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
 /// The group that a form asks for, with an address for each name.
 async fn with_addresses(ctx: &PageContext, form: &Form) -> Result<NewGroup, Failure> {
     let mut seats = seats_of(form);
+
+    // Every wrong seat is reported at once, so a name that tells nobody does not end the search.
+    let mut errors = Vec::new();
     for (number, seat) in seats.iter_mut().enumerate().take(MAX_SEATS) {
-        if let Some(typed) = &mut seat.email {
-            *typed = picker::resolve(ctx, &format!("seats/{number}/email"), typed).await?;
+        let Some(typed) = seat.email.take() else {
+            continue;
+        };
+        match picker::resolve(ctx, &format!("seats/{number}/email"), &typed).await {
+            Ok(address) => seat.email = Some(address),
+            Err(Failure::Fields(unknown)) => errors.extend(unknown),
+            Err(failure) => return Err(failure),
         }
     }
+
     let starts_at = form.text("starts_at");
     let ends_at = form.optional("ends_at");
-    GroupRequest { starts_at, ends_at, seats, answers: form.answers() }.parse()
+    match (GroupRequest { starts_at, ends_at, seats, answers: form.answers() }).parse() {
+        Err(Failure::Fields(malformed)) => Err(Failure::Fields([errors, malformed].concat())),
+        Ok(_) if !errors.is_empty() => Err(Failure::Fields(errors)),
+        parsed => parsed,
+    }
 }
 
 fn seats_of(form: &Form) -> Vec<SeatRequest> {
@@ -409,9 +429,6 @@ async fn conflicts_page(
         _ => return Err(PageError::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);
-    if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
-        return Err(problem.into());
-    }
 
     let pairs = [
         ("starts_at", request.starts_at.clone()),

@@ -27,6 +27,7 @@ use crate::{
         calls::{Read, read},
         context::PageContext,
         dates,
+        field::Field,
         ignored_parameters::IgnoredParams,
         layout::{NavItem, Page, icon},
         links,
@@ -117,10 +118,9 @@ impl ListParams {
             form.filter #period method="get" action="/bookings" {
                 input type="hidden" name="show" value=(self.name());
                 @for (name, date) in [("from", self.from), ("to", self.to)] {
-                    label.field {
-                        span { (ctx.locale.t(name)) }
-                        input type="date" name=(name) value=[date];
-                    }
+                    (Field::input("date", name, ctx.locale.t(name))
+                        .value(date.map(|date| date.to_string()).unwrap_or_default())
+                        .show(ctx, None))
                 }
                 button { (ctx.locale.t("show")) }
             }
@@ -309,9 +309,12 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
     let date = dates::local_date(booking.interval.starts(), zone);
     let open = placed.shown.status == BookingStatus::Active && booking.interval.starts() > now;
     let started = placed.shown.status == BookingStatus::Active && !open;
+    let is_waiting = booking.is_active() && (booking.is_pending() || booking.hold.is_some());
 
     html! {
-        li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled] {
+        li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled]
+            .waiting[is_waiting].anothers[super::is_anothers(ctx, placed)]
+        {
             div.booking-date aria-hidden="true" {
                 b { (date.day()) }
                 span { (locale.t(&format!("month-{}-short", date.month()))) }
@@ -329,7 +332,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 @if open && let Some(hold) = booking.hold {
                     p { (held_until(ctx, placed, hold.until)) }
                 }
-                @if booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
+                @if booking.is_pending() { p { span.tag.waiting { (locale.t("status-pending")) } } }
                 @if booking.unavailable.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
                 @if open && super::terms::is_past_deadline(ctx, placed) {
                     (super::terms::deadline(ctx, placed))
@@ -340,8 +343,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             @if open {
                 div.booking-do { (actions(ctx, placed)) }
             }
-            @if booking.series.is_none()
-                && booking.group.is_none()
+            @if super::undo::is_single(booking)
                 && (started || open && super::terms::is_past_deadline(ctx, placed))
             {
                 (super::undo::button(ctx, booking))

@@ -8,6 +8,7 @@ pub(crate) mod check_in;
 pub(crate) mod group_page;
 pub(crate) mod groups;
 mod list;
+mod messages;
 mod picture;
 pub(crate) mod running;
 pub(crate) mod series_change;
@@ -27,8 +28,9 @@ use mesto_booking::{
     ids::BookingId,
     spaces::layout::DeskKind,
 };
-use mesto_service::{Caller, Failure, bookings::my_bookings::BookingWithPlace};
+use mesto_service::{Failure, bookings::my_bookings::BookingWithPlace};
 
+pub(crate) use self::messages::done;
 pub(super) use self::{
     booking_page::show,
     list::{list, row, tabs, upcoming},
@@ -47,12 +49,6 @@ use crate::{
     },
     spaces::{TimeRange, another_desk, booking_id},
 };
-
-/// Redirects to a booking's page, which says what has been done.
-pub(crate) fn done(id: BookingId, what: &str, waited: bool) -> axum::response::Response {
-    let waited = if waited { "&waited=1" } else { "" };
-    redirect(&format!("/bookings/{id}?done={what}{waited}"), Vec::new())
-}
 
 /// Whether a booking belongs to another user whose bookings the viewer manages.
 pub(super) fn is_anothers(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
@@ -109,37 +105,6 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     }
 }
 
-/// Tells of the desks that the waitlist gave the visitor because this booking of theirs had
-/// changed.
-fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
-    let given = ctx.service().promoted_with(caller, changed).unwrap_or_default();
-    html! {
-        @for placed in given {
-            @let details = &placed.shown.details;
-            @let booking = &placed.shown.details.booking;
-            @let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
-            @let when = ctx.interval(booking.interval, &details.time_zone);
-            p.promoted {
-                a href={ "/bookings/" (booking.id) } {
-                    (ctx.locale.t_with(
-                        id,
-                        &[("desk", details.desk_label.to_string().into()), ("when", when.into())],
-                    ))
-                }
-            }
-        }
-    }
-}
-
-/// As [`promoted`], after the last cancellation among these bookings.
-fn promoted_after(ctx: &PageContext, caller: &Caller, placed: &[BookingWithPlace]) -> Markup {
-    let bookings = placed.iter().map(|placed| &placed.shown.details.booking);
-    let last = bookings
-        .filter(|booking| booking.cancelled_at.is_some())
-        .max_by_key(|booking| booking.index);
-    last.map(|booking| promoted(ctx, caller, booking)).unwrap_or_default()
-}
-
 /// The id of the message that says why a booking's desk is unavailable.
 pub(crate) const fn unavailable_id(why: Unavailable) -> &'static str {
     match why {
@@ -176,7 +141,7 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let write = form.write();
     let call = || ctx.service().cancel(&caller, &write, id, version, None);
     match with_timed_retries(call).await {
-        (Ok(_), waited) => Ok(done(id, "cancelled", waited)),
+        (Ok(shown), waited) => Ok(done(&ctx, &shown.value.details.booking, "cancelled", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
@@ -191,7 +156,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     let write = form.write();
     let call = || ctx.service().restore_booking(&caller, &write, form.channel(), &details);
     match with_timed_retries(call).await {
-        (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
+        (Ok(indexed), waited) => Ok(done(&ctx, &indexed.value.details.booking, "back", waited)),
         // An alternative would be booked for the viewer, not for the booking's user or guest.
         (Err(failure), _)
             if booking.user != caller.user

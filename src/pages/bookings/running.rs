@@ -147,7 +147,7 @@ pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) ->
     let write = form.write();
     let call = || ctx.service().end_booking(&caller, &write, id, version);
     match with_timed_retries(call).await {
-        (Ok(_), waited) => Ok(done(id, "ended", waited)),
+        (Ok(shown), waited) => Ok(done(&ctx, &shown.value.details.booking, "ended", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

@@ -5,7 +5,7 @@ use mesto_api::{
     bookings::wire::series::SeriesChangeRequest, meetings::wire::attendee::parse_attendees,
 };
 
-use super::series_page::{after, series_id};
+use super::series_page::{done, refusal_page, series_id};
 use crate::{
     PageResult,
     meetings::{pasted_people, people_list::PeopleList},
@@ -45,5 +45,13 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         with_retries(|| ctx.service().change_series(&caller, &write, form.channel(), id, &edit))
             .await
     };
-    after(&ctx, id, &form, changed.await.map(|_| "changed")).await
+
+    match changed.await {
+        Ok(series) => {
+            let mut dates = series.value.bookings.iter();
+            let is_pending = dates.any(|date| date.details.booking.is_pending());
+            Ok(done(&ctx, id, "changed", is_pending))
+        }
+        Err(failure) => refusal_page(&ctx, id, &form, failure).await,
+    }
 }

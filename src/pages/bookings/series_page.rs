@@ -1,6 +1,6 @@
 //! The page of a series: its bookings and people, and cancelling some or all.
 
-use axum::extract::{Path, RawQuery};
+use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{
     bookings::wire::series::SeriesCancelRequest,
@@ -10,27 +10,30 @@ use mesto_booking::{
     Instant,
     bookings::recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
     ids::SeriesId,
-    query::BookingDetails,
+    spaces::calendar::LocalDate,
 };
 use mesto_service::{
     Failure, RefusedPart,
-    bookings::{series::ShownSeries, series_change::Bound},
+    bookings::{my_bookings::BookingWithPlace, series::ShownSeries, series_change::Bound},
 };
 
 use super::{
     group_page::is_open,
+    messages::done_to_several,
     row,
     sheet::{in_the_way, later_dates},
 };
 use crate::{
     PageError, PageResult,
+    meetings::details,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
         dates,
+        field::Field,
         form::Form,
-        input::{Input, alert},
-        layout::{NavItem, Page, icon, redirect},
+        input::alert,
+        layout::{NavItem, Page},
         links,
         locale::Locale,
     },
@@ -43,91 +46,97 @@ struct Refused<'a> {
     parts: Vec<RefusedPart>,
 }
 
-pub(crate) async fn show(
-    ctx: PageContext,
-    Path(id): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    let note = links::parameter(&query.unwrap_or_default(), "done");
-    page(&ctx, series_id(&id)?, note.as_deref(), None).await
+pub(crate) async fn show(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+    page(&ctx, series_id(&id)?, None).await
 }
 
-async fn page(
-    ctx: &PageContext,
-    id: SeriesId,
-    note: Option<&str>,
-    refused: Option<&Refused<'_>>,
-) -> PageResult {
-    let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
+/// Redirects to the page of a series, which says what has been done. With `is_pending`, its dates
+/// await approval.
+pub(crate) fn done(ctx: &PageContext, series: SeriesId, what: &str, is_pending: bool) -> Response {
+    let message_id = if is_pending && matches!(what, "booked" | "changed") {
+        "done-requested".to_owned()
+    } else {
+        format!("done-series-{what}")
+    };
+
+    let bookings = ctx.caller().map(|caller| ctx.service().local_series_bookings(caller, series));
+    let page = format!("/series/{series}");
+    done_to_several(ctx, &page, &bookings.unwrap_or_default(), what, &message_id)
+}
+
+async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let service = ctx.service();
     let found = read(|consistency| service.series(&caller, consistency, id)).await?;
     let ShownSeries { series, bookings, .. } = found.indexed.value;
     let placed = service.with_places(bookings).await?;
+
     let now = Instant::from_ms(service.now_ms());
     let open = Vec::from_iter(placed.iter().filter(|placed| is_open(placed, now)));
-    // The URL may be revisited later, so show the note only if it is still true.
-    let note = note.filter(|it| {
-        *it == "cancelled" || matches!(*it, "booked" | "changed" | "partly") && !open.is_empty()
-    });
-    let problem = refused.map(|it| &it.problem);
-    let is_pending = open.iter().any(|it| it.shown.details.booking.is_pending());
+    let is_cancellable = |placed: &&&BookingWithPlace| !super::terms::is_past_deadline(ctx, placed);
+    let cancellable = open.iter().filter(is_cancellable).count();
+
+    let locale = &ctx.locale;
+    let next = open.first().map(|placed| &placed.shown.details);
     let main = html! {
-        @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && matches!(note, "booked" | "changed") { "done-requested".to_owned() } else { format!("done-series-{note}") })) }
-                @if note == "cancelled" { (super::promoted_after(ctx, &caller, &placed)) }
-                @if let Some(first) = placed.first().filter(|_| note == "booked") { (super::undo::button(ctx, &first.shown.details.booking)) } }
-        }
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }
-        @if let Some(next) = open.first() { dl.facts {
-            (super::title::facts(ctx, &next.shown.details)) (crate::meetings::details::facts(ctx, &next.shown.details))
-        } }
-        @if problem.is_some_and(|it| it.code() == Code::Conflicts) { div.alert role="alert" { strong { (locale.t("series-not-changed")) } } }
-        @else { (alert(ctx, problem)) }
-        @if let Some(refused) = refused { (in_the_way(ctx, &refused.parts)) }
-        @if !open.is_empty() {
-            div.series-edit { @if let Some(next) = open.iter().map(|it| &it.shown.details.booking).find(|it| it.interval.starts() > now) {
-                a.button href=(later_dates::link(next.id)) { (locale.t("series-change")) }
-            } (holiday_form(ctx, id, refused)) }
+        @if let Some(next) = next {
+            dl.facts { (super::title::facts(ctx, next)) (details::facts(ctx, next)) }
+        }
+        @if let Some(refused) = refused { (refusal(ctx, refused)) }
+
+        @if let Some(next) = next {
+            div.series-edit {
+                a.button href=(later_dates::link(next.booking.id)) { (locale.t("series-change")) }
+                (holiday_form(ctx, id, refused))
+            }
         }
         ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
+
         div.actions {
-            @let count = open.iter().filter(|it| !super::terms::is_past_deadline(ctx, it)).count();
-            @if count > 0 { (cancel_form(ctx, id, None, &locale.t_with("series-cancel", &[("count", count.into())]))) }
+            @if cancellable > 0 {
+                @let label = locale.t_with("series-cancel", &[("count", cancellable.into())]);
+                (cancel_form(ctx, id, None, &label))
+            }
             a.button href="/bookings" { (locale.t("all-bookings")) }
         }
     };
-    let status = problem.map(|it| it.code().status()).unwrap_or_default();
+
+    let status = refused.map(|refused| refused.problem.code().status()).unwrap_or_default();
     let page = Page::new(locale.t("series"), NavItem::Bookings, main).status(status);
     Ok(page.at_index(found.indexed.index, found.stale).show(ctx))
 }
 
-/// An input with its name, type and message, which shows what was sent.
-fn input(
-    ctx: &PageContext,
-    (name, kind, label): (&str, &str, &str),
-    refused: Option<&Refused<'_>>,
-) -> Markup {
-    let input = Input {
-        name,
-        label: ctx.locale.t(label),
-        kind,
-        complete: "off",
-        value: refused.map(|it| it.form.text(name)).unwrap_or_default(),
-        hint: None,
-        required: true,
-    };
-    html! { div { (input.show(ctx, refused.map(|it| &it.problem))) } }
+/// Says why a form was refused, with the dates that are in the way.
+fn refusal(ctx: &PageContext, refused: &Refused<'_>) -> Markup {
+    html! {
+        @if refused.problem.code() == Code::Conflicts {
+            div.alert role="alert" { strong { (ctx.locale.t("series-not-changed")) } }
+        } @else {
+            (alert(ctx, Some(&refused.problem)))
+        }
+        (in_the_way(ctx, &refused.parts))
+    }
 }
 
 fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> Markup {
-    let refused = refused.filter(|it| it.form.path().ends_with("/cancel"));
+    let refused = refused.filter(|refused| refused.form.path().ends_with("/cancel"));
+    let date = |name: &str, label: &str| {
+        Field::input("date", name, ctx.locale.t(label))
+            .value(refused.map(|refused| refused.form.text(name)).unwrap_or_default())
+            .required(true)
+            .show(ctx, refused.map(|refused| &refused.problem))
+    };
+
     html! {
-        details.card open[refused.is_some()] { summary { (ctx.locale.t("series-holiday")) }
+        details.card open[refused.is_some()] {
+            summary { (ctx.locale.t("series-holiday")) }
             form.stack method="post" action={ "/series/" (id) "/cancel" } data-send {
                 (ctx.hidden_fields())
-                div.columns {
-                    (input(ctx, ("from", "date", "series-holiday-first"), refused))
-                    (input(ctx, ("until", "date", "series-holiday-last"), refused))
+                div.side-by-side {
+                    (date("from", "series-holiday-first"))
+                    (date("until", "series-holiday-last"))
                 }
                 button.danger { (ctx.locale.t("series-holiday-confirm")) }
             }
@@ -137,52 +146,66 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
 
 /// Cancels the series' bookings that can still be cancelled, either all or those within a range.
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, write) = (ctx.member()?.caller, series_id(&id)?, form.write());
-    let request =
-        SeriesCancelRequest { from: form.optional("from"), until: form.optional("until") };
-    let cancelled = async {
-        let (from, until) = request.parse()?;
-        with_retries(|| ctx.service().cancel_series(&caller, &write, id, from, until)).await
-    };
-    let holiday = form.text("from").parse().ok().zip(form.text("until").parse().ok());
-    let result = cancelled.await.and_then(|series| {
-        let bookings = series.value.bookings.iter().map(|it| &it.details);
-        let (from, until) = request.parse()?;
-        let is_meant = |it: &BookingDetails| {
-            Bound::are_around([from, until], it.booking.interval.starts(), &it.time_zone)
-        };
-        let now = Instant::from_ms(ctx.service().now_ms());
-        let stays = |it: &BookingDetails| {
-            it.booking.is_active() && it.booking.interval.ends() > now && is_meant(it)
-        };
-        let has_rest = bookings.clone().any(stays);
-        let mut dates =
-            bookings.map(|it| dates::local_date(it.booking.interval.starts(), &it.time_zone));
-        match holiday {
-            Some((first, last)) if !dates.any(|it| it >= first && it <= last) => {
-                Err(Failure::field("/until", "no_dates", "the series has no date then"))
-            }
-            _ if has_rest => Ok("partly"),
-            _ => Ok("cancelled"),
-        }
-    });
-    after(&ctx, id, &form, result).await
+    ctx.member()?;
+    let id = series_id(&id)?;
+    match cancel_dates(&ctx, id, &form).await {
+        Ok(what) => Ok(done(&ctx, id, what, false)),
+        Err(failure) => refusal_page(&ctx, id, &form, failure).await,
+    }
 }
 
-/// Shows the series with the note that `result` names, or with what is wrong with the form.
-pub(super) async fn after(
+/// Cancels the dates that a form names. Returns `partly` if some of them stay, or else `cancelled`.
+async fn cancel_dates(
     ctx: &PageContext,
     id: SeriesId,
     form: &Form,
-    result: Result<&str, Failure>,
-) -> PageResult {
-    let failure = match result {
-        Ok(note) => return Ok(redirect(&format!("/series/{id}?done={note}"), Vec::new())),
-        Err(failure) if failure.is_question() => {
-            return Err(PageError::of_form(failure, ctx, form));
+) -> Result<&'static str, Failure> {
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let request =
+        SeriesCancelRequest { from: form.optional("from"), until: form.optional("until") };
+    let (from, until) = request.parse()?;
+
+    let holiday: Option<(LocalDate, LocalDate)> =
+        form.text("from").parse().ok().zip(form.text("until").parse().ok());
+    if holiday.is_some_and(|(first, last)| last < first) {
+        return Err(Failure::field("/until", "before_start", "it is before `from`"));
+    }
+
+    let write = form.write();
+    let call = || ctx.service().cancel_series(caller, &write, id, from, until);
+    let series = with_retries(call).await?.value;
+    let mut all = series.bookings.iter().map(|shown| &shown.details);
+
+    if let Some((first, last)) = holiday {
+        let mut dates = all.clone().map(|details| {
+            dates::local_date(details.booking.interval.starts(), &details.time_zone)
+        });
+        if !dates.any(|date| (first..=last).contains(&date)) {
+            return Err(Failure::field("/until", "no_dates", "the series has no date then"));
         }
-        Err(failure) => failure,
-    };
+    }
+
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let has_rest = all.any(|details| {
+        let interval = details.booking.interval;
+        details.booking.is_active()
+            && interval.ends() > now
+            && Bound::are_around([from, until], interval.starts(), &details.time_zone)
+    });
+    Ok(if has_rest { "partly" } else { "cancelled" })
+}
+
+/// Shows the series with what is wrong with the form.
+pub(super) async fn refusal_page(
+    ctx: &PageContext,
+    id: SeriesId,
+    form: &Form,
+    failure: Failure,
+) -> PageResult {
+    if failure.is_question() {
+        return Err(PageError::of_form(failure, ctx, form));
+    }
+
     let problem = Problem::from(failure.clone());
     let parts = match failure {
         Failure::Refused(refused) if problem.code() == Code::Conflicts => refused.parts,
@@ -190,7 +213,7 @@ pub(super) async fn after(
         Failure::Refused(_) if problem.code() == Code::OverCapacity => Vec::new(),
         failure => return Err(PageError::of_form(failure, ctx, form)),
     };
-    page(ctx, id, None, Some(&Refused { form, problem, parts })).await
+    page(ctx, id, Some(&Refused { form, problem, parts })).await
 }
 
 /// When it repeats, in words.
@@ -227,7 +250,9 @@ pub(crate) fn cancel_form(
     html! {
         form method="post" action={ "/series/" (id) "/cancel" } data-send {
             (ctx.hidden_fields())
-            @if let Some(from) = from { input type="hidden" name="from" value=(links::instant(from)); }
+            @if let Some(from) = from {
+                input type="hidden" name="from" value=(links::instant(from));
+            }
             button.quiet { (word) }
         }
     }

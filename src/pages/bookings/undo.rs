@@ -1,4 +1,4 @@
-//! The Undo of a booking that the visitor has just made.
+//! The Undo of a booking that the visitor has just made, or has cancelled.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `app.js` and `send.js`.
 
@@ -20,24 +20,67 @@ fn deadline(ctx: &PageContext, booking: &Booking) -> Option<Instant> {
     ctx.service().undo_deadline(ctx.caller()?, booking)
 }
 
-/// The Undo button, or nothing if the visitor cannot undo the booking. A script removes the button
+/// Whether a booking belongs to no series and no group, which would be undone with it.
+pub(super) fn is_single(booking: &Booking) -> bool {
+    booking.series.is_none() && booking.group.is_none()
+}
+
+/// The button that undoes a new booking, or nothing if the visitor cannot. Outside a message it
+/// names its result, since a bare "Undo" would seem to mean the last action. A script removes it
 /// when its time is over.
 pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
+    let path = path(booking);
     html! {
-        @if let Some(deadline) = deadline(ctx, booking) {
-            form.undo method="post" action=(path(booking)) data-send
+        @if let Some(deadline) = deadline(ctx, booking) && !ctx.has_undo_in_message(&path) {
+            form.undo method="post" action=(path) data-send
                 data-expires-in-ms=(deadline.as_ms().saturating_sub(ctx.service().now_ms()))
             {
                 (ctx.hidden_fields())
-                button.small { (ctx.locale.t("notice-undo")) }
+                button.quiet { (ctx.locale.t("cancel-free")) }
             }
         }
     }
 }
 
-/// Adds the button to a message.
+/// Adds Undo to the message which says that this booking was made.
 pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
-    if deadline(ctx, booking).is_some() { notice.undo(path(booking), []) } else { notice }
+    let notice = notice.about(booking);
+    match deadline(ctx, booking) {
+        Some(deadline) => notice.undo_until(path(booking), deadline),
+        None => notice,
+    }
+}
+
+fn restore_path(booking: &Booking) -> String {
+    format!("/bookings/{}/undo", booking.id)
+}
+
+fn can_restore(ctx: &PageContext, booking: &Booking) -> bool {
+    booking.cancelled_at.is_some()
+        && booking.interval.starts().as_ms() > ctx.service().now_ms()
+        && ctx.caller().is_some_and(|caller| ctx.service().may_restore(caller, booking))
+}
+
+/// The button that takes a cancellation back, or nothing if the visitor cannot.
+pub(super) fn restore_button(ctx: &PageContext, booking: &Booking) -> Markup {
+    let path = restore_path(booking);
+    html! {
+        @if !ctx.has_undo_in_message(&path) && can_restore(ctx, booking) {
+            form method="post" action=(path) data-send {
+                (ctx.hidden_fields())
+                button { (ctx.locale.t("restore-booking")) }
+            }
+        }
+    }
+}
+
+/// Adds Undo to the message which says that this booking was cancelled.
+pub(super) fn offer_restoring(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
+    if can_restore(ctx, booking) {
+        notice.undo_until(restore_path(booking), booking.interval.starts())
+    } else {
+        notice
+    }
 }
 
 pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {

@@ -403,10 +403,7 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
     let service = ctx.service();
     let call = || service.confirm_hold(&caller, &write, id);
     match with_retries(call).await {
-        Ok(indexed) => {
-            let booking = indexed.value.details.booking.id;
-            Ok(redirect(&format!("/bookings/{booking}?done=booked"), Vec::new()))
-        }
+        Ok(indexed) => Ok(super::done(&ctx, &indexed.value.details.booking, "booked", false)),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
             Ok(Notice::new(ctx.locale.t("hold-over")).at(&ctx, PATH, ""))
         }

@@ -167,7 +167,9 @@ impl InvitationPage<'_> {
                 (super::details::description(self.ctx, details))
             }
 
-            @if next.booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
+            @if next.booking.is_pending() {
+                p { span.tag.waiting { (locale.t("status-pending")) } }
+            }
             (self.check_in())
             (self.form(None, &html! {
                 (button(Response::Accepted, ["accept", "accept-all"]))

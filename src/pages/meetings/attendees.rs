@@ -123,7 +123,7 @@ fn invitation_row(
             div.user-text {
                 strong { (when) }
                 " · " (details.desk_label)
-                @if booking.is_pending() { " " span.tag.partly { (locale.t("status-pending")) } }
+                @if booking.is_pending() { " " span.tag.waiting { (locale.t("status-pending")) } }
                 (crate::bookings::unavailable_tag(ctx, booking))
 
                 div.fine { (title_and_organiser) }

@@ -14,7 +14,7 @@ use mesto_booking::{
 };
 use mesto_service::meetings::questions::GivenAnswers;
 
-use super::{attendees, questions};
+use super::{attendees, linked_text, questions};
 use crate::{
     PageResult,
     shared::{calls::read, context::PageContext, form::Form, links},
@@ -54,7 +54,7 @@ impl Asked {
 
     /// The note above a button that makes a request and not a booking.
     pub(crate) fn approval_note(&self, ctx: &PageContext, id: &str) -> Markup {
-        html! { @if self.needs_approval { p.banner.moving { (ctx.locale.t(id)) } } }
+        html! { @if self.needs_approval { p.banner.waiting { (ctx.locale.t(id)) } } }
     }
 
     /// Whether a booking lacks a required answer.
@@ -71,7 +71,7 @@ pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup
     html! {
         @if let Some(text) = &details.description {
             dt { (ctx.locale.t("description")) }
-            dd.who.lines.user-text { (text) }
+            dd.who.lines.user-text { (linked_text::show(text.as_str())) }
         }
     }
 }

@@ -21,8 +21,9 @@ use crate::{
         calls::with_retries,
         context::PageContext,
         day_bar, errors,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page, redirect},
         links,
         notice::Notice,
@@ -46,7 +47,7 @@ pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
     let screen = match device(&ctx, &headers).await.and_then(|device| ctx.service().screen(&device))
     {
         Ok(screen) => Some(screen.value),
-        Err(Failure::Unauthenticated) => return Ok(pairing(&ctx, None)),
+        Err(Failure::Unauthenticated) => return Ok(pairing(&ctx, "", None)),
         // The script keeps trying, which an error page would not.
         Err(_) => None,
     };
@@ -192,7 +193,7 @@ fn action_form(
         DisplayAction::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
         DisplayAction::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
         DisplayAction::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
-        DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("notice-undo")),
+        DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("display-undo")),
     };
 
     html! {
@@ -256,17 +257,12 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
 }
 
 /// The page that asks for a pairing code.
-fn pairing(ctx: &PageContext, problem: Option<&Problem>) -> axum::response::Response {
+fn pairing(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> axum::response::Response {
     let locale = &ctx.locale;
-    let code = Input {
-        name: "code",
-        label: locale.t("display-code"),
-        kind: "text",
-        complete: "off",
-        value: String::new(),
-        hint: None,
-        required: true,
-    };
+    let code = Field::text("code", locale.t("display-code"))
+        .value(typed)
+        .required(true)
+        .flag("autofocus", true);
 
     let main = html! { section.narrow {
         h1 { (locale.t("display-pair")) }
@@ -274,7 +270,7 @@ fn pairing(ctx: &PageContext, problem: Option<&Problem>) -> axum::response::Resp
         (alert(ctx, problem))
         form.stack method="post" action=(PATH) data-send {
             (ctx.hidden_fields())
-            (code.show_at(ctx, problem, true))
+            (code.show(ctx, problem))
             button.main { (locale.t("display-pair")) }
         }
     } };
@@ -297,7 +293,7 @@ pub(crate) async fn pair(
         Err(Failure::Refused(_)) => {
             let failure =
                 Failure::field("/code", "unknown_code", "the code is wrong, used or expired");
-            Ok(pairing(&ctx, Some(&failure.into())))
+            Ok(pairing(&ctx, &code, Some(&failure.into())))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -5,7 +5,11 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem};
+use mesto_api::{
+    extract::ClientAddress,
+    meetings::wire::request::RoomRequest,
+    problem::{Code, Problem},
+};
 use mesto_booking::{
     Instant, Interval,
     bookings::booking::BookingStatus,
@@ -27,11 +31,13 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
-        date_bar, dates, day_bar,
+        date_bar, dates, day_bar, errors,
+        field::Field,
         form::Form,
-        input::{Input, alert, choice},
+        input::alert,
         layout::{NavItem, Page, redirect},
         links,
+        locale::Locale,
     },
 };
 
@@ -136,14 +142,15 @@ fn list_link(space: &str, date: LocalDate) -> String {
 fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
     let locale = &ctx.locale;
     let day_after = dates::plus_days(all.date, 1).unwrap_or(all.date);
+    let date = Field::input("date", "date", locale.t("date"))
+        .value(all.date.to_string())
+        .attribute("min", all.today)
+        .required(true);
 
     html! {
         p.lead { (locale.t_with("request-why", &[("city", locale.city(&all.time_zone).into())])) }
         form.find-room #request-date method="get" action=(path(space)) {
-            label.field {
-                span { (locale.t("date")) }
-                input type="date" name="date" value=(all.date) min=(all.today) required;
-            }
+            (date.show(ctx, None))
             button.small { (locale.t("show")) }
             a.button.small href=(list_link(space, day_after)) { (locale.t("day-after")) }
         }
@@ -196,20 +203,17 @@ fn request_form(
         None => usual.map(links::instant).unwrap_or_default(),
     };
 
-    let input = |name, kind| {
-        Input {
-            name,
-            label: locale.t(name),
-            kind,
-            complete: name,
-            value: typed(name),
-            hint: None,
-            required: true,
-        }
-        .show(ctx, problem)
+    let starts = free.clone().map(|slot| time(slot.starts()));
+    let start = Field::select("starts_at", locale.t("from"), starts, &chosen("starts_at", from))
+        .error(problem.and_then(|problem| start_error(locale, problem)));
+    let ends = free.map(|slot| time(slot.ends()));
+    let end = Field::select("ends_at", locale.t("to"), ends, &chosen("ends_at", to))
+        .error(problem.and_then(|problem| end_error(locale, room, problem)));
+
+    let contact = |field: Field| {
+        let name = field.name().to_owned();
+        field.value(typed(&name)).attribute("autocomplete", name).required(true).show(ctx, problem)
     };
-    let is_end_wrong = problem
-        .is_some_and(|problem| problem.errors().iter().any(|error| error.pointer == "/ends_at"));
     let given = sent.map(|(form, _)| questions::given(form, &room.questions)).unwrap_or_default();
 
     html! {
@@ -219,30 +223,50 @@ fn request_form(
             (date_bar::show(ctx, all.date, all.today))
             div #request-day data-part {
                 (about(ctx, room, &all.time_zone))
-                div.day-choices {
-                    (choice(
-                        "starts_at",
-                        &locale.t("from"),
-                        free.clone().map(|slot| time(slot.starts())),
-                        &chosen("starts_at", from),
-                    ))
-                    (choice(
-                        "ends_at",
-                        &locale.t("to"),
-                        free.map(|slot| time(slot.ends())),
-                        &chosen("ends_at", to),
-                    ))
-                }
+                div.side-by-side { (start.show(ctx, None)) (end.show(ctx, None)) }
             }
 
-            @if is_end_wrong { p.wrong { (locale.t("request-end-first")) } }
-
-            (input("name", "text"))
-            (input("email", "email"))
+            (contact(Field::text("name", locale.t("name"))))
+            (contact(Field::email("email", locale.t("email"))))
             (questions::inputs(ctx, &room.questions, true, &given, problem))
             button.main { (locale.t("request-send")) }
             (crate::shared::legal_links::beside_button(ctx))
         }
+    }
+}
+
+fn has_error_at(problem: &Problem, pointer: &str) -> bool {
+    problem.errors().iter().any(|error| error.pointer == pointer)
+}
+
+/// What is wrong with a request's start, if that is why it was refused.
+fn start_error(locale: &Locale, problem: &Problem) -> Option<String> {
+    match problem.code() {
+        Code::SlotTaken | Code::DeskBlocked => Some(locale.t("request-taken")),
+        Code::BufferRequired
+        | Code::Closed
+        | Code::InThePast
+        | Code::OffGrid
+        | Code::OutsideOpeningHours
+        | Code::TooFarAhead
+        | Code::TooShortNotice => Some(errors::title(locale, problem)),
+        // The list of times is empty on a date without free time.
+        _ => has_error_at(problem, "/starts_at").then(|| locale.t("request-not-free")),
+    }
+}
+
+/// What is wrong with a request's end, with the limit that it breaks.
+fn end_error(locale: &Locale, room: &PublicRoom, problem: &Problem) -> Option<String> {
+    let with_length = |id, slots: Option<u16>| {
+        let (slot, _) = room.slots.first()?;
+        let length = locale.length(slot.length_ms() * u64::from(slots?));
+        Some(locale.t_with(id, &[("time", length.into())]))
+    };
+
+    match problem.code() {
+        Code::TooLong => with_length("request-longest", room.rules.longest_slots),
+        Code::TooShort => with_length("request-shortest", room.rules.shortest_slots),
+        _ => has_error_at(problem, "/ends_at").then(|| locale.t("request-end-first")),
     }
 }
 
@@ -290,7 +314,12 @@ pub(crate) async fn create(
     };
     match requested.await {
         Ok(_) => Ok(redirect("/requests/sent", Vec::new())),
-        Err(failure @ (Failure::Fields(_) | Failure::Questions(_) | Failure::Refused(_))) => {
+        Err(
+            failure @ (Failure::Fields(_)
+            | Failure::Questions(_)
+            | Failure::Refused(_)
+            | Failure::MailOff),
+        ) => {
             page(&ctx, &space, &|name| form.text(name), Some((&form, Some(&failure.into())))).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -14,9 +14,9 @@ use serde_json::Value;
 
 use crate::shared::{
     context::PageContext,
-    errors,
+    field::Field,
     form::{ANSWER_PREFIX, Form},
-    input::{Input, alert},
+    input::alert,
     layout::{NavItem, Page},
     locale::Locale,
 };
@@ -129,60 +129,33 @@ pub(crate) fn inputs(
 ) -> Markup {
     html! {
         @for question in questions {
-            div.user-text {
-                (input(ctx, question, is_strict, given.get(question.key.as_str()), problem))
-            }
+            @let answer = given.get(question.key.as_str());
+            @let field = field(&ctx.locale, question, answer).class("user-text");
+            (field.required(question.is_required && is_strict).show(ctx, problem))
         }
     }
 }
 
-fn input(
-    ctx: &PageContext,
-    question: &Question,
-    is_strict: bool,
-    given: Option<&Value>,
-    problem: Option<&Problem>,
-) -> Markup {
+fn field(locale: &Locale, question: &Question, answer: Option<&Value>) -> Field {
     let name = field_name(question);
-    let required = question.is_required && is_strict;
-    let value = as_text(&ctx.locale, given);
+    let value = as_text(locale, answer);
     let label = if question.is_required {
         question.label.to_string()
     } else {
-        ctx.locale.t_with("question-optional", &[("label", question.label.to_string().into())])
+        locale.t_with("question-optional", &[("label", question.label.to_string().into())])
     };
 
-    let error = problem.and_then(|problem| {
-        problem.errors().iter().find(|error| error.pointer == format!("/{name}"))
-    });
-    let wrong =
-        html! { @if let Some(error) = error { p.wrong { (errors::field(&ctx.locale, error)) } } };
-
     match question.kind {
-        QuestionKind::Checkbox => html! {
-            label.check {
-                input type="checkbox" name=(name) value="yes" required[required]
-                    checked[!value.is_empty()];
-                span { (question.label) }
-            }
-            (wrong)
-        },
-        QuestionKind::Choice => html! {
-            label.field {
-                span { (label) }
-                select name=(name) required[required] {
-                    option value="" { "–" }
-                    @for option in &question.options {
-                        option selected[option.as_str() == value] { (option) }
-                    }
-                }
-            }
-            (wrong)
-        },
-        QuestionKind::Text | QuestionKind::Number => {
-            Input { name: &name, label, kind: "text", complete: "off", value, hint: None, required }
-                .show(ctx, problem)
+        QuestionKind::Checkbox => {
+            Field::checkbox(&name, question.label.to_string(), !value.is_empty())
         }
+        QuestionKind::Choice => {
+            let none = (String::new(), "–".to_owned());
+            let options =
+                question.options.iter().map(|option| (option.to_string(), option.to_string()));
+            Field::select(&name, label, [none].into_iter().chain(options), &value)
+        }
+        QuestionKind::Text | QuestionKind::Number => Field::text(&name, label).value(value),
     }
 }
 

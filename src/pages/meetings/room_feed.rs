@@ -12,6 +12,7 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        field::Field,
         form::Form,
         layout::{NavItem, Page},
         notice::Notice,
@@ -64,10 +65,10 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
             h1.user-text { (desk.label) }
             p { (locale.t("room-feed-why")) }
             @if let Some(address) = address {
-                label.field {
-                    span { (locale.t("calendar-address")) }
-                    input type="text" readonly value=(address);
-                }
+                (Field::text("address", locale.t("calendar-address"))
+                    .value(address)
+                    .flag("readonly", true)
+                    .show(ctx, None))
                 p { (locale.t("room-feed-secret")) }
             }
 

@@ -18,7 +18,7 @@ use crate::{
         calls::read,
         context::PageContext,
         date_bar,
-        input::choice,
+        field::Field,
         layout::{icon, redirect},
         links,
         notice::Notice,
@@ -54,6 +54,7 @@ fn calendar_link(day: &Day) -> String {
 fn sheet_link(day: &Day, room: &Desk, time: Interval) -> String {
     let pairs = [
         ("desk", room.id.to_string()),
+        ("date", day.date.to_string()),
         ("starts_at", links::instant(time.starts())),
         ("ends_at", links::instant(time.ends())),
     ];
@@ -129,17 +130,19 @@ fn search_form(ctx: &PageContext, day: &Day) -> Markup {
         .filter(|size| *size <= 12 || size.is_multiple_of(5) || *size == largest)
         .map(|size| (size.to_string(), size.to_string()));
 
+    let people = Field::select("people", locale.t("room-for"), sizes, &USUAL_PEOPLE.to_string());
+    let date = Field::input("date", "date", locale.t("date"))
+        .value(day.date.to_string())
+        .attribute("min", day.today)
+        .required(true);
+    let start = Field::select("at", locale.t("from"), times, "");
+
     html! {
         @if !starts.is_empty() {
             form method="get" action={ "/spaces/" (details.slug) "/room" }
                 aria-label={ (locale.t("room-find")) ": " (details.name) }
             {
-                (choice("people", &locale.t("room-for"), sizes, &USUAL_PEOPLE.to_string()))
-                label.field {
-                    span { (locale.t("date")) }
-                    input type="date" name="date" value=(day.date) min=(day.today) required;
-                }
-                (choice("at", &locale.t("from"), times, ""))
+                @for field in [people, date, start] { (field.show(ctx, None)) }
                 button.small { (locale.t("room-find")) }
             }
         }

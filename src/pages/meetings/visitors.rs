@@ -10,7 +10,7 @@ use mesto_api::{
 use mesto_booking::{
     Instant,
     meetings::visitor::Visitor,
-    spaces::{calendar::LocalDate, layout::Space},
+    spaces::{calendar::LocalDate, layout::Space, rules::MAX_DAYS_AHEAD},
     text::TimeZoneName,
 };
 use mesto_service::{Failure, spaces::schedule::at_clock};
@@ -21,8 +21,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         dates,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page},
         links,
         notice::Notice,
@@ -62,25 +63,6 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
     let today = dates::local_date(Instant::from_ms(ctx.service().now_ms()), zone);
 
     let problem = sent.map(|(_, problem)| problem);
-    let typed = |name: &str| sent.map(|(form, _)| form.text(name));
-    let input = |name, label, kind, usual: String| {
-        let value = typed(name).unwrap_or(usual);
-        html! {
-            div {
-                (Input {
-                    name,
-                    label: locale.t(label),
-                    kind,
-                    complete: "off",
-                    value,
-                    hint: None,
-                    required: name != "email",
-                }
-                .show(ctx, problem))
-            }
-        }
-    };
-
     let main = html! {
         section.narrow {
             p.eyebrow { (space.details.name) }
@@ -90,17 +72,13 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
 
             form.stack method="post" action=(path(space)) data-send {
                 (ctx.hidden_fields())
-                (input("name", "name", "text", String::new()))
-                (input("email", "visitor-email", "email", String::new()))
-                div.day-choices {
-                    (input("date", "date", "date", today.to_string()))
-                    (input("expected_at", "visitor-time", "time", String::new()))
-                }
+                (person_fields(ctx, sent))
+                (time_fields(ctx, today, sent))
                 @if caller.manages(space.id) {
                     (Picker {
                         name: "host",
                         label: locale.t("host"),
-                        value: &typed("host").unwrap_or_default(),
+                        value: &typed(sent, "host"),
                         required: false,
                     }
                     .show(ctx, problem))
@@ -125,6 +103,46 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
         .status(status)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
+}
+
+fn typed(sent: Option<(&Form, &Problem)>, name: &str) -> String {
+    sent.map(|(form, _)| form.text(name)).unwrap_or_default()
+}
+
+fn person_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let problem = sent.map(|(_, problem)| problem);
+    let name = Field::text("name", locale.t("name")).value(typed(sent, "name")).required(true);
+    let email = Field::email("email", locale.t("visitor-email")).value(typed(sent, "email"));
+    html! { (name.show(ctx, problem)) (email.show(ctx, problem)) }
+}
+
+/// The date and the time. The service takes them as one value, so its error is put at the field
+/// that has caused it.
+fn time_fields(ctx: &PageContext, today: LocalDate, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let last = dates::plus_days(today, i32::from(MAX_DAYS_AHEAD) - 1).unwrap_or(today);
+    let date = sent.map_or_else(|| today.to_string(), |(form, _)| form.text("date"));
+    let time = typed(sent, "expected_at");
+
+    let mut errors = sent.iter().flat_map(|(_, problem)| problem.errors());
+    let is_refused = errors.any(|error| error.pointer == "/expected_at");
+    let is_time_wrong = is_refused && parse_minute(&time).is_none();
+    let is_date_wrong = is_refused
+        && (!is_time_wrong || !date.parse().is_ok_and(|day| today <= day && day <= last));
+    let range = [("last", locale.short_date(last).into())];
+
+    let date = Field::input("date", "date", locale.t("date"))
+        .value(date)
+        .attribute("min", today)
+        .attribute("max", last)
+        .required(true)
+        .error(is_date_wrong.then(|| locale.t_with("visitor-date-range", &range)));
+    let time = Field::input("time", "expected_at", locale.t("visitor-time"))
+        .value(time)
+        .required(true)
+        .error(is_time_wrong.then(|| locale.t("visitor-time-malformed")));
+    html! { div.side-by-side { (date.show(ctx, None)) (time.show(ctx, None)) } }
 }
 
 fn visitor_row(

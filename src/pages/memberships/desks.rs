@@ -19,13 +19,8 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::with_retries,
-        context::PageContext,
-        dates,
-        form::Form,
-        input::{Input, alert},
-        layout::redirect,
-        locale::Locale,
+        calls::with_retries, context::PageContext, dates, field::Field, form::Form, input::alert,
+        locale::Locale, notice::Notice,
     },
 };
 
@@ -58,19 +53,6 @@ pub(super) fn card(
     let refused = refused.filter(|refused| refused.desk == desk);
     let problem = refused.map(|refused| &refused.problem);
 
-    let now = Instant::from_ms(ctx.service().now_ms());
-    let today = dates::local_date(now, &own.space.details.time_zone);
-    let typed = |name| refused?.form.text(name).parse().ok();
-    let input = |name, label: &str| Input {
-        name,
-        label: locale.t(label),
-        kind: "date",
-        complete: "off",
-        value: typed(name).unwrap_or(today).to_string(),
-        hint: None,
-        required: true,
-    };
-
     html! {
         section.card {
             h2 { (title(locale, own)) }
@@ -87,15 +69,14 @@ pub(super) fn card(
                     p { (locale.t("take-back-others")) }
                 }
             } @else {
-                (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields)))
+                (alert(ctx, problem))
             }
 
             @for release in &own.releases { (release_row(ctx, own, *release)) }
             form.stack method="post" action={ "/desks/" (desk) "/release" } data-send {
                 (ctx.hidden_fields())
                 p { (locale.t("release-why")) }
-                (input("from", "release-from").show(ctx, problem))
-                (input("until", "release-until").show(ctx, problem))
+                (day_fields(ctx, own, refused))
                 div.actions {
                     button.main { (locale.t("release")) }
                     @if !own.releases.is_empty() {
@@ -105,6 +86,36 @@ pub(super) fn card(
             }
         }
     }
+}
+
+/// The first and the last day of an absence.
+fn day_fields(ctx: &PageContext, own: &AssignedDesk, refused: Option<&RefusedForm<'_>>) -> Markup {
+    let locale = &ctx.locale;
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let today = dates::local_date(now, &own.space.details.time_zone);
+
+    // The button beside a release sends other fields of the same names.
+    let refused = refused.filter(|refused| refused.form.path().ends_with("/release"));
+    let problem = refused.map(|refused| &refused.problem);
+
+    let day = |name: &str, label: &str| {
+        Field::input("date", name, locale.t(label))
+            .value(refused.map_or_else(|| today.to_string(), |refused| refused.form.text(name)))
+            .required(true)
+            .error(problem.and_then(|problem| day_error(name, problem)).map(|id| locale.t(id)))
+            .show(ctx, problem)
+    };
+    html! { div.side-by-side { (day("from", "release-from")) (day("until", "release-until")) } }
+}
+
+/// The id of the message for a day that is over, or beyond the end of the calendar.
+fn day_error(name: &str, problem: &Problem) -> Option<&'static str> {
+    let pointer = format!("/{name}");
+    let mut errors = problem.errors().iter();
+    if errors.any(|error| error.pointer == pointer && error.code == "out_of_range") {
+        return Some("release-too-far");
+    }
+    (name == "until" && problem.code() == Code::InThePast).then_some("release-past")
 }
 
 fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Markup {
@@ -163,14 +174,14 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
         with_retries(|| ctx.service().change_release(&caller, &write, desk, action, absence)).await
     };
 
-    let failure = match (changed.await, action) {
-        (Ok(_), ReleaseAction::Release) => {
-            return Ok(redirect("/membership?done=released", Vec::new()));
-        }
-        (Ok(_), ReleaseAction::TakeBack) => {
-            return Ok(redirect("/membership?done=taken-back", Vec::new()));
-        }
-        (Err(failure), _) => failure,
+    let Err(failure) = changed.await else {
+        let notice = match action {
+            ReleaseAction::Release => Notice::new(ctx.locale.t("release-done")).named("released"),
+            ReleaseAction::TakeBack => {
+                Notice::new(ctx.locale.t("take-back-done")).named("taken-back")
+            }
+        };
+        return Ok(notice.at(ctx, "/membership", ""));
     };
 
     // These problems are shown on the desk's card. Any other gets an error page.
@@ -189,5 +200,5 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
     };
 
     let refused = RefusedForm { desk, form, problem, in_the_way };
-    super::page(ctx, None, None, Some(&refused)).await
+    super::page(ctx, None, Some(&refused)).await
 }

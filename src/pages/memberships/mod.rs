@@ -37,22 +37,15 @@ use crate::{
 };
 
 pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let done = match query.as_deref() {
-        Some("done=released") => Some("release-done"),
-        Some("done=taken-back") => Some("take-back-done"),
-        _ => None,
-    };
     let month =
         links::parameter(&query.unwrap_or_default(), "month").and_then(|month| month.parse().ok());
-    page(&ctx, month, done, None).await
+    page(&ctx, month, None).await
 }
 
-/// Renders the page. `month` is that of the statement, the current one by default, and `done` is
-/// the id of a message for the banner.
+/// Renders the page. `month` is that of the statement, the current one by default.
 async fn page(
     ctx: &PageContext,
     month: Option<Month>,
-    done: Option<&str>,
     refused: Option<&RefusedForm<'_>>,
 ) -> PageResult {
     let caller = ctx.member()?.caller;
@@ -74,7 +67,6 @@ async fn page(
 
     let main = html! {
         h1 { (locale.t("membership")) }
-        @if let Some(done) = done { div.banner.done role="status" { strong { (locale.t(done)) } } }
         div.cards {
             @for month in [allowance, &next]
                 .into_iter()
@@ -141,7 +133,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
 
     Ok(html! {
         @if let Some((_, team)) = invitations.first() && allowance.team.is_none() {
-            div.banner {
+            div.banner.waiting {
                 p.user-text {
                     (locale.t_with("team-invited", &[("team", team.to_string().into())]))
                 }

@@ -14,6 +14,7 @@ use super::{
 };
 use crate::shared::{
     context::PageContext,
+    field::Field,
     form::{Form, NEXT_MONTH, TERMS_FROM, THIS_MONTH},
     layout::{NavItem, Page},
     locale::Locale,
@@ -22,13 +23,16 @@ use crate::shared::{
 /// The field of a form that changes a plan or a team. "This month" asks again if that changes days
 /// that are over.
 pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
-    let is_next = sent.is_some_and(|form| form.text(TERMS_FROM) == NEXT_MONTH);
+    let locale = &ctx.locale;
+    let options = [
+        (String::new(), locale.t("terms-this-month")),
+        (NEXT_MONTH.to_owned(), locale.t("terms-next-month")),
+    ];
+    let chosen = sent.map(|form| form.text(TERMS_FROM)).unwrap_or_default();
+
     html! {
         @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
-            label.field { span { (ctx.locale.t("terms-from")) } select name=(TERMS_FROM) {
-                option value="" { (ctx.locale.t("terms-this-month")) }
-                option value=(NEXT_MONTH) selected[is_next] { (ctx.locale.t("terms-next-month")) }
-            } }
+            (Field::select(TERMS_FROM, locale.t("terms-from"), options, &chosen).show(ctx, None))
         }
     }
 }

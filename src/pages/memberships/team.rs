@@ -29,8 +29,10 @@ use crate::{
     shared::{
         calls::{all_spaces, read, with_retries},
         context::PageContext,
+        errors,
+        field::Field,
         form::Form,
-        input::{Input, alert},
+        input::alert,
         layout::{NavItem, Page},
         links,
         notice::Notice,
@@ -62,8 +64,7 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
     };
 
     let title = mine.map_or_else(|| locale.t("team"), |mine| mine.team.name.to_string());
-    let problem =
-        sent.map(|(_, problem)| problem).filter(|problem| problem.code() != Code::InvalidFields);
+    let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         div.page-head {
             h1.user-text { (title) }
@@ -172,15 +173,17 @@ async fn managed(
 /// The team's open invitations, and the form that sends another.
 fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
-    let email = Input {
-        name: "email",
-        label: locale.t("email"),
-        kind: "email",
-        complete: "off",
-        value: sent.map(|(form, _)| form.text("email")).unwrap_or_default(),
-        hint: Some(locale.t("team-invite-hint")),
-        required: true,
-    };
+    let sent = sent.filter(|(form, _)| form.path().ends_with("/invitations"));
+    let problem = sent.map(|(_, problem)| problem);
+
+    // The address is all that the form sends, so every refusal is about it.
+    let refusal = problem.filter(|problem| problem.code() != Code::InvalidFields);
+    let email = Field::email("email", locale.t("email"))
+        .value(sent.map(|(form, _)| form.text("email")).unwrap_or_default())
+        .hint(locale.t("team-invite-hint"))
+        .required(true)
+        .flag("autofocus", sent.is_some())
+        .error(refusal.map(|problem| errors::explanation(locale, problem)));
 
     html! {
         section.card #invite {
@@ -192,7 +195,7 @@ fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>
                         li {
                             span.user-text {
                                 (invitation.email) " "
-                                span.tag { (locale.t("team-invitation-open")) }
+                                span.tag.waiting { (locale.t("team-invitation-open")) }
                             }
                             form method="post"
                                 action={ (PATH) "/invitations/" (invitation.id) "/delete" }
@@ -210,7 +213,7 @@ fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>
 
             form.stack method="post" action={ (PATH) "/invitations" } data-send {
                 (ctx.hidden_fields())
-                (email.show_at(ctx, sent.map(|(_, problem)| problem), false))
+                (email.show(ctx, problem))
                 button { (locale.t("team-invite-send")) }
             }
         }
@@ -228,7 +231,7 @@ fn member_row(
         li id=(user.id) {
             span {
                 strong.user-text { (lines::name_or_erased(locale, user.name())) }
-                @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                @if is_manager { " " span.tag { (locale.t("team-manager")) } }
                 @if *has_left {
                     " "
                     span.tag { (locale.t("team-has-left")) }

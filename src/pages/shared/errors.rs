@@ -22,7 +22,7 @@ use mesto_service::{Failure, FieldError, RefusedPart};
 
 use super::{
     context::{PageContext, SignInState},
-    form::Form,
+    form::{BYTES_LIMIT, FIELDS_LIMIT, Form},
     i18n,
     layout::{self, NavItem, Page},
     links,
@@ -216,6 +216,10 @@ fn actions(
             @if let Some(ctx) = ctx {
                 (next_step(ctx, problem))
                 @if code == Code::FormRefused && !has_sign_in_link { (back_link(ctx)) }
+                // Only the browser still has the input, and the script can bring it back.
+                @if is_form_limit(problem) {
+                    a.button.main data-back hidden href=(ctx.back()) { (locale.t("back")) }
+                }
             }
             a.button href="/" { (locale.t("to-start")) }
         }
@@ -288,6 +292,9 @@ pub fn title(locale: &Locale, problem: &Problem) -> String {
     if is_account_limit(problem) {
         return locale.t("account-limit");
     }
+    if is_form_limit(problem) {
+        return locale.t("form-too-large");
+    }
 
     i18n::translate_if_known(locale.language, &message_id(locale, problem, ""))
         .unwrap_or_else(|| problem.code().title().to_owned())
@@ -315,6 +322,12 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     }
     if let Some(bytes) = problem.member("max_file_bytes").and_then(serde_json::Value::as_u64) {
         return locale.t_with("upload-too-large", &[("size", (bytes >> 20).into())]);
+    }
+    if let Some(bytes) = problem.member(BYTES_LIMIT).and_then(serde_json::Value::as_u64) {
+        return locale.t_with("form-too-much-text", &[("size", (bytes >> 10).into())]);
+    }
+    if let Some(fields) = problem.member(FIELDS_LIMIT).and_then(serde_json::Value::as_u64) {
+        return locale.t_with("form-too-many-fields", &[("max", fields.into())]);
     }
     if let Some(quota) = problem.member("quota")
         && quota["kind"] == "allowance"
@@ -361,6 +374,11 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
 /// Whether the account has used up its write budget, or has filled its queue.
 pub(crate) fn is_account_limit(problem: &Problem) -> bool {
     problem.member("account_limit").is_some()
+}
+
+/// Whether a form had too much text or too many fields to be read.
+fn is_form_limit(problem: &Problem) -> bool {
+    [BYTES_LIMIT, FIELDS_LIMIT].iter().any(|limit| problem.member(limit).is_some())
 }
 
 /// How long to wait before trying again, rounded up to whole minutes.

@@ -12,6 +12,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use axum::extract::{FromRequest, FromRequestParts, Request};
+use bytes::Bytes;
 use mesto_api::{
     App,
     extract::{has_media_type, read},
@@ -31,8 +32,18 @@ use crate::PageError;
 
 /// The most fields that a form may have.
 pub(super) const FIELDS_MAX: usize = 1_024;
+/// How many times the API's limit a form's body may be. A form with far too much text must still be
+/// read, to come back with its input, and URL encoding triples a text that is not Latin.
+const MEMBER_BODY_FACTOR: usize = 16;
+const ANONYMOUS_BODY_FACTOR: usize = 4;
+/// The longest body of any form.
+const BODY_BYTES_MAX: usize = 1024 * 1024;
 /// The longest key that a form may carry, in bytes.
 const KEY_BYTES_MAX: usize = 64;
+
+/// The members of a problem that name the limit which a form has exceeded.
+pub(super) const BYTES_LIMIT: &str = "max_form_bytes";
+pub(super) const FIELDS_LIMIT: &str = "max_form_fields";
 
 /// Begins the name of a field that holds the hash of an uploaded file.
 const FILE_PREFIX: &str = "file:";
@@ -244,11 +255,20 @@ impl FromRequest<Arc<App>> for Form {
         }
 
         let path = parts.uri.path().to_owned();
-        let limits = app.service().limits();
-        let request = Request::from_parts(parts, body);
-        let body = read(request, limits, limits.body_bytes).await?;
+        let body = read_body(&ctx, Request::from_parts(parts, body)).await?;
         Self::checked(&ctx, path, form_urlencoded::parse(&body).into_owned(), is_from_browser)
     }
+}
+
+async fn read_body(ctx: &PageContext, request: Request) -> Result<Bytes, Problem> {
+    let limits = ctx.service().limits();
+    let factor = if ctx.caller().is_some() { MEMBER_BODY_FACTOR } else { ANONYMOUS_BODY_FACTOR };
+    let max_bytes = (limits.body_bytes * factor).min(BODY_BYTES_MAX);
+
+    read(request, limits, max_bytes).await.map_err(|problem| match problem.code() {
+        Code::PayloadTooLarge => problem.with(BYTES_LIMIT, max_bytes),
+        _ => problem,
+    })
 }
 
 impl Form {
@@ -264,7 +284,9 @@ impl Form {
         for (number, (name, value)) in pairs.into_iter().enumerate() {
             if number == FIELDS_MAX {
                 let why = format!("a form may have {FIELDS_MAX} fields");
-                return Err(Problem::new(Code::PayloadTooLarge, why).into());
+                return Err(Problem::new(Code::PayloadTooLarge, why)
+                    .with(FIELDS_LIMIT, FIELDS_MAX)
+                    .into());
             }
             fields.entry(name).or_default().push(value);
         }

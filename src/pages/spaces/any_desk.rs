@@ -93,7 +93,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
     })
     .await
     {
-        (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),
+        (Ok(booked), waited) => Ok(done(&ctx, &booked.value.details.booking, "booked", waited)),
         (Err(failure @ Failure::Refused(_)), _) => {
             let place = (desk.to_string(), links::instant(time.from), links::instant(time.to));
             conflict_page(&ctx, &form.to("/bookings"), failure, &place, None).await

@@ -111,6 +111,7 @@ pub struct PublicRooms {
 pub struct PublicRoom {
     pub desk: Desk,
     pub questions: Vec<Question>,
+    pub rules: mesto_booking::spaces::rules::Rules,
     /// Its slots, each with whether it can be asked for.
     pub slots: Vec<(Interval, bool)>,
 }
@@ -448,5 +449,5 @@ fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<Publi
     };
     let slots = intervals.map(|slot| (slot, is_free(slot))).collect();
 
-    Ok(PublicRoom { slots, questions: space.details.questions().to_vec(), desk })
+    Ok(PublicRoom { slots, rules, questions: space.details.questions().to_vec(), desk })
 }

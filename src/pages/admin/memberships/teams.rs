@@ -215,7 +215,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
         tr id=(user.id) {
             th scope="row" {
                 (people::link(ctx, user))
-                @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                @if is_manager { " " span.tag { (locale.t("team-manager")) } }
                 @if let Some(next) = user.next_team.get() {
                     " "
                     span.tag {

@@ -304,7 +304,7 @@ fn table(
                                 a.user-text href=(super::path(user)) { (name) }
                                 @if user.role != Role::Member {
                                     " "
-                                    span.tag.mine { (super::role(ctx, user.role, spaces)) }
+                                    span.tag { (super::role(ctx, user.role, spaces)) }
                                 }
                             }
                             td { @if let Some(email) = &user.email { (email) } }

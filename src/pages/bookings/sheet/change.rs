@@ -99,7 +99,7 @@ impl Sheet<'_> {
         };
         if wanted.is_none() && edit == DetailsEdit::default() {
             let back = self.back().map(|back| redirect(&back, Vec::new()));
-            return Ok(back.unwrap_or_else(|| done(booking.id, what, false)));
+            return Ok(back.unwrap_or_else(|| done(ctx, booking, what, false)));
         }
 
         if let Some(wanted) = wanted
@@ -125,7 +125,7 @@ impl Sheet<'_> {
 
         Ok(match self.back() {
             Some(back) => self.change_notice(old, &changed, &back).at(ctx, &back, ""),
-            None => done(booking.id, what, waited),
+            None => done(ctx, &changed.details.booking, what, waited),
         })
     }
 

@@ -23,12 +23,11 @@ use super::{
     whom::{Whom, info_of},
 };
 use crate::{
-    bookings::{done, undo, waitlist},
+    bookings::{done, series_page, undo, waitlist},
     meetings::details::Asked,
     memberships::team,
     shared::{
         calls::{with_retries, with_timed_retries},
-        layout::redirect,
         links,
         notice::Notice,
     },
@@ -117,11 +116,12 @@ impl Sheet<'_> {
             return crate::admin::book_for::booked(ctx, order.caller, booked, back.as_deref());
         }
         let Some(back) = back else {
-            return Ok(done(booking.id, "booked", waited));
+            return Ok(done(ctx, booking, "booked", waited));
         };
 
         let id = if booking.is_pending() { "notice-requested" } else { "notice-made" };
-        Ok(undo::offer(ctx, self.notice(id, "", &booked), booking).at(ctx, &back, ""))
+        let notice = self.notice(id, "", &booked).waited(waited);
+        Ok(undo::offer(ctx, notice, booking).at(ctx, &back, ""))
     }
 
     async fn book_series(
@@ -138,12 +138,12 @@ impl Sheet<'_> {
         if let Some(name) = name_in_team(order) {
             return Ok(self.booked_for_team(name, first));
         }
-        let Some(back) = self.back() else {
-            return Ok(redirect(&format!("/series/{}?done=booked", booked.series.id), Vec::new()));
-        };
-
         let details = &first.details;
         let is_pending = details.booking.is_pending();
+        let Some(back) = self.back() else {
+            return Ok(series_page::done(ctx, booked.series.id, "booked", is_pending));
+        };
+
         let text = ctx.locale.t_with(
             if is_pending { "notice-requested-dates" } else { "notice-made-dates" },
             &[
@@ -152,7 +152,8 @@ impl Sheet<'_> {
                 ("when", ctx.interval(details.booking.interval, &details.time_zone).into()),
             ],
         );
-        Ok(Notice::new(text).at(ctx, &back, ""))
+        let page = format!("/series/{}", booked.series.id);
+        Ok(Notice::new(text).link(ctx.locale.t("series"), page).at(ctx, &back, ""))
     }
 
     /// A manager cannot open a member's booking, so the message is on the team's page.

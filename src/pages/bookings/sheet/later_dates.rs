@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use mesto_api::bookings::wire::series::SeriesChangeRequest;
 use mesto_booking::{
     Refusal,
-    bookings::{group_and_series::Series, recurrence::Frequency},
+    bookings::{booking::Booking, group_and_series::Series, recurrence::Frequency},
     format::Added,
     gate,
     ids::BookingId,
@@ -29,9 +29,10 @@ use super::{
     view::Shown,
 };
 use crate::{
+    bookings::series_page,
     meetings::{details::Asked, questions},
     shared::{
-        calls::with_retries, dates, draft::first, field::Field, layout::redirect, notice::Notice,
+        calls::with_retries, dates, draft::first, field::Field, notice::Notice,
     },
 };
 
@@ -232,7 +233,10 @@ impl Sheet<'_> {
 
         Ok(match self.back() {
             Some(back) => Notice::new(ctx.locale.t("done-series-changed")).at(ctx, &back, ""),
-            None => redirect(&format!("/series/{}?done=changed", series.id), Vec::new()),
+            None => {
+                let dates = ctx.service().local_series_bookings(&order.caller, series.id);
+                series_page::done(ctx, series.id, "changed", dates.iter().any(Booking::is_pending))
+            }
         })
     }
 }

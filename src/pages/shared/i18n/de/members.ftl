@@ -156,7 +156,8 @@ change-desk = { $kind ->
        *[other] Platz oder Ende ändern
     }
 cancel = Stornieren
-undo = Rückgängig
+cancel-free = Kostenlos stornieren
+restore-booking = Buchung wiederherstellen
 booking-title = { $kind ->
     [room] Raum { $desk }
     [parking] Parkplatz { $desk }
@@ -165,6 +166,7 @@ booking-title = { $kind ->
 all-bookings = Meine Buchungen ansehen
 done-here = Willkommen! Sie sind eingecheckt.
 done-here-of-guest = Eingecheckt.
+done-walked-in = Gebucht und eingecheckt. Willkommen!
 done-booked = Buchung bestätigt
 done-booked-of-guest = Buchung des Mitglieds bestätigt
 done-moved = Buchung geändert
@@ -292,6 +294,8 @@ release = Platz freigeben
 release-why = Geben Sie Ihren Platz frei, während Sie weg sind, damit andere ihn buchen können. Ihre eigenen Buchungen bleiben bestehen.
 release-from = Erster Tag
 release-until = Letzter Tag
+release-past = Wählen Sie heute oder einen späteren Tag.
+release-too-far = Dieses Datum liegt zu weit entfernt. Prüfen Sie das Jahr.
 release-done = Platz freigegeben
 release-tag = Freigegeben
 take-back = Zurücknehmen

@@ -156,7 +156,8 @@ change-desk = { $kind ->
        *[other] Change desk or end time
     }
 cancel = Cancel
-undo = Undo
+cancel-free = Cancel at no charge
+restore-booking = Restore booking
 booking-title = { $kind ->
     [room] Room { $desk }
     [parking] Parking space { $desk }
@@ -165,6 +166,7 @@ booking-title = { $kind ->
 all-bookings = View my bookings
 done-here = Welcome! You're checked in.
 done-here-of-guest = Checked in.
+done-walked-in = Booked, and you're checked in. Welcome!
 done-booked = Booking confirmed
 done-booked-of-guest = Member's booking confirmed
 done-moved = Booking changed
@@ -292,6 +294,8 @@ release = Release desk
 release-why = Release your desk while you're away, so that others can book it. Your own bookings are kept.
 release-from = First day
 release-until = Last day
+release-past = Choose today or a later day.
+release-too-far = This date is too far away. Check the year.
 release-done = Desk released
 release-tag = Released
 take-back = Take back

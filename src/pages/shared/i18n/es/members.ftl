@@ -156,7 +156,8 @@ change-desk = { $kind ->
        *[other] Cambiar puesto u hora de fin
     }
 cancel = Cancelar
-undo = Deshacer
+cancel-free = Cancelar sin cargo
+restore-booking = Restablecer la reserva
 booking-title = { $kind ->
     [room] Sala de reuniones { $desk }
     [parking] Plaza { $desk }
@@ -165,6 +166,7 @@ booking-title = { $kind ->
 all-bookings = Ver mis reservas
 done-here = ¡Le damos la bienvenida! Su llegada está registrada.
 done-here-of-guest = Llegada registrada.
+done-walked-in = Reserva hecha y llegada registrada. ¡Le damos la bienvenida!
 done-booked = Reserva confirmada
 done-booked-of-guest = Reserva del miembro confirmada
 done-moved = Reserva modificada
@@ -289,6 +291,8 @@ release = Liberar puesto
 release-why = Libere su puesto mientras no esté para que otros puedan reservarlo. Sus propias reservas se conservan.
 release-from = Primer día
 release-until = Último día
+release-past = Elija hoy o un día posterior.
+release-too-far = Esta fecha es demasiado lejana. Revise el año.
 release-done = Puesto liberado
 release-tag = Liberado
 take-back = Recuperar

@@ -156,7 +156,8 @@ change-desk = { $kind ->
        *[other] Changer de poste ou d’heure de fin
     }
 cancel = Annuler
-undo = Rétablir
+cancel-free = Annuler sans frais
+restore-booking = Rétablir la réservation
 booking-title = { $kind ->
     [room] Salle de réunion { $desk }
     [parking] Place de parking { $desk }
@@ -165,6 +166,7 @@ booking-title = { $kind ->
 all-bookings = Voir mes réservations
 done-here = Bienvenue ! Votre arrivée est confirmée.
 done-here-of-guest = Arrivée confirmée.
+done-walked-in = C’est réservé, et votre arrivée est enregistrée. Bienvenue !
 done-booked = Réservation confirmée
 done-booked-of-guest = Réservation du membre confirmée
 done-moved = Réservation modifiée
@@ -292,6 +294,8 @@ release = Libérer le poste
 release-why = Libérez votre poste pendant votre absence pour que d’autres puissent le réserver. Vos propres réservations sont conservées.
 release-from = Premier jour
 release-until = Dernier jour
+release-past = Choisissez aujourd’hui ou un jour ultérieur.
+release-too-far = Cette date est trop lointaine. Vérifiez l’année.
 release-done = Poste libéré
 release-tag = Libéré
 take-back = Reprendre

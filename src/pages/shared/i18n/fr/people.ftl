@@ -8,7 +8,7 @@ field-other-kind = Vous avez changé de type. Choisissez de nouveau dans la list
 table-range = { $first }–{ $last } sur { $total }
 table-previous = Précédent
 table-next = Suivant
-notice-undo = Annuler
+notice-undo = Défaire
 notice-close = Fermer
 
 ## The directory
@@ -76,7 +76,7 @@ person-plan = Formule de { $name } changée en « { $value } ».
 person-role = Rôle de { $name } changé en « { $value } ».
 person-role-unverified = Rôle de { $name } changé en « { $value } ». Cette adresse n’est pas vérifiée : quelqu’un d’autre a pu l’inscrire.
 person-suspended = Accès de { $name } suspendu. Ses réservations sont conservées.
-person-suspended-and-cancelled = Accès de { $name } suspendu et réservations annulées. « Annuler » ne rétablit que l’accès.
+person-suspended-and-cancelled = Accès de { $name } suspendu et réservations annulées. « Défaire » ne rétablit que l’accès.
 person-admitted = Accès de { $name } rétabli.
 person-erased = Le compte de { $name } est supprimé.
 person-factor-off = La double authentification est désactivée. { $name } peut se connecter avec son seul mot de passe.
@@ -103,7 +103,7 @@ take-back-booked = { $name } a réservé votre poste : { $when }
 take-back-somebody = Un autre membre
 take-back-others = Vous pouvez reprendre les autres jours.
 person-revoke = L’ancienne adresse était celle d’une autre personne : la déconnecter et supprimer son mot de passe
-people-bookings-cancelled = Leurs réservations sont annulées. « Annuler » ne rétablit que l’accès.
+people-bookings-cancelled = Leurs réservations sont annulées. « Défaire » ne rétablit que l’accès.
 usage-no-member = Aucun membre
 block-desks = Postes (plusieurs avec Maj ou Ctrl)
 email-change-send = Envoyer le lien de confirmation

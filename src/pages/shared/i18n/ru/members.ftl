@@ -158,7 +158,8 @@ change-desk = { $kind ->
        *[other] Изменить место или окончание
     }
 cancel = Отменить
-undo = Вернуть
+cancel-free = Отменить без списания
+restore-booking = Восстановить бронь
 booking-title = { $kind ->
     [room] Переговорная { $desk }
     [parking] Парковочное место { $desk }
@@ -167,6 +168,7 @@ booking-title = { $kind ->
 all-bookings = Все мои брони
 done-here = Добро пожаловать, вы отметились.
 done-here-of-guest = Приход отмечен.
+done-walked-in = Добро пожаловать! Место забронировано, вы отметились.
 done-booked = Бронь подтверждена
 done-booked-of-guest = Бронь участника подтверждена
 done-moved = Бронь перенесена
@@ -306,6 +308,8 @@ release = Освободить стол
 release-why = Освободите стол на время отсутствия, чтобы его могли забронировать другие. Ваши брони сохранятся.
 release-from = Первый день
 release-until = Последний день
+release-past = Выберите сегодняшний или более поздний день.
+release-too-far = Эта дата слишком далека. Проверьте год.
 release-done = Стол освобождён
 release-tag = Освобождён
 take-back = Вернуть себе

@@ -8,7 +8,7 @@ field-other-kind = Вы изменили тип. Выберите из спис�
 table-range = { $first }–{ $last } из { $total }
 table-previous = Назад
 table-next = Дальше
-notice-undo = Отменить
+notice-undo = Вернуть как было
 notice-close = Закрыть
 
 ## The directory
@@ -61,7 +61,7 @@ person-plan = { $name }: тариф изменён на «{ $value }».
 person-role = { $name }: роль изменена на «{ $value }».
 person-role-unverified = { $name }: роль изменена на «{ $value }». Адрес не подтверждён, его мог зарегистрировать кто-то другой.
 person-suspended = { $name }: доступ закрыт. Брони сохранены.
-person-suspended-and-cancelled = { $name }: доступ закрыт, брони отменены. «Отменить» вернёт только доступ.
+person-suspended-and-cancelled = { $name }: доступ закрыт, брони отменены. «Вернуть как было» восстановит только доступ.
 person-admitted = { $name }: доступ открыт.
 person-erased = { $name }: аккаунт удалён.
 person-factor-off = Двухфакторная защита отключена. { $name } теперь может войти только с паролем.
@@ -88,7 +88,7 @@ take-back-booked = Ваш стол забронирован: { $name }, { $when 
 take-back-somebody = другой участник
 take-back-others = Остальные дни можно вернуть.
 person-revoke = Старый адрес был чужим: завершить сеансы и удалить пароль
-people-bookings-cancelled = Их брони отменены. «Отменить» вернёт только доступ.
+people-bookings-cancelled = Их брони отменены. «Вернуть как было» восстановит только доступ.
 usage-no-member = Без участника
 block-desks = Столы (несколько: с Shift или Ctrl)
 email-change-send = Отправить ссылку для подтверждения

@@ -1,0 +1,84 @@
+//! The messages after an action on a booking, a series or a group.
+
+use axum::response::Response;
+use mesto_booking::{Instant, bookings::booking::Booking};
+
+use super::undo;
+use crate::shared::{context::PageContext, layout::redirect, links, notice::Notice};
+
+/// Redirects to a booking's page, which says what has been done. `booking` is as the action left
+/// it.
+pub(crate) fn done(ctx: &PageContext, booking: &Booking, what: &str, waited: bool) -> Response {
+    let page = format!("/bookings/{}", booking.id);
+
+    // A form that is sent again is answered with its booking as it is by now.
+    if booking.cancelled_at.is_some() != (what == "cancelled") {
+        return without_message(&page, what);
+    }
+
+    let is_anothers = ctx.caller().is_some_and(|caller| caller.user != booking.user);
+    let text = if booking.is_pending() && matches!(what, "booked" | "moved" | "back") {
+        ctx.locale.t("done-requested")
+    } else {
+        ctx.locale.t_for(&format!("done-{what}"), is_anothers)
+    };
+
+    let notice = Notice::new(text).named(what).about(booking).waited(waited);
+    let notice = match what {
+        "booked" if undo::is_single(booking) => undo::offer(ctx, notice, booking),
+        "cancelled" => undo::offer_restoring(ctx, notice, booking),
+        _ => notice,
+    };
+    with_promotions(ctx, notice, booking).at(ctx, &page, "")
+}
+
+/// Redirects to the page of a series or a group with these bookings. `message_id` words `what`.
+pub(super) fn done_to_several(
+    ctx: &PageContext,
+    page: &str,
+    bookings: &[Booking],
+    what: &str,
+    message_id: &str,
+) -> Response {
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let is_cancellation = matches!(what, "cancelled" | "partly");
+
+    // One booking stands for all: the last that was cancelled, or else the first that is left.
+    let subject = if is_cancellation {
+        let cancelled = bookings.iter().filter(|booking| booking.cancelled_at.is_some());
+        cancelled.max_by_key(|booking| booking.index)
+    } else {
+        bookings.iter().find(|booking| booking.is_active() && booking.interval.ends() > now)
+    };
+
+    let notice = Notice::new(ctx.locale.t(message_id)).named(what);
+    let notice = match subject {
+        Some(booking) if is_cancellation => with_promotions(ctx, notice.about(booking), booking),
+        Some(booking) if what == "booked" => undo::offer(ctx, notice, booking),
+        Some(booking) => notice.about(booking),
+        None if is_cancellation => notice,
+        None => return without_message(page, what),
+    };
+    notice.at(ctx, page, "")
+}
+
+fn without_message(page: &str, what: &str) -> Response {
+    redirect(&links::replacing(page, "done", Some(what)), Vec::new())
+}
+
+/// Links to the desks that the waitlist gave the visitor because this booking of theirs changed.
+fn with_promotions(ctx: &PageContext, mut notice: Notice, changed: &Booking) -> Notice {
+    let given = ctx.caller().and_then(|caller| ctx.service().promoted_with(caller, changed).ok());
+
+    for placed in given.unwrap_or_default() {
+        let details = &placed.shown.details;
+        let booking = &details.booking;
+        let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
+        let with = [
+            ("desk", details.desk_label.to_string().into()),
+            ("when", ctx.interval(booking.interval, &details.time_zone).into()),
+        ];
+        notice = notice.link(ctx.locale.t_with(id, &with), format!("/bookings/{}", booking.id));
+    }
+    notice
+}
