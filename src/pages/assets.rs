@@ -92,6 +92,8 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("live.js", SCRIPT, include_bytes!("assets/live.js")),
     ("home.js", SCRIPT, include_bytes!("assets/home.js")),
     ("filter.js", SCRIPT, include_bytes!("assets/filter.js")),
+    ("desk-card.js", SCRIPT, include_bytes!("assets/desk-card.js")),
+    ("folds.js", SCRIPT, include_bytes!("assets/folds.js")),
     ("plan.js", SCRIPT, include_bytes!("assets/plan.js")),
     ("event-calendar.css", STYLE, include_bytes!("assets/event-calendar/event-calendar.min.css")),
     ("event-calendar.js", SCRIPT, include_bytes!("assets/event-calendar/event-calendar.min.js")),

@@ -18,9 +18,9 @@ export function drawDesk(desk, isChosen, scale) {
   const has = (feature) => isDesk && desk.features.includes(feature);
   const { width, height } = sizeOf(desk);
   const [x, y] = [width / 2, height / 2];
-  const body = el("g", { transform: `rotate(${desk.rotation})` }, el("rect", { class: "ring", x: -x - 8, y: -y - 8, width: width + 16, height: height + 16, rx: 16 }));
-  if (isDesk) body.append(el("path", { class: "chair", d: `M-24${-y - 14}h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z` }));
-  body.append(el("rect", { class: "top", x: -x, y: -y, width, height, rx: 10 }));
+  const body = el("g", { transform: `rotate(${desk.rotation})` }, el("rect", { class: "ring", x: -x - 8, y: -y - 8, width: width + 16, height: height + 16, rx: 20 }));
+  if (isDesk) body.append(el("rect", { class: "chair", x: -24, y: -y - 36, width: 48, height: 23, rx: 11.5 }));
+  body.append(el("rect", { class: "top", x: -x, y: -y, width, height, rx: 13 }));
   if (has("monitor")) body.append(el("path", { class: "thing", d: `M-22 ${y - 10}h44` }));
   if (has("lamp")) body.append(el("circle", { class: "thing", cx: x - 14, cy: y - 14, r: 5 }));
   const across = Math.floor((desk.rotation + 45) / 90) % 2 === 1 ? height : width;

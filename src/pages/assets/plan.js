@@ -1,78 +1,94 @@
-// The live plan and the live table. What a desk is, the server says (day.json); this asks again when the space changes or
-// another time is wanted, and repaints what has changed. It also shows the desk that was picked, and moves the focus on
-// the plan with the arrow keys.
+// The live plan and the live list. The server says what each desk offers (day.json). This asks again when the space changes or
+// another time is wanted, repaints what has changed, and keeps the address and the links in step with what is shown.
+import { hideCard, showCard } from "./desk-card.js";
 import { sendsItself } from "./filter.js";
+import { closeFolds } from "./folds.js";
 import { live } from "./live.js";
 import { say } from "./send.js";
 import { deskAt } from "./zoom.js";
 
+const TIME_FIELDS = ["from", "to", "end_day"];
+
 const find = document.querySelector(".find");
 const filter = document.getElementById("filter");
 const plan = document.getElementById("plan");
-const card = document.getElementById("desk");
 const form = document.getElementById("desk-form");
 const desks = new Map();
 for (const element of document.querySelectorAll(".hall a.desk, table.desks tbody tr")) desks.set(element.id, element);
 
+/** What is asked for. It is kept apart from the fields, which may be half typed or restored by the browser. */
+const wanted = new URLSearchParams(find.dataset.query);
+/** The time that the server last answered with. All links and buttons are for this one. */
+let time = JSON.parse(find.dataset.time);
 let picked = null;
-let day = null;
-const slots = plan ? JSON.parse(plan.dataset.slots) : {};
-const text = (id, value) => {
-  const element = document.getElementById(id);
-  if (element) element.textContent = value;
-};
+let note = document.getElementById("find-note")?.innerHTML;
+/** Whether the next answer is to a time that the visitor has chosen. */
+let isChoosing = false;
 
-/** What the filter asks for of the day that is shown, as an address: another date counts once it is sent. */
-function query() {
-  const pairs = new URLSearchParams(new FormData(filter));
-  pairs.set("date", filter.elements.date.defaultValue);
-  for (const [name, value] of [...pairs]) if (!value) pairs.delete(name, value);
-  return pairs;
+function text(id, value) {
+  const element = document.getElementById(id);
+  if (element && element.textContent !== value) element.textContent = value;
 }
 
 // --- what has changed ---
 
-/** Repaints what has changed; answers which desks that were. */
-function repaint(next, quietly) {
+/** Repaints what has changed; answers which desks have another state. */
+function repaint(next) {
   const began = performance.now();
   const changed = [];
-  day = next;
   for (const [id, now] of Object.entries(next.desks)) {
     const element = desks.get(id);
     if (!element) continue;
-    const svg = element.localName === "a";
-    const known = element.dataset.state ?? element.classList[1];
-    // What is as it was is left alone: each attribute that is written costs the browser a look at the styles of all below.
-    if (svg && known === now.state && isAsItWas(element, now)) continue;
+    const known = element.classList[1];
     if (known !== now.state) {
       element.classList.replace(known, now.state);
-      if (!quietly) changed.push([element, now]);
+      changed.push([element, now]);
     }
-    element.dataset.state = now.state;
-    element.dataset.cells = now.cells;
-    element.dataset.times = now.times;
-    if (svg) {
-      element.setAttribute("aria-label", now.said);
-      writeName(element, now.person);
-      for (const name of ["link", "when"]) {
-        if (now[name]) element.dataset[name] = now[name];
-        else delete element.dataset[name];
-      }
-      reach(element);
-    } else {
-      const tag = element.querySelector("[data-state]");
-      tag.textContent = now.word;
-      tag.className = `tag ${now.state}`;
-      element.querySelector("[data-why]").textContent = now.why ?? "";
-      element.querySelector("[data-times]").textContent = now.times;
-      lead(element, now);
-    }
+    if (plan) repaintDesk(element, now);
+    else repaintRow(element, now);
   }
+
   text("summary", next.summary);
-  text("paper-when", next.when);
-  if (picked) show(picked);
+  text("find-when", next.when);
+  for (const id of ["paper-when", "list-caption"]) text(id, next.dated);
+  if (note !== next.note) document.getElementById("find-note").innerHTML = next.note;
+  ({ note } = next);
+  document.getElementById("any-desk")?.toggleAttribute("hidden", next.has_obstacle);
   performance.measure("repaint", { start: began });
   return changed;
+}
+
+/** What is as it was is left alone: each attribute that is written costs the browser a look at the styles of all below. */
+function repaintDesk(element, now) {
+  if (element.getAttribute("aria-label") !== now.said) {
+    element.setAttribute("aria-label", now.said);
+    writeName(element, now.person);
+  }
+
+  const { dataset } = element;
+  const hasOtherLink = dataset.link !== now.link;
+  for (const name of ["cells", "times", "link", "when", "uses", "refusal"]) {
+    if (dataset[name] === now[name]) continue;
+    if (now[name] === undefined) delete dataset[name];
+    else dataset[name] = now[name];
+  }
+  if (hasOtherLink) reach(element);
+}
+
+function repaintRow(row, { state, word, why, times, action }) {
+  const tag = row.querySelector("[data-state]");
+  tag.textContent = word;
+  tag.className = `tag ${state}`;
+  row.querySelector("[data-why]").textContent = why;
+  row.querySelector("[data-times]").textContent = times;
+
+  const link = row.querySelector("td:last-child a");
+  link.hidden = !action;
+  if (!action) return;
+  link.className = action.class;
+  link.href = action.link;
+  link.textContent = action.word;
+  link.setAttribute("aria-label", `${action.word}, ${row.querySelector("th").textContent}`);
 }
 
 /**
@@ -89,31 +105,6 @@ function writeName(desk, name) {
   desk.append(label);
 }
 
-function isAsItWas(element, now) {
-  const { cells, times, link } = element.dataset;
-  // For when it can be had follows from its link.
-  return cells === now.cells && times === now.times && (link ?? null) === now.link && element.getAttribute("aria-label") === now.said;
-}
-
-/** The way to have a desk of the table: to book it, or as much of the time as is free, or to wait for it. */
-function lead(row, now) {
-  const { book, part, wait } = row.closest("table").dataset;
-  const word = now.link ? (now.state === "partly" ? part : book) : now.state === "taken" && wait;
-  const way = row.querySelector("td:last-child a");
-  way.hidden = !word;
-  if (!word) return;
-  way.className = now.link ? "button small" : "wait";
-  way.href = now.link ?? waitLink(row);
-  way.textContent = word;
-  way.setAttribute("aria-label", `${word}, ${row.querySelector("th").textContent}`);
-}
-
-/** Where one waits for a desk, for the time that is chosen. */
-function waitLink({ id }) {
-  const { from, to } = day ?? document.getElementById("desk-some").dataset;
-  return `${find.dataset.path}/wait?${new URLSearchParams({ desk: id, starts_at: from, ends_at: to })}`;
-}
-
 /** A desk is a link only while it can be had. */
 function reach(element) {
   if (!element.dataset.link) {
@@ -127,8 +118,26 @@ function reach(element) {
 
 /** Takes what the day is now: shows it, and says what has changed before one's eyes. */
 function take(next, quietly) {
+  // The day has passed, or has been closed or opened: that is another page.
+  if (next.date !== wanted.get("date") || !next.time !== !time) return location.reload();
+  if (!time) return;
+
   const before = picked?.dataset.when;
-  const changed = repaint(next, quietly);
+  const changed = repaint(next);
+  if (next.time.starts_at !== time.starts_at || next.time.ends_at !== time.ends_at) {
+    ({ time } = next);
+    showTime();
+  }
+  if (picked) showCard(picked, time);
+
+  // Who is about to book a desk learns that it can be had for another time than a moment ago, or no more.
+  if (picked && picked.dataset.when !== before && !isChoosing && !form?.dataset.sending) {
+    const { said, when } = next.desks[picked.id];
+    say([said.split(" · ")[0], ...(when ? [when] : [])].join(", "));
+  }
+  isChoosing = false;
+  if (quietly) return;
+
   for (const [element] of changed) {
     element.classList.add("changed");
     setTimeout(() => element.classList.remove("changed"), 1500);
@@ -137,23 +146,16 @@ function take(next, quietly) {
     const said = changed.map(([, now]) => now.said.split(" · ")[0]);
     document.getElementById("say").textContent = said.join(". ");
   }
-  // Who is about to book a desk learns that it can be had for another time than a moment ago, or no more.
-  if (picked && !quietly && picked.dataset.when !== before && !form?.dataset.sending) {
-    const { said, when } = day.desks[picked.id];
-    say([said.split(" · ")[0], ...(when ? [when] : [])].join(", "));
-  }
 }
 
 // --- what is wanted ---
 
 function sift() {
   const began = performance.now();
-  const wanted = query();
   const zone = wanted.get("zone");
   const kind = wanted.get("kind");
   const features = wanted.getAll("feature");
   for (const element of desks.values()) {
-    if (element.localName !== "a") continue;
     const own = (element.dataset.features ?? "").split(",");
     const fits = (!kind || (element.dataset.kind ?? "desk") === kind) && (!zone || element.dataset.zone === zone) && features.every((one) => own.includes(one));
     if (element.classList.contains("dim") === !fits) continue;
@@ -169,39 +171,85 @@ function sift() {
   performance.measure("sift", { start: began });
 }
 
-/** Whether a field of the filter is followed at once. What another day or another list needs is a page of its own. */
-const isFollowed = ({ name }) => plan && name !== "date";
-sendsItself(filter, isFollowed);
-
-filter.addEventListener("change", ({ target }) => {
-  if (!isFollowed(target)) return;
-  if (["from", "to", "end_day"].includes(target.name)) straighten(target.name);
-  sift();
+/** On the plan, a choice counts at once. The list is a page of its own for each, and waits for Apply. */
+function follow({ target }) {
+  const { name } = target;
+  if (TIME_FIELDS.includes(name)) {
+    straighten(name);
+    setTime(wanted, Object.fromEntries(new FormData(filter)));
+    isChoosing = true;
+  } else {
+    wanted.delete(name);
+    for (const value of new FormData(filter).getAll(name)) if (value) wanted.append(name, value);
+    text("filter-count", String(["kind", "zone", "feature"].flatMap((own) => wanted.getAll(own)).length || ""));
+    sift();
+    if (picked && isLeftOut(picked)) drop();
+  }
   takeAlong();
   refresh(true);
-});
+}
 
-/**
- * The address, and all that leads on from here or back to here, take along what is chosen. Ways to another day, hall or view
- * keep what is their own.
- */
+/** Names a time in a query. */
+function setTime(query, { from, to, end_day: endDay }) {
+  query.delete("all_day");
+  query.set("from", from);
+  query.set("to", to);
+  if (Number(endDay)) query.set("end_day", endDay);
+  else query.delete("end_day");
+  return query;
+}
+
+/** The server may have fitted the time to now, so the fields follow its answer. */
+function showTime() {
+  for (const name of TIME_FIELDS) {
+    const field = filter.elements[name];
+    if (field && (plan || !field.closest("details").open)) field.value = time[name];
+  }
+  takeAlong();
+}
+
+/** The address, and all that leads on from here or back to here, take along what is chosen. */
 function takeAlong() {
   const { path } = find.dataset;
-  const here = `${path}?${query()}`;
-  history.replaceState(null, "", here);
-  for (const link of find.querySelectorAll("a[data-own]")) {
-    const { own } = link.dataset;
-    const pairs = query();
-    const value = new URL(link.href).searchParams.get(own);
-    pairs.delete(own);
-    if (value) pairs.set(own, value);
-    // Another hall has other zones, and may have other kinds.
-    if (own === "hall") for (const name of ["zone", "kind"]) pairs.delete(name);
-    link.href = `${path}?${pairs}`;
-  }
-  for (const field of document.querySelectorAll("input[name=page], input[name=back]")) field.value = here;
+  const address = new URLSearchParams(wanted);
+  if (picked) address.set("desk", picked.id);
+  const here = `${path}?${address}`;
+  history.replaceState(history.state, "", here + location.hash);
   const signIn = document.querySelector('.about a[href^="/sign-in"]');
   if (signIn) signIn.href = `/sign-in?${new URLSearchParams({ next: here })}`;
+
+  const shown = setTime(new URLSearchParams(wanted), time);
+  for (const field of document.querySelectorAll(":is(.find, .foot) input:is([name=page], [name=back], [name=query])")) {
+    if (!field.closest("dialog")) field.value = `${path}?${shown}`;
+  }
+  for (const link of find.querySelectorAll("a[data-own]")) link.search = withOwn(link);
+  for (const link of find.querySelectorAll("a[data-takes]")) link.search = takenBy(link, shown);
+}
+
+/** The query of a link to another day, hall or view, which keeps the parameter that is its own. */
+function withOwn(link) {
+  const { own } = link.dataset;
+  const query = new URLSearchParams(wanted);
+  const value = new URL(link.href).searchParams.get(own);
+  if (value) query.set(own, value);
+  else query.delete(own);
+
+  // Another hall has other zones, and may have other kinds. On another day the chosen desk is still there.
+  if (own === "hall") for (const name of ["zone", "kind"]) query.delete(name);
+  if (own === "date" && picked) query.set("desk", picked.id);
+  return query;
+}
+
+/** The query of a link to another way of booking. */
+function takenBy(link, shown) {
+  const { takes } = link.dataset;
+  const query = new URLSearchParams(takes.includes("filters") ? shown : "");
+  query.delete("view");
+  if (!takes.includes("desk")) return query;
+
+  if (picked) query.set("desk", picked.id);
+  for (const name of ["starts_at", "ends_at"]) query.set(name, time[name]);
+  return query;
 }
 
 /**
@@ -223,104 +271,33 @@ function straighten(moved) {
 
 // --- the desk that was picked ---
 
-function show(element) {
-  const said = element.getAttribute("aria-label");
-  const [label] = said.split(":");
-  const [state, ...rest] = said.slice(label.length + 2).split(" · ");
-  const zone = element.dataset.zone ? rest[0] : "";
-  const features = rest[element.dataset.zone ? 1 : 0];
-  text("desk-label", label);
-  const [word, ...why] = state.split(": ");
-  text("desk-state", word);
-  text("desk-why", why.join(": "));
-  text("desk-place", zone ?? "");
-  document.getElementById("desk-features").replaceChildren(
-    ...(features ? features.split(", ") : []).map((name) => {
-      const item = document.createElement("li");
-      item.textContent = name;
-      return item;
-    }),
-  );
-  const times = document.getElementById("desk-times");
-  times.textContent = element.dataset.times || times.dataset.none;
-  document.getElementById("desk-times-word").hidden = !element.dataset.times;
-  const link = element.dataset.link ? new URLSearchParams(element.dataset.link.split("?")[1]) : null;
-  bar(element);
-  if (form) {
-    form.hidden = !link;
-    if (link) {
-      for (const name of ["desk", "starts_at", "ends_at"]) form.elements[name].value = link.get(name);
-      text("desk-when", element.dataset.when);
-      showTerms(element.dataset.zone ?? "", Date.parse(link.get("starts_at")));
-    }
-  }
-  const button = document.getElementById("desk-link");
-  if (button) {
-    button.hidden = !link;
-    if (link) button.href = element.dataset.link;
-  }
-  ways(element, link);
-  document.getElementById("desk-none").hidden = true;
-  document.getElementById("desk-some").hidden = false;
-}
-
-/**
- * Shows the terms of a zone, for a booking that starts at a time.
- * @param {string} zone
- * @param {number} startsMs
- */
-function showTerms(zone, startsMs) {
-  for (const terms of form.querySelectorAll("[data-terms]")) {
-    const isBinding = startsMs - Date.now() < Number(terms.dataset.noticeMs);
-    terms.hidden = terms.dataset.terms !== zone || isBinding !== terms.hasAttribute("data-binding") || !terms.firstChild;
-  }
-}
-
-/** What else there is: waiting for what is taken, having what is free again and again. */
-function ways(element, link) {
-  const wait = document.getElementById("desk-wait");
-  const again = document.getElementById("desk-again");
-  if (!wait || !again) return;
-  const taken = element.classList.contains("taken") || element.classList.contains("partly");
-  wait.hidden = !taken;
-  wait.href = waitLink(element);
-  again.hidden = !link;
-  if (link) again.href = `${find.dataset.path}/again?${link}`;
-}
-
-function bar(element) {
-  const letters = [...(element.dataset.cells ?? "")];
-  const row = letters.map((letter, at) => {
-    const cell = document.createElement("i");
-    cell.className = letter;
-    cell.title = (slots[element.dataset.zone] ?? slots[""])[at] ?? "";
-    return cell;
-  });
-  document.getElementById("desk-bar").replaceChildren(...row);
-}
-
 function pick(element) {
   picked?.classList.remove("chosen");
   picked = element;
   element.classList.add("chosen");
-  card.classList.add("open");
-  show(element);
-  // On a phone the card lies over the lower part of the screen: the desk goes where it can be seen.
-  if (innerWidth <= 640) {
-    const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
-    const { top } = element.getBoundingClientRect();
-    scrollBy({ top: top - innerHeight * 0.22, behavior });
-    const { left, width } = element.getBoundingClientRect();
-    plan.scrollBy({ left: left + width / 2 - innerWidth / 2, behavior });
-  }
+  // A time that was only suggested now stays, also on the next day and after a reload.
+  if (!wanted.has("all_day") && !isChoosing) setTime(wanted, time);
+  showCard(element, time);
+  reveal(element);
+  takeAlong();
+}
+
+/** Scrolls a desk into the part of the plan that the card leaves. */
+function reveal(element) {
+  const MARGIN_PX = 24;
+  const frame = plan.getBoundingClientRect();
+  const desk = element.getBoundingClientRect();
+  const beyond = (before, after) => Math.min(0, before - MARGIN_PX) || Math.max(0, after + MARGIN_PX);
+  const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
+  plan.scrollBy({ left: beyond(desk.left - frame.left, desk.right - frame.right), top: beyond(desk.top - frame.top, desk.bottom - frame.bottom), behavior });
 }
 
 function drop() {
-  picked?.classList.remove("chosen");
+  if (!picked) return;
+  picked.classList.remove("chosen");
   picked = null;
-  card.classList.remove("open");
-  document.getElementById("desk-some").hidden = true;
-  document.getElementById("desk-none").hidden = false;
+  hideCard();
+  takeAlong();
 }
 
 const isLeftOut = (element) => element.classList.contains("dim");
@@ -335,15 +312,9 @@ if (plan) {
     if (isLeftOut(element)) drop();
     else pick(element);
   });
-  plan.addEventListener("pointerover", (event) => {
-    const element = event.target.closest("a.desk");
-    if (element && event.pointerType === "mouse" && !picked) show(element);
-  });
   plan.addEventListener("focusin", (event) => {
     const element = event.target.closest("a.desk");
-    if (!element) return;
-    rove(element);
-    if (!picked || picked === element) show(element);
+    if (element) rove(element);
   });
   // One stop of the tab key for the whole plan; within it, the arrow keys go to the nearest desk that way.
   const rove = (stop) => {
@@ -362,7 +333,7 @@ if (plan) {
       event.preventDefault();
       if (isLeftOut(element)) return;
       pick(element);
-      if (form && !form.hidden) form.querySelector("button").focus();
+      (form && !form.hidden ? form.querySelector("button") : document.getElementById("desk")).focus();
       return;
     }
     const way = ways[event.key];
@@ -385,13 +356,36 @@ if (plan) {
     best?.setAttribute("tabindex", "0");
     best?.focus();
   });
-  document.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape" || !picked) return;
-    picked.focus();
+  const close = () => {
+    picked?.focus({ preventScroll: true });
     drop();
+  };
+  document.getElementById("desk-close").addEventListener("click", close);
+  document.addEventListener("keydown", ({ key, defaultPrevented }) => {
+    if (key === "Escape" && !defaultPrevented && !document.querySelector("dialog[open]")) close();
   });
+
+  filter.addEventListener("change", follow);
+  filter.addEventListener("submit", (event) => {
+    // "All day" is the server's to work out. All else has been applied already.
+    if (event.submitter?.name) return;
+    event.preventDefault();
+    closeFolds();
+  });
+
+  // After Back or a reload the desk is chosen again, but not under the message that it has been booked.
+  const address = new URLSearchParams(location.search);
+  const named = desks.get(address.get("desk"));
+  if (named && !isLeftOut(named) && !address.has("done")) pick(named);
 }
 
-// A table is of what was sent, whatever the filter holds by now.
-const asked = query();
-const refresh = live(plan ? query : () => asked, take);
+const dateForm = document.getElementById("date-form");
+sendsItself(dateForm);
+dateForm.addEventListener("submit", (event) => {
+  event.preventDefault();
+  const query = new URLSearchParams(wanted);
+  query.set("date", dateForm.elements.date.value);
+  location.assign(`${find.dataset.path}?${query}`);
+});
+
+const refresh = live(() => new URLSearchParams(wanted), take);

@@ -9,7 +9,7 @@ use mesto_service::{
     Failure, bookings::booking::NewBooking, bookings::booking::NewDetails, entropy::random,
 };
 
-use super::{DeskState, find};
+use super::{DayParams, DeskState, offers::Offers, search::Search};
 use crate::{
     PageError, PageResult,
     bookings::{conflict_page, done},
@@ -38,27 +38,36 @@ pub(crate) fn button(ctx: &PageContext, space: &Space, query: Option<&str>) -> M
 pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let page = form.optional("query").unwrap_or_else(|| ctx.back().to_owned());
-    let found = find(&ctx, &space, page.split_once('?').map_or("", |(_, query)| query)).await?;
-    let view = found.view(&ctx);
+    let query = page.split_once('?').map_or("", |(_, query)| query);
+    let search = Search::of(&ctx, &space, query).await?;
+    let view = search.view();
 
-    let desks = view.day.desks.iter().filter(|(desk, cells)| {
-        desk.kind() == DeskKind::Desk
-            && view.fits(desk)
-            && view.state(desk, cells) == DeskState::Free
-    });
+    // The search replaces a time that has passed, but nobody has seen the new one yet.
+    let asked = DayParams::parse(query);
+    let shown = search.exact_params();
+    if asked.date.is_some_and(|date| Some(date) != shown.date)
+        || asked.from.is_some_and(|from| Some(from) != shown.from)
+    {
+        let notice = Notice::refusal(ctx.locale.t("any-desk-late"));
+        return Ok(notice.at(&ctx, &shown.link(&view.path()), ""));
+    }
+
+    let desks = view.day.desks.iter().map(|(desk, cells)| (desk, cells.as_slice()));
+    let free: Vec<_> = desks
+        .filter(|(desk, _)| desk.kind() == DeskKind::Desk && view.fits(desk))
+        .filter(|(desk, cells)| view.state(desk, cells) == DeskState::Free)
+        .collect();
+    let offers = Offers::of(&view, &free).await;
 
     // The member's own desk comes first, then the hall on the page. Chance keeps apart two who tap
-    // at the same moment.
+    // at the same moment. A desk that is not on offer is tried last, since this may be a form that
+    // is sent again, whose first answer is kept.
     let hall = view.hall().map(|hall| hall.id);
     let salt = random::<32>(ctx.service().entropy());
     let chance = |number: u64| *blake3::keyed_hash(&salt, &number.to_be_bytes()).as_bytes();
-    let is_too_long = |desk| {
-        let time = view.chosen_for(desk);
-        time.is_some_and(|time| !view.day.grids.allows_length(desk, time.to.ms_since(time.from)))
-    };
-    let best = desks.min_by_key(|(desk, _)| {
+    let best = free.iter().min_by_key(|(desk, _)| {
         (
-            is_too_long(desk),
+            offers.at(desk).is_none(),
             desk.owner() != Some(caller.user),
             Some(desk.hall) != hall,
             chance(desk.id.number()),
@@ -67,7 +76,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
 
     let Some((desk, time)) = best.and_then(|(desk, _)| Some((desk.id, view.chosen_for(desk)?)))
     else {
-        return Ok(Notice::new(ctx.locale.t("any-desk-none")).back(&ctx, &view.path()));
+        return Ok(Notice::refusal(ctx.locale.t("any-desk-none")).back(&ctx, &view.path()));
     };
 
     // Questions, a request and a booking that cannot be cancelled need the confirmation page.

@@ -299,7 +299,12 @@ impl DayParams {
     /// The URL of the page at `path` with these parameters.
     #[must_use]
     pub(crate) fn link(&self, path: &str) -> String {
-        let mut pairs: Vec<(&str, String)> = Vec::new();
+        links::with_query(path, self.pairs())
+    }
+
+    /// These parameters as the names and values of a query.
+    pub(super) fn pairs(&self) -> Vec<(&'static str, String)> {
+        let mut pairs = Vec::new();
         pairs.extend(self.date.map(|date| ("date", date.to_string())));
         pairs.extend(self.from.map(|minute| ("from", clock(minute))));
         pairs.extend(self.to.map(|minute| ("to", clock(minute))));
@@ -319,7 +324,7 @@ impl DayParams {
             pairs.push(("view", self.shape.name().to_owned()));
         }
 
-        links::with_query(path, pairs)
+        pairs
     }
 }
 

@@ -41,11 +41,10 @@ impl Shape {
         }
     }
 
-    /// Draws the chair, its occupant, the desk top, the items on it and the marks of all states.
+    /// Draws the chair, the desk top, the items on it and the marks of all states.
     /// The style sheet shows only the marks of the current state. A desk whose state no script
     /// changes has that as `fixed`, and leaves out what stays hidden.
     pub(super) fn draw(self, features: &[&str], rotation: u16, fixed: Option<DeskState>) -> Markup {
-        let has_occupant = fixed != Some(DeskState::Free);
         let has_sign = !matches!(fixed, Some(DeskState::Free | DeskState::Taken));
         let turn = (rotation != 0).then(|| format!("rotate({rotation})"));
         let back = (rotation != 0).then(|| format!("rotate(-{rotation})"));
@@ -56,24 +55,15 @@ impl Shape {
         html! {
             g transform=[turn] {
                 rect.ring x=(Units(-x - 8.0)) y=(Units(-y - 8.0)) width=(Units(2.0 * x + 16.0))
-                    height=(Units(2.0 * y + 16.0)) rx="16"
+                    height=(Units(2.0 * y + 16.0)) rx="20"
                 {}
 
                 @if is_desk {
-                    path.chair d={
-                        "M-24" (Units(-y - 14.0))
-                        "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z"
-                    } {}
-                    @if has_occupant {
-                        g.sitting {
-                            ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {}
-                            circle cx="0" cy=(Units(-y - 20.0)) r="13.5" {}
-                        }
-                    }
+                    rect.chair x="-24" y=(Units(-y - 36.0)) width="48" height="23" rx="11.5" {}
                 }
 
                 rect.top x=(Units(-x)) y=(Units(-y)) width=(Units(2.0 * x)) height=(Units(2.0 * y))
-                    rx="10"
+                    rx="13"
                 {}
                 @if is_desk && features.contains(&"monitor") {
                     path.thing d={ "M-22 " (Units(y - 10.0)) "h44" } {}
@@ -83,7 +73,7 @@ impl Shape {
                 }
 
                 @if has_sign {
-                    g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } {
+                    g.sign transform={ "translate(" (Units(x - 5.0)) " " (Units(5.0 - y)) ")" } {
                         g transform=[back] {
                             circle r="15" {}
                             path.tick d="M-6.5 .5l4.5 4.5L7-5" {}

@@ -1,8 +1,4 @@
 //! Rooms and parking spaces on the pages: their words, and the tabs that choose a kind.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`.
-
-use std::collections::BTreeSet;
 
 use fluent_bundle::FluentValue;
 use maud::{Markup, html};
@@ -71,39 +67,9 @@ pub(crate) fn kind_switch(
 }
 
 impl DayView<'_> {
-    fn kinds(&self) -> BTreeSet<DeskKind> {
-        self.desks().map(|(desk, _)| desk.kind()).collect()
-    }
-
     /// The kind that the page is about: the one that was asked for, or the first of the hall.
     pub(super) fn kind(&self) -> DeskKind {
-        let first = || self.kinds().first().copied();
+        let first = || self.desks().map(|(desk, _)| desk.kind()).min();
         self.params.kind.or_else(first).unwrap_or_default()
-    }
-
-    /// The choice of a kind, in a hall that has several.
-    pub(super) fn kind_tabs(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        let kinds = self.kinds();
-        let tab = |kind: Option<DeskKind>, name: String| {
-            let mut params = self.params.clone();
-            params.kind = kind;
-            html! {
-                a href=(params.link(&self.path())) data-own="kind"
-                    aria-current=[(kind == self.params.kind).then_some("true")]
-                {
-                    (name)
-                }
-            }
-        };
-
-        html! {
-            @if kinds.len() > 1 {
-                nav.tabs aria-label=(locale.t("desk-kind")) {
-                    (tab(None, locale.t("desk-kinds-all")))
-                    @for kind in kinds { (tab(Some(kind), locale.t_of("desk-kinds", kind, &[]))) }
-                }
-            }
-        }
     }
 }

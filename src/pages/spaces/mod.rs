@@ -6,15 +6,23 @@
 //! module decides a desk's state.
 
 pub(crate) mod any_desk;
+mod card;
 mod choice;
+mod day_strip;
 pub(crate) mod events;
+mod filter;
 mod furniture;
 mod kinds;
+mod likely_time;
+mod note;
+mod offers;
 mod page;
 pub(crate) mod people;
 mod plan;
+mod search;
 mod table;
 mod time_range;
+mod update;
 mod view;
 mod when;
 
@@ -26,30 +34,27 @@ use axum::{
     response::IntoResponse,
 };
 use maud::html;
-use serde_json::json;
 
 pub(super) use self::choice::{DayParams, ViewMode};
 pub(super) use self::kinds::{capacity, kind_switch, refusal_title, traits};
 pub(super) use self::plan::{Drawing, DrawnDesk, draw, draw_names};
+use self::search::Search;
 pub(super) use self::time_range::{DeskState, TimeRange, cell_code, free_runs};
 pub(super) use self::view::DayView;
 pub(super) use self::when::{SelectedTime, another_desk, when};
-use mesto_booking::{Interval, ids::BookingId, spaces::layout::Hall, text::Amenity};
+use mesto_booking::{ids::BookingId, spaces::layout::Hall, text::Amenity};
 use mesto_service::{
-    Failure,
-    bookings::my_bookings::BookingWithPlace,
-    collation::sorted_by_name,
-    spaces::day::{Day, WhichDay},
+    Consistency, Failure, bookings::my_bookings::BookingWithPlace, collation::sorted_by_name,
+    spaces::day::Day,
 };
 
 use crate::{
-    PageError, PageResult,
+    PageResult,
     shared::{
-        calls::{Read, all_spaces, read},
+        calls::all_spaces,
         context::PageContext,
         i18n,
         layout::{NavItem, Page, redirect},
-        links,
     },
 };
 
@@ -95,78 +100,30 @@ pub(super) async fn choose_space_for(ctx: PageContext, rest: &str, place: NavIte
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-/// The requested day of a space, as used by the page and its live updates.
-struct RequestedDay {
-    read: Read<Day>,
-    params: DayParams,
-    moving: Option<BookingWithPlace>,
-}
-
-/// Reads the day that a query asks for, and fits the query's parameters to it.
-async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<RequestedDay, PageError> {
-    let params = DayParams::parse(query);
-    let moving = moving(ctx, &params).await?;
-
-    let which = params.date.map_or(WhichDay::Next, WhichDay::On);
-    let mut read = read(|consistency| {
-        let service = ctx.service();
-        service.days(ctx.caller(), consistency, space, (which, params.nights()), params.moving)
-    })
-    .await
-    .map_err(|failure| ctx.unless_unknown(failure))?;
-
-    offer_times(&mut read.indexed.value, &params, moving.as_ref());
-    let day = &read.indexed.value;
-    let hall = hall_of(day, &params, moving.as_ref());
-    let params = params.fitted(day, hall);
-
-    // The names on the plan are those of one hall and one time, and only for a member.
-    let chosen =
-        TimeRange::of(&params, day).and_then(|time| Interval::new(time.from, time.to).ok());
-    if let Some(caller) = ctx.caller()
-        && let Some(hall) = hall.map(|hall| hall.id)
-        && let Some(chosen) = chosen
-    {
-        ctx.service().add_people(caller, &mut read.indexed.value, hall, chosen).await?;
-    }
-    Ok(RequestedDay { read, params, moving })
-}
-
-impl RequestedDay {
-    fn view<'a>(&'a self, ctx: &'a PageContext) -> DayView<'a> {
-        let day = &self.read.indexed.value;
-        DayView {
-            ctx,
-            day,
-            params: &self.params,
-            chosen: TimeRange::of(&self.params, day),
-            moving: self.moving.as_ref(),
-        }
-    }
-}
-
 pub(super) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
-    let read = &found.read;
-    let view = found.view(&ctx);
+    let query = query.unwrap_or_default();
+    let search = Search::of(&ctx, &space, &query).await?;
+    let view = search.view();
 
     if view.params.shape == ViewMode::Timeline {
-        let params =
-            DayParams { kind: Some(view.kind()), names_shape: false, ..view.params.clone() };
+        // The calendar also shows dates that have passed.
+        let date = DayParams::parse(&query).date;
+        let kind = Some(view.kind());
+        let params = DayParams { date, kind, names_shape: false, ..view.params.clone() };
         return Ok(redirect(&params.link(&format!("{}/calendar", view.path())), Vec::new()));
     }
 
-    let title = format!(
-        "{} · {}",
-        ctx.locale.t_of("desk-kind-find", view.kind(), &[]),
-        view.day.space.details.name
-    );
-    let page = Page::new(title, NavItem::Find, view.main(read.indexed.index));
-    Ok(page.scripts(&["plan.js"]).wide().at_index(read.indexed.index, read.stale).show(&ctx))
+    let spaces = ctx.service().spaces(ctx.viewer(), Consistency::LOCAL, None, 2).await?;
+    let main = search.main(spaces.value.items.len() > 1);
+
+    let title = ctx.locale.t_of("desk-kind-find", view.kind(), &[]);
+    let title = format!("{title} · {}", view.day.space.details.name);
+    let page = Page::new(title, NavItem::Find, main).scripts(&["plan.js"]).wide();
+    Ok(page.at_index(search.read.indexed.index, search.read.stale).show(&ctx))
 }
 
 /// Returns the current state of every desk, for the script that keeps the plan live.
@@ -175,53 +132,8 @@ pub(super) async fn day(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
-    let read = &found.read;
-    let view = found.view(&ctx);
-
-    let desks: serde_json::Map<_, _> = view
-        .desks()
-        .map(|(desk, cells)| {
-            let state = view.state(desk, cells);
-            let description = json!({
-                "state": state.name(),
-                "said": view.describe(desk, cells),
-                "word": view.state_label(state),
-                "cells": view.cell_codes(desk, cells),
-                "link": view.book_link(desk, cells),
-                "when": view.bookable_span(desk, cells),
-                "times": view.free_times(cells),
-                "why": view.note(desk, state),
-                "person": view.name_on_plan(desk),
-            });
-            (desk.id.to_string(), description)
-        })
-        .collect();
-
-    let body = json!({
-        "index": read.indexed.index,
-        "stale": read.stale,
-        "summary": view.summary(),
-        "desks": desks,
-        "from": view.chosen.map(|chosen| links::instant(chosen.from)),
-        "to": view.chosen.map(|chosen| links::instant(chosen.to)),
-        "when": view.chosen.map(|chosen| chosen.span(&ctx.locale, view.day)),
-    });
-    Ok(Json(body).into_response())
-}
-
-/// Reads the booking that the parameters ask to move, if any.
-async fn moving(
-    ctx: &PageContext,
-    params: &DayParams,
-) -> Result<Option<BookingWithPlace>, PageError> {
-    let Some(booking) = params.moving else {
-        return Ok(None);
-    };
-    let caller = &ctx.member()?.caller;
-    let read =
-        read(|consistency| ctx.service().booking_with_place(caller, consistency, booking)).await?;
-    Ok(Some(read.indexed.value))
+    let search = Search::of(&ctx, &space, query.as_deref().unwrap_or("")).await?;
+    Ok(Json(update::of(&search)).into_response())
 }
 
 /// Makes the day offer the times of the desks that are looked for.

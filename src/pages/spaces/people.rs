@@ -16,6 +16,7 @@ use crate::{
     shared::{
         calls::read,
         context::PageContext,
+        field::Field,
         layout::{NavItem, Page, redirect},
         links,
     },
@@ -57,17 +58,13 @@ pub(crate) async fn show(
         links::with_query(&path, pairs)
     });
 
+    let date_field = Field::input("date", "date", locale.t("date")).value(date).required(true);
+    let name_field = Field::input("search", "name", locale.t("people-name")).value(name);
     let main = html! {
         h1 { (locale.t("people")) " " small { a href=(plan) { (details.name) } } }
         form.filter method="get" action=(path) {
-            label.field {
-                span { (locale.t("date")) }
-                input type="date" name="date" value=(date) required;
-            }
-            label.field {
-                span { (locale.t("people-name")) }
-                input type="search" name="name" value=(name) autocomplete="off";
-            }
+            (date_field.show(&ctx, None))
+            (name_field.show(&ctx, None))
             button { (locale.t("show")) }
         }
 

@@ -1,9 +1,9 @@
 //! The floor plan view: a hall drawn as SVG.
 //!
-//! A desk's state is shown by shape as well as colour: a free desk has an empty chair, a taken desk
-//! has a person and a hatched top, the viewer's own has a tick, a blocked desk is crossed out, and
-//! a partly free desk has a clock. Each desk also gives its state as text. Without scripts, an
-//! available desk is a link to the page that books it.
+//! A desk's state is shown by shape as well as colour: a free desk is outlined, a taken one is
+//! hatched, the viewer's own has a tick, a blocked one a cross, and a partly free one a clock. Each
+//! desk also gives its state as text. Without scripts, a desk that is on offer is a link to the
+//! page that books it.
 //!
 //! Coordinates are the plan's own. The plan is drawn large enough to read, and scrolls; without
 //! "Zoom in" it is fitted to the screen.
@@ -20,11 +20,10 @@ use mesto_booking::{
 use super::{
     DayView, DeskState,
     furniture::{Shape, footprint, label, scale_of, table_scale},
+    offers::Offers,
+    search::Search,
 };
-use crate::{
-    branding::hall_image_url,
-    shared::{layout::icon, links},
-};
+use crate::{branding::hall_image_url, shared::layout::icon};
 
 /// The room around the plan, so that walls are drawn whole.
 const MARGIN: i32 = 24;
@@ -34,7 +33,9 @@ const LEAST_SCALE: f64 = 0.42;
 /// The size of the smallest text, in plan units at a desk of the usual size.
 const LABEL_UNITS: f64 = 27.0;
 /// The width and height in pixels up to which a readable plan fits a desktop screen without zoom.
-const FITS_PX: (i32, i32) = (800, 520);
+const FITS_PX: (i32, i32) = (800, 480);
+/// The height in pixels from which a readable plan is enlarged to fill a phone's screen.
+const FILLS_PX: i32 = 340;
 
 /// A desk on a drawing.
 pub(crate) struct DrawnDesk<'a> {
@@ -69,14 +70,14 @@ pub(crate) struct Drawing<'a> {
 }
 
 impl<'a> DayView<'a> {
-    /// The hall as it is drawn.
+    /// The hall as it is drawn, without links.
     pub(crate) fn drawing(&self, hall: &'a Hall) -> Drawing<'a> {
         let spots = self.desks().map(|(desk, cells)| DrawnDesk {
             desk,
             state: self.state(desk, cells),
             cells: self.cell_codes(desk, cells),
-            link: self.book_link(desk, cells),
-            when: self.bookable_span(desk, cells),
+            link: None,
+            when: None,
             description: self.describe(desk, cells),
             times: self.free_times(cells),
             person: self.name_on_plan(desk),
@@ -92,35 +93,30 @@ impl<'a> DayView<'a> {
     }
 }
 
-/// Renders the plan and the content beside it.
-pub(super) fn show(view: &DayView<'_>) -> Markup {
-    let locale = &view.ctx.locale;
+/// Renders the plan, with what each desk offers.
+pub(super) fn show(search: &Search<'_>) -> Markup {
+    let locale = &search.ctx.locale;
+    let view = search.view();
     let Some(hall) = view.hall() else {
         return html! {};
     };
 
-    let slot_names = slot_names(view, hall);
-    let drawing = view.drawing(hall);
+    let mut drawing = view.drawing(hall);
+    for spot in &mut drawing.spots {
+        if let Some(offer) = search.offers.at(spot.desk) {
+            spot.link = Some(view.sheet_link(spot.desk, offer.time));
+            spot.when = Some(offer.when.clone());
+        }
+    }
     let (width, height) = readable_size(&drawing, drawing.scale());
+    let svg = draw_with(&drawing, |spot, scale| desk(&drawing, spot, scale, &search.offers));
 
     html! {
-        div.plan-and-desk {
-            div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1] {
-                div.plan #plan data-zoom data-slots=(slot_names.to_string()) { (draw(&drawing)) }
-                label.check.zoom {
-                    input #zoom type="checkbox" checked;
-                    span { (locale.t("plan-zoom")) }
-                }
-            }
-
-            aside.desk-card #desk aria-label=(locale.t("desk-card")) {
-                div #desk-none {
-                    h2 { (locale.t_of("pick-title", view.kind(), &[])) }
-                    p { (locale.t_of("pick-why", view.kind(), &[])) }
-                    (legend(view))
-                }
-                (card(view))
-            }
+        div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1].fills[height >= FILLS_PX] {
+            input #zoom type="checkbox" checked aria-label=(locale.t("plan-zoom"))
+                title=(locale.t("plan-zoom"));
+            (icon("zoom"))
+            div #plan data-zoom data-slots=(slot_names(&view, hall).to_string()) { (svg) }
         }
     }
 }
@@ -146,85 +142,24 @@ fn slot_names(view: &DayView<'_>, hall: &Hall) -> serde_json::Value {
 }
 
 /// How to read the plan.
-fn legend(view: &DayView<'_>) -> Markup {
+pub(super) fn legend(view: &DayView<'_>) -> Markup {
+    let locale = &view.ctx.locale;
     let states =
         [DeskState::Free, DeskState::Partly, DeskState::Mine, DeskState::Taken, DeskState::Blocked];
-    html! {
-        ul.legend {
-            @for state in states {
-                li {
-                    svg viewBox="-78 -98 156 148" aria-hidden="true"
-                        class={ "desk " (state.name()) }
-                    {
-                        (Shape::usual(DeskKind::Desk).draw(&[], 0, Some(state)))
-                    }
-                    span { (view.state_label(state)) }
-                }
-            }
-        }
-    }
-}
-
-/// Renders the card for the selected desk. A script fills it; without scripts it stays hidden.
-fn card(view: &DayView<'_>) -> Markup {
-    let locale = &view.ctx.locale;
-    let Some(chosen) = view.chosen else {
-        return html! {};
-    };
-
-    let (action, verb) = match view.params.moving {
-        Some(booking) => (format!("/bookings/{booking}/move"), "move-here"),
-        None => ("/bookings".to_owned(), "book"),
-    };
 
     html! {
-        div #desk-some hidden data-from=(links::instant(chosen.from))
-            data-to=(links::instant(chosen.to))
-        {
-            p.eyebrow #desk-state {}
-            h2 { span #desk-label {} }
-            p #desk-why {}
-            p.fine #desk-place {}
-            ul.feature-list #desk-features {}
-            div.daybar #desk-bar aria-hidden="true" {}
-            p.fine {
-                span #desk-times-word { (locale.t("free-times")) }
-                " "
-                span #desk-times
-                    data-none=(if view.day.opens.is_some() {
-                        locale.t("free-not-yet")
-                    } else {
-                        locale.t("free-never")
-                    })
-                {}
-            }
-
-            @if view.ctx.caller().is_some() {
-                form #desk-form method="post" action=(action) data-send {
-                    (view.ctx.hidden_fields())
-                    input type="hidden" name="desk" value="";
-                    input type="hidden" name="starts_at" value=(links::instant(chosen.from));
-                    input type="hidden" name="ends_at" value=(links::instant(chosen.to));
-                    @if let Some(moving) = view.moving {
-                        input type="hidden" name="version"
-                            value=(moving.shown.details.booking.version);
+        div.plan-key {
+            h2 { (locale.t_of("pick-title", view.kind(), &[])) }
+            ul.legend {
+                @for state in states {
+                    li {
+                        svg viewBox="-70 -48 140 96" aria-hidden="true"
+                            class={ "desk " (state.name()) }
+                        {
+                            (Shape::usual(DeskKind::Desk).draw(&[], 0, Some(state)))
+                        }
+                        span { (view.state_label(state)) }
                     }
-                    @if view.moving.is_none_or(|moving| moving.running.is_none()) {
-                        (crate::bookings::terms::for_plan(
-                            view.ctx,
-                            view.desks().map(|(desk, _)| desk),
-                        ))
-                    }
-                    button.main { (icon("check")) span { (locale.t(verb)) " " b #desk-when {} } }
-                }
-            } @else {
-                p { a.button.main #desk-link href="/sign-in" { (locale.t("sign-in-to-book")) } }
-            }
-
-            @if view.moving.is_none() {
-                p.links {
-                    a #desk-wait href="#" { (locale.t("wait-title")) }
-                    a #desk-again href="#" { (locale.t("series-title")) }
                 }
             }
         }
@@ -248,7 +183,8 @@ fn readable_size(drawing: &Drawing<'_>, scale: f64) -> (i32, i32) {
 
 /// Draws a hall with its furniture.
 pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
-    draw_with(drawing, |spot, scale| desk(drawing, spot, scale))
+    let offers = Offers::default();
+    draw_with(drawing, |spot, scale| desk(drawing, spot, scale, &offers))
 }
 
 /// Draws each desk as a box with its label and its person, without furniture. It takes a quarter of
@@ -384,7 +320,7 @@ fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     }
 }
 
-fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
+fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64, offers: &Offers) -> Markup {
     let desk = spot.desk;
     let rotation = desk.rotation_degrees;
     let scale = scale_of(desk, scale);
@@ -423,7 +359,8 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
             aria-label=(spot.description) data-kind=[desk.kind.map(DeskKind::name)]
             data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(","))
             data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()]
-            data-when=[spot.when.as_deref()]
+            data-when=[spot.when.as_deref()] data-refusal=[offers.refusal_at(desk)]
+            data-uses=[offers.at(desk).and_then(|offer| offer.uses.as_deref())]
         {
             (inner)
         }

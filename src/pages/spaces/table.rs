@@ -1,18 +1,26 @@
-//! The table view of a hall's desks, for those who would rather read, and for screen readers.
+//! The list of a hall's desks, for those who would rather read, and for screen readers.
 //!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`.
+//! The `data-*` attributes are for `assets/plan.js`.
 
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::Desk;
 use mesto_service::spaces::day::Cell;
 
-use super::{DayView, DeskState, traits};
+use super::{DeskState, TimeRange, search::Search, traits};
 use crate::{bookings::waitlist::wait_link, shared::links};
 
-pub(super) fn show(view: &DayView<'_>) -> Markup {
-    let locale = &view.ctx.locale;
+/// The link at the end of a row.
+pub(super) struct Action {
+    pub(super) link: String,
+    pub(super) class: &'static str,
+    pub(super) word: String,
+}
+
+pub(super) fn show(search: &Search<'_>) -> Markup {
+    let locale = &search.ctx.locale;
+    let view = search.view();
     let caption = view.chosen.map(|chosen| chosen.dated(locale, view.day)).unwrap_or_default();
-    let wait = view.params.moving.is_none().then(|| locale.t("wait-join"));
+    let free_times = locale.t("free-times");
 
     let mut desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();
     desks.sort_by_cached_key(|(desk, cells)| match view.state(desk, cells) {
@@ -24,17 +32,15 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
 
     html! {
         div.scroll {
-            table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part"))
-                data-wait=[wait]
-            {
-                caption { (caption) }
+            table.desks {
+                caption #list-caption { (caption) }
                 thead {
                     tr {
                         th scope="col" { (locale.t_of("desk-kind-name", view.kind(), &[])) }
                         th scope="col" { (locale.t("state")) }
                         th scope="col" { (locale.t("zone")) }
                         th scope="col" { (locale.t("features")) }
-                        th scope="col" { (locale.t("free-times")) }
+                        th scope="col" { (free_times) }
                         th scope="col" { span.vh { (locale.t("action")) } }
                     }
                 }
@@ -48,12 +54,12 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
                                 span class={ "tag " (state.name()) } data-state {
                                     (view.state_label(state))
                                 }
-                                span.fine data-why { (view.note(desk, state).unwrap_or_default()) }
+                                span.fine data-why { (remark(search, desk, cells)) }
                             }
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
                             td { (traits(view.ctx, desk).join(", ")) }
-                            td data-times { (view.free_times(cells)) }
-                            td { (action_link(view, desk, cells)) }
+                            td data-times=(free_times) { (view.free_times(cells)) }
+                            td { (action_link(search, desk, state)) }
                         }
                     }
                 }
@@ -62,30 +68,45 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
     }
 }
 
-/// The id of the message on a link that takes a desk.
-fn verb(view: &DayView<'_>) -> &'static str {
-    match view.params.moving {
-        Some(_) => "move-here",
-        None => "book",
-    }
+/// The words after a desk's state: its note, and why it cannot be booked.
+pub(super) fn remark(search: &Search<'_>, desk: &Desk, cells: &[Cell]) -> String {
+    let view = search.view();
+    let note = view.note(desk, cells, view.state(desk, cells));
+    let refusal = search.offers.refusal_at(desk).map(str::to_owned);
+    note.into_iter().chain(refusal).collect::<Vec<_>>().join(" · ")
 }
 
-/// The link that books a desk, books its free part, or joins the waitlist. It is rendered hidden
-/// when there is none, so that the script that keeps the table live can fill it in.
-fn action_link(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
-    let state = view.state(desk, cells);
-    let (link, class, word) = match (view.book_link(desk, cells), view.chosen_for(desk)) {
-        (Some(link), _) if state == DeskState::Partly => (Some(link), "button small", "book-part"),
-        (Some(link), _) => (Some(link), "button small", verb(view)),
-        (None, Some(time)) if state == DeskState::Taken && view.params.moving.is_none() => {
-            let [from, to] = [time.from, time.to].map(links::instant);
-            let slug = &view.day.space.details.slug;
-            let link = wait_link(slug, &desk.id.to_string(), &from, &to);
-            (Some(link), "wait", "wait-join")
-        }
-        _ => return html! { a hidden {} },
-    };
+/// Books a desk, or joins its waitlist. A link for less than the chosen time names its own.
+pub(super) fn action(search: &Search<'_>, desk: &Desk, state: DeskState) -> Option<Action> {
+    let locale = &search.ctx.locale;
+    let view = search.view();
+    let details = &view.day.space.details;
+    let chosen = view.chosen_for(desk)?;
+    let is_move = search.moving.is_some();
 
-    let word = view.ctx.locale.t(word);
-    html! { a class=(class) href=[link] aria-label={ (word) ", " (desk.label) } { (word) } }
+    if let Some(offer) = search.offers.at(desk) {
+        let word = if search.chosen == Some(TimeRange::from(offer.time)) {
+            locale.t(if is_move { "move-here" } else { "book" })
+        } else {
+            let when = locale.span(offer.time, &details.time_zone);
+            locale.t_with(if is_move { "card-move" } else { "card-book" }, &[("when", when.into())])
+        };
+        let link = view.sheet_link(desk, offer.time);
+        return Some(Action { link, class: "button small", word });
+    }
+
+    if is_move || !matches!(state, DeskState::Taken | DeskState::Partly) {
+        return None;
+    }
+    let [from, to] = [chosen.from, chosen.to].map(links::instant);
+    let link = wait_link(&details.slug, &desk.id.to_string(), &from, &to);
+    Some(Action { link, class: "wait", word: locale.t("wait-join") })
+}
+
+/// A row without an action has a hidden link, which the script can fill in.
+fn action_link(search: &Search<'_>, desk: &Desk, state: DeskState) -> Markup {
+    let Some(Action { link, class, word }) = action(search, desk, state) else {
+        return html! { a hidden {} };
+    };
+    html! { a class=(class) href=(link) aria-label={ (word) ", " (desk.label) } { (word) } }
 }

@@ -6,7 +6,10 @@ use mesto_booking::{
     Instant, Interval,
     spaces::layout::{Desk, DeskKind},
 };
-use mesto_service::spaces::day::{Cell, Day};
+use mesto_service::spaces::{
+    day::{Cell, Day},
+    schedule::Slot,
+};
 
 use super::DayParams;
 use crate::shared::locale::Locale;
@@ -112,8 +115,17 @@ impl TimeRange {
     /// has none left.
     #[must_use]
     pub(crate) fn beside(day: &Day, booked: &[Interval]) -> Option<Self> {
-        let least = u64::from(day.space.details.rules.shortest_slots.unwrap_or(1));
         let open = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
+        Self::first_beside(day, open, booked)
+    }
+
+    /// As [`Self::beside`], starting with one of the `open` slots.
+    pub(super) fn first_beside<'a>(
+        day: &Day,
+        open: impl Iterator<Item = &'a Slot>,
+        booked: &[Interval],
+    ) -> Option<Self> {
+        let least = u64::from(day.space.details.rules.shortest_slots.unwrap_or(1));
         let mut starts = open.map(|slot| slot.interval);
 
         starts.find_map(|first| {
@@ -186,12 +198,17 @@ impl TimeRange {
     /// The first piece of this time for which a desk is free.
     #[must_use]
     pub(crate) fn free_part(&self, day: &Day, cells: &[Cell]) -> Option<Interval> {
-        let mut free =
-            self.within(day, cells).filter(|(_, cell)| *cell == Cell::Free).map(|(part, _)| part);
-        let first = free.next()?;
-        let to =
-            free.fold(first.ends(), |to, next| if next.starts() == to { next.ends() } else { to });
-        Interval::new(first.starts(), to).ok()
+        self.free_parts(day, cells).first().copied()
+    }
+
+    /// The pieces of this time for which a desk is free.
+    pub(super) fn free_parts(&self, day: &Day, cells: &[Cell]) -> Vec<Interval> {
+        let free = self.within(day, cells).filter(|(_, cell)| *cell == Cell::Free);
+        joined(free.map(|(part, _)| part))
+    }
+
+    pub(super) fn interval(self) -> Option<Interval> {
+        Interval::new(self.from, self.to).ok()
     }
 
     /// The slots within this time, with their cells. A booking from an earlier grid that keeps its
@@ -301,16 +318,27 @@ fn end_of_day(day: &Day, from: Instant) -> Instant {
 /// The times of a day for which a desk is free, each in one piece.
 #[must_use]
 pub(crate) fn free_runs(day: &Day, cells: &[Cell]) -> Vec<Interval> {
-    let mut runs: Vec<Interval> = Vec::new();
     let free = day.slots.iter().zip(cells).filter(|(_, cell)| **cell == Cell::Free);
-    for (slot, _) in free {
+    joined(free.map(|(slot, _)| slot.interval))
+}
+
+/// The times of a day for which the viewer has a desk, each in one piece.
+pub(super) fn own_runs(day: &Day, cells: &[Cell]) -> Vec<Interval> {
+    let own = day.slots.iter().zip(cells).filter(|(_, cell)| matches!(cell, Cell::Mine(_)));
+    joined(own.map(|(slot, _)| slot.interval))
+}
+
+/// Joins the parts that follow each other without a gap.
+fn joined(parts: impl Iterator<Item = Interval>) -> Vec<Interval> {
+    let mut runs: Vec<Interval> = Vec::new();
+    for part in parts {
         match runs.last_mut() {
-            Some(run) if run.ends() == slot.interval.starts() => {
-                if let Ok(longer) = Interval::new(run.starts(), slot.interval.ends()) {
+            Some(run) if run.ends() == part.starts() => {
+                if let Ok(longer) = Interval::new(run.starts(), part.ends()) {
                     *run = longer;
                 }
             }
-            _ => runs.push(slot.interval),
+            _ => runs.push(part),
         }
     }
     runs

@@ -11,7 +11,10 @@ use mesto_service::{
     spaces::day::{Cell, Day},
 };
 
-use super::{DayParams, DeskState, TimeRange, cell_code, free_runs, hall_of, shortened, traits};
+use super::{
+    DayParams, DeskState, TimeRange, cell_code, free_runs, hall_of, shortened,
+    time_range::own_runs, traits,
+};
 use crate::{
     bookings::is_anothers,
     shared::{context::PageContext, dates, links},
@@ -126,8 +129,14 @@ impl<'a> DayView<'a> {
         self.people_at(desk).map(|names| shortened(&names))
     }
 
-    /// Returns the note after a desk's state: the reason for its block, or the people at it.
-    pub(crate) fn note(&self, desk: &Desk, state: DeskState) -> Option<String> {
+    /// Returns the note after a desk's state: the viewer's own hours, the reason for its block, or
+    /// the people at it.
+    pub(super) fn note(&self, desk: &Desk, cells: &[Cell], state: DeskState) -> Option<String> {
+        if state == DeskState::Mine {
+            let runs = own_runs(self.day, cells);
+            return (!runs.is_empty()).then(|| self.spans(&runs));
+        }
+
         let why = self.why_blocked(desk, state).map(str::to_owned);
         why.or_else(|| self.people_at(desk))
     }
@@ -145,7 +154,7 @@ impl<'a> DayView<'a> {
     /// A desk in a sentence, for those who do not see the plan.
     pub(crate) fn describe(&self, desk: &Desk, cells: &[Cell]) -> String {
         let state = self.state(desk, cells);
-        let why = self.note(desk, state);
+        let why = self.note(desk, cells, state);
         let state = self.state_label(state);
 
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
@@ -169,16 +178,20 @@ impl<'a> DayView<'a> {
     /// as is contiguously free.
     pub(crate) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
         let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
+        self.may_move_to(desk, part).then(|| self.sheet_link(desk, part))
+    }
 
-        // Past its deadline, an upcoming booking can only be extended.
-        if let Some(moving) = self.moving
-            && moving.running.is_none()
-            && crate::bookings::terms::is_past_deadline(self.ctx, moving)
-            && (moving.desk.id != desk.id || !part.covers(moving.shown.details.booking.interval))
-        {
-            return None;
-        }
+    /// Past its deadline, an upcoming booking can only be extended.
+    pub(super) fn may_move_to(&self, desk: &Desk, part: Interval) -> bool {
+        self.moving.is_none_or(|moving| {
+            moving.running.is_some()
+                || !crate::bookings::terms::is_past_deadline(self.ctx, moving)
+                || (moving.desk.id == desk.id && part.covers(moving.shown.details.booking.interval))
+        })
+    }
 
+    /// The link to the booking sheet for a desk and a time.
+    pub(super) fn sheet_link(&self, desk: &Desk, part: Interval) -> String {
         let mut pairs = vec![
             ("desk", desk.id.to_string()),
             ("starts_at", links::instant(part.starts())),
@@ -186,20 +199,16 @@ impl<'a> DayView<'a> {
         ];
         pairs.extend(self.params.moving.map(|id| ("moving", id.to_string())));
         let path = format!("/spaces/{}/book", self.day.space.details.slug);
-        Some(links::with_query(&path, pairs))
-    }
-
-    /// From when to when that link books it, by the clock.
-    pub(crate) fn bookable_span(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
-        let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
-        let zone = &self.day.space.details.time_zone;
-        Some(self.ctx.locale.span(part, zone))
+        links::with_query(&path, pairs)
     }
 
     /// When a desk is free on that day, in words.
     pub(crate) fn free_times(&self, cells: &[Cell]) -> String {
+        self.spans(&free_runs(self.day, cells))
+    }
+
+    fn spans(&self, runs: &[Interval]) -> String {
         let zone = &self.day.space.details.time_zone;
-        let runs = free_runs(self.day, cells);
         let spans: Vec<String> = runs.iter().map(|run| self.ctx.locale.span(*run, zone)).collect();
         spans.join(", ")
     }

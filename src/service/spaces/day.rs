@@ -15,7 +15,7 @@ use mesto_booking::{
     spaces::{
         calendar::LocalDate,
         desk_kind::DeskKind,
-        layout::{Desk, Hall, Space},
+        layout::{Desk, Hall, Space, ZoneRules},
     },
     statistics::Month,
     text::Reason,
@@ -75,6 +75,8 @@ pub struct SlotEnd {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Day {
     pub space: Space,
+    /// The rules of the zones that have some of their own.
+    pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
     /// In order of floor and name.
     pub halls: Vec<Hall>,
     pub date: LocalDate,
@@ -90,6 +92,8 @@ pub struct Day {
     /// The halls with a desk that the viewer's membership plan does not include, or that is kept
     /// for other teams.
     pub halls_outside_plan: BTreeSet<HallId>,
+    /// Those desks.
+    pub desks_outside_plan: BTreeSet<DeskId>,
     /// The time that is left of the viewing member's allowances on that date, for each kind that
     /// has a limit.
     pub allowance_ms: BTreeMap<DeskKind, u64>,
@@ -229,7 +233,7 @@ fn day(
     let closure =
         closures.iter().find(|closure| closure.date == date).map(|closure| closure.reason.clone());
 
-    let DayContents { slots, grids, desks, opens, blocks, halls_outside_plan } =
+    let DayContents { slots, grids, desks, opens, blocks, desks_outside_plan } =
         contents(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
 
@@ -238,6 +242,7 @@ fn day(
     let member = view.caller.filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
     let allowance_of = |kind| Some((kind, time_that_fits_ms(view, member?.user, kind, date)?));
 
+    let outside_plan = desks.iter().filter(|(desk, _)| desks_outside_plan.contains(&desk.id));
     let day = Day {
         allowance_ms: DeskKind::ALL.into_iter().filter_map(allowance_of).collect(),
         slots_of_date: slots.partition_point(is_of_date),
@@ -251,7 +256,8 @@ fn day(
         now: view.now,
         bookable,
         books_running,
-        halls_outside_plan,
+        halls_outside_plan: outside_plan.map(|(desk, _)| desk.hall).collect(),
+        desks_outside_plan,
         closure,
         opens: opens.filter(|from| *from > view.now),
         blocks,
@@ -259,6 +265,7 @@ fn day(
         slots,
         desks,
         space: space.clone(),
+        zone_rules: whole.zone_rules.clone(),
     };
     Ok(day.offering_desks())
 }
@@ -304,7 +311,7 @@ struct DayContents {
     desks: Vec<(Desk, Vec<Cell>)>,
     opens: Option<Instant>,
     blocks: Vec<(DeskId, Interval, Reason)>,
-    halls_outside_plan: BTreeSet<HallId>,
+    desks_outside_plan: BTreeSet<DeskId>,
 }
 
 /// The slots of one zone, on a date and in the nights that were asked for.
@@ -383,7 +390,7 @@ fn contents(
             desks: desks.into_iter().map(|desk| (desk, Vec::new())).collect(),
             opens,
             blocks: Vec::new(),
-            halls_outside_plan: BTreeSet::new(),
+            desks_outside_plan: BTreeSet::new(),
         });
     };
 
@@ -412,8 +419,8 @@ fn contents(
             && !member
                 .is_some_and(|member| is_reserved_for_other_teams(view.store, member.user, desk))
     };
-    let halls_outside_plan =
-        desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.hall).collect();
+    let desks_outside_plan =
+        desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.id).collect();
 
     let with_cells = |desk: Desk| {
         let zone = &day_in(desk.zone).zone;
@@ -435,7 +442,7 @@ fn contents(
         Some(_) => block_reasons(view, space.id, span, &occupancy.blocked),
         None => Vec::new(),
     };
-    Ok(DayContents { slots, grids, desks, opens, blocks, halls_outside_plan })
+    Ok(DayContents { slots, grids, desks, opens, blocks, desks_outside_plan })
 }
 
 /// Everything that decides the cells of one desk, for one viewer.

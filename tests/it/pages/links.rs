@@ -24,10 +24,10 @@ async fn a_desk_says_for_when_its_link_books_it() {
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let asked = format!("date={TOMORROW}&from=14:00&to=18:00");
     let page = anna.open(&format!("/spaces/nevsky?{asked}")).await;
-    says(&page, "data-when=\"14:00–\u{2060}16:00\"");
+    says(&page, "data-when=\"Tue, 3\u{a0}Mar, 14:00–\u{2060}16:00\"");
     let live = anna.open(&format!("/spaces/nevsky/day.json?{asked}")).await;
     let now = &live.body["desks"][&desk];
-    assert_eq!(now["when"], "14:00–\u{2060}16:00", "{now}");
+    assert_eq!(now["when"], "Tue, 3\u{a0}Mar, 14:00–\u{2060}16:00", "{now}");
     // In UTC, three hours behind the space.
     let link = now["link"].as_str().expect("it can be had");
     assert!(link.contains("T11%3A00%3A00Z&ends_at=") && link.ends_with("T13%3A00%3A00Z"));
@@ -98,9 +98,8 @@ async fn taken_desk_keeps_its_position_for_when_it_is_free() {
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let asked = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
     let table = anna.open(&format!("{asked}&view=table")).await;
-    assert_eq!(table.links("/spaces/nevsky/wait?").len(), 1);
+    assert_eq!(table.links("/spaces/nevsky/wait?desk=").len(), 1);
     assert_eq!(table.links("/spaces/nevsky/book?").len(), 3);
-    says(&table, "data-book=\"Book\"");
     let moved = anna.open(&format!("{asked}&view=timeline")).await;
     let calendar = anna.follow(&moved).await;
     assert_eq!(calendar.text.matches("<li class=\"entry taken\">").count(), 1, "{}", calendar.text);

@@ -10,6 +10,7 @@ mod calendar;
 mod daily_work;
 mod dead_ends;
 mod email_links;
+mod find;
 mod guests;
 mod home;
 mod intervals;

@@ -129,7 +129,7 @@ async fn members_are_told_why_a_desk_is_blocked() {
     says(&table, "data-why>new floor</span>");
     let timeline = browser.open(&format!("{BOOKED}&view=timeline")).await;
     says(&browser.follow(&timeline).await, ">new floor</span>");
-    let live = browser.open(&BOOKED.replace('?', "/day.json?")).await;
+    let live = browser.open(&BOOKED.replace('?', "/day.json?view=table&")).await;
     assert_eq!(live.body["desks"][&desk]["why"], "new floor", "{live:?}");
     let page = Browser::new(&app).open(BOOKED).await;
     says(&page, "A-1: Blocked · Quiet");

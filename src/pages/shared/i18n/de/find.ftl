@@ -22,11 +22,6 @@ pick-title = { $kind ->
     [parking] Parkplatz wählen
    *[desk] Arbeitsplatz wählen
 }
-pick-why = { $kind ->
-    [room] Wählen Sie einen freien Besprechungsraum, um Details zu sehen.
-    [parking] Wählen Sie einen freien Parkplatz, um Details zu sehen.
-   *[desk] Wählen Sie einen freien Arbeitsplatz, um Details zu sehen.
-}
 free-times = Frei
 free-never = An diesem Tag nicht verfügbar
 free-not-yet = Noch nicht buchbar
@@ -35,7 +30,6 @@ not-yet = { $count ->
     [one] Dieser Tag ist ab { $date } buchbar ({ $count } Tag im Voraus).
    *[other] Dieser Tag ist ab { $date } buchbar ({ $count } Tage im Voraus).
 }
-book-part = Freie Zeit buchen
 sign-in-to-book = Zum Buchen anmelden
 shut-title = An diesem Tag geschlossen
 shut-because = Der Standort ist geschlossen: { $reason }.
@@ -45,3 +39,22 @@ moving-banner-of-guest = Sie ändern die Buchung eines Mitglieds: { $desk }, { $
 moving-leave = Buchung beibehalten
 any-desk = Beliebigen freien Platz buchen
 any-desk-none = Kein Platz ist die ganze Zeit frei. Versuchen Sie eine kürzere.
+strip-today = Heute
+strip-booked = Sie haben eine Buchung
+strip-other = Anderes Datum
+card-book = { $when } buchen
+card-move = Auf { $when } umbuchen
+card-uses = { $source ->
+    [team] Verbraucht { $amount } vom Kontingent Ihres Teams
+    [pass] Verbraucht { $amount } von Ihrem Pass
+   *[plan] Verbraucht { $amount } von Ihrem Tarif
+}
+desk-outside-plan = Nicht in Ihrem Tarif oder für ein Team reserviert.
+find-too-short = Eine Buchung dauert hier mindestens { $time }.
+find-too-long = Eine Buchung dauert hier höchstens { $time }.
+find-already-booked = Sie haben zu dieser Zeit schon eine Buchung.
+find-own = Ihre Buchung an diesem Tag: { $desk }, { $when }
+find-own-then = Zu dieser Zeit haben Sie { $desk }: { $when }
+find-day-over = Für diesen Tag ist es zum Buchen zu spät.
+find-for-team = Für ein Teammitglied buchen
+any-desk-late = Diese Zeit ist nicht mehr buchbar. Prüfen Sie die neue Zeit und versuchen Sie es erneut.

@@ -22,11 +22,6 @@ pick-title = { $kind ->
     [parking] Select a parking space
    *[desk] Select a desk
 }
-pick-why = { $kind ->
-    [room] Select an available room to see its details.
-    [parking] Select an available parking space to see its details.
-   *[desk] Select an available desk to see its details.
-}
 free-times = Available
 free-never = Not available on this date
 free-not-yet = Not open for booking yet
@@ -35,7 +30,6 @@ not-yet = { $count ->
     [one] Booking for this date opens on { $date } (1 day in advance).
    *[other] Booking for this date opens on { $date } ({ $count } days in advance).
 }
-book-part = Book available time
 sign-in-to-book = Sign in to book
 shut-title = Closed on this date
 shut-because = The space is closed: { $reason }.
@@ -45,3 +39,22 @@ moving-banner-of-guest = You're changing a member's booking: { $desk }, { $when 
 moving-leave = Keep current booking
 any-desk = Book any free desk
 any-desk-none = No desk is free for all of this time. Try a shorter one.
+strip-today = Today
+strip-booked = You have a booking
+strip-other = Another date
+card-book = Book { $when }
+card-move = Move to { $when }
+card-uses = { $source ->
+    [team] Uses { $amount } of your team's allowance
+    [pass] Uses { $amount } of your pass
+   *[plan] Uses { $amount } of your plan
+}
+desk-outside-plan = Not in your plan, or kept for a team.
+find-too-short = The shortest booking here is { $time }.
+find-too-long = The longest booking here is { $time }.
+find-already-booked = You already have a booking at this time.
+find-own = Your booking on this day: { $desk }, { $when }
+find-own-then = You have { $desk } at this time: { $when }
+find-day-over = It's too late to book for this day.
+find-for-team = Book for a team member
+any-desk-late = That time can no longer be booked. Check the new time and try again.

@@ -22,11 +22,6 @@ pick-title = { $kind ->
     [parking] Seleccione una plaza de aparcamiento
    *[desk] Seleccione un puesto
 }
-pick-why = { $kind ->
-    [room] Seleccione una sala de reuniones libre para ver sus detalles.
-    [parking] Seleccione una plaza libre para ver sus detalles.
-   *[desk] Seleccione un puesto libre para ver sus detalles.
-}
 free-times = Libre
 free-never = No disponible en esta fecha
 free-not-yet = Aún no se puede reservar
@@ -35,7 +30,6 @@ not-yet = { $count ->
     [one] Las reservas para esta fecha se abren el { $date } (con { $count } día de antelación).
    *[other] Las reservas para esta fecha se abren el { $date } (con { $count } días de antelación).
 }
-book-part = Reservar el tiempo libre
 sign-in-to-book = Inicie sesión para reservar
 shut-title = Cerrado en esta fecha
 shut-because = El espacio está cerrado: { $reason }.
@@ -45,3 +39,22 @@ moving-banner-of-guest = Está cambiando la reserva de un miembro: { $desk }, { 
 moving-leave = Mantener la reserva actual
 any-desk = Reservar cualquier puesto libre
 any-desk-none = Ningún puesto está libre todo ese tiempo. Prueba con menos.
+strip-today = Hoy
+strip-booked = Tiene una reserva
+strip-other = Otra fecha
+card-book = Reservar { $when }
+card-move = Cambiar a { $when }
+card-uses = { $source ->
+    [team] Consume { $amount } del cupo de su equipo
+    [pass] Consume { $amount } de su bono
+   *[plan] Consume { $amount } de su plan
+}
+desk-outside-plan = No está en su plan o está reservado para un equipo.
+find-too-short = Aquí la reserva mínima es de { $time }.
+find-too-long = Aquí la reserva máxima es de { $time }.
+find-already-booked = Ya tiene una reserva a esa hora.
+find-own = Su reserva de este día: { $desk }, { $when }
+find-own-then = A esa hora tiene { $desk }: { $when }
+find-day-over = Ya es tarde para reservar este día.
+find-for-team = Reservar para alguien del equipo
+any-desk-late = Esa hora ya no se puede reservar. Revise la nueva hora e inténtelo de nuevo.

@@ -22,11 +22,6 @@ pick-title = { $kind ->
     [parking] Choisissez une place de parking
    *[desk] Choisissez un poste
 }
-pick-why = { $kind ->
-    [room] Choisissez une salle de réunion libre pour en voir les détails.
-    [parking] Choisissez une place libre pour en voir les détails.
-   *[desk] Choisissez un poste libre pour en voir les détails.
-}
 free-times = Libre
 free-never = Indisponible à cette date
 free-not-yet = Pas encore réservable
@@ -35,7 +30,6 @@ not-yet = { $count ->
     [one] Les réservations pour cette date ouvrent le { $date } ({ $count } jour à l’avance).
    *[other] Les réservations pour cette date ouvrent le { $date } ({ $count } jours à l’avance).
 }
-book-part = Réserver la plage libre
 sign-in-to-book = Se connecter pour réserver
 shut-title = Fermé à cette date
 shut-because = L’espace est fermé : { $reason }.
@@ -45,3 +39,22 @@ moving-banner-of-guest = Vous modifiez la réservation d’un membre : { $desk 
 moving-leave = Garder la réservation actuelle
 any-desk = Réserver un poste libre
 any-desk-none = Aucun poste n’est libre pendant toute cette durée. Essayez plus court.
+strip-today = Auj.
+strip-booked = Vous avez une réservation
+strip-other = Autre date
+card-book = Réserver { $when }
+card-move = Déplacer : { $when }
+card-uses = { $source ->
+    [team] Utilise { $amount } du quota de votre équipe
+    [pass] Utilise { $amount } de votre pass
+   *[plan] Utilise { $amount } de votre formule
+}
+desk-outside-plan = Hors de votre formule, ou réservé à une équipe.
+find-too-short = Ici, une réservation dure au moins { $time }.
+find-too-long = Ici, une réservation dure au plus { $time }.
+find-already-booked = Vous avez déjà une réservation à cette heure.
+find-own = Votre réservation ce jour-là : { $desk }, { $when }
+find-own-then = À cette heure, vous avez { $desk } : { $when }
+find-day-over = Il est trop tard pour réserver ce jour.
+find-for-team = Réserver pour un membre de l’équipe
+any-desk-late = Cet horaire ne peut plus être réservé. Vérifiez le nouvel horaire et réessayez.
