@@ -43,13 +43,12 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     }
 
     let spaces = read_spaces(&ctx).await?;
-    let erased = query.as_deref() == Some("done=erased");
     if spaces.indexed.value.is_empty() {
         if ctx.admin().is_ok() {
             return Ok(redirect("/admin/setup", Vec::new()));
         }
         // A node that is behind may not have the administrator yet.
-        let may_be_first = ctx.caller().is_none() && !erased && !spaces.stale;
+        let may_be_first = ctx.caller().is_none() && !spaces.stale;
         if may_be_first && ctx.service().lacks_administrator()? {
             return Ok(first_run::show(&ctx));
         }
@@ -68,7 +67,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         None => None,
     };
 
-    let main = anonymous_main(&ctx, day.as_ref(), erased);
+    let main = anonymous_main(&ctx, day.as_ref());
     let page = Page::new(ctx.locale.t("start-title"), NavItem::Home, main);
     Ok(page.at_index(spaces.indexed.index, spaces.stale).wide().show(&ctx))
 }
@@ -87,12 +86,11 @@ async fn next_day(ctx: &PageContext, space: &Space) -> Result<Day, Failure> {
     Ok(day.await?.value)
 }
 
-fn anonymous_main(ctx: &PageContext, day: Option<&Day>, erased: bool) -> Markup {
+fn anonymous_main(ctx: &PageContext, day: Option<&Day>) -> Markup {
     let locale = &ctx.locale;
     let is_by_invitation = ctx.service().is_by_invitation();
 
     html! {
-        @if erased { div.banner.done role="status" { strong { (locale.t("done-erased")) } } }
         div.hero {
             section {
                 h1 { (locale.t("hero")) }

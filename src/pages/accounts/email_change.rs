@@ -10,11 +10,11 @@ use mesto_service::{Caller, Failure};
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::with_retries,
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page},
         notice::Notice,
     },

@@ -32,11 +32,11 @@ use super::{browser::Browser, sign_in::opened_session, sso, welcome};
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page},
         legal_links,
         notice::Notice,

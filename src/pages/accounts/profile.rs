@@ -23,11 +23,11 @@ use super::{notifications, privacy, sessions, sso};
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, redirect},
         notice::Notice,
     },
@@ -355,7 +355,9 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
     let write = form.write();
     let call = || ctx.service().erase(&caller, &write);
     match with_retries(call).await {
-        Ok(_) => Ok(redirect("/?done=erased", ctx.sign_out_cookies())),
+        Ok(_) => {
+            Ok(Notice::new(ctx.locale.t("done-erased")).named("erased").after_sign_out(&ctx, "/"))
+        }
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));
             let sent = FormResult { erase: Some(&problem), ..FormResult::default() };

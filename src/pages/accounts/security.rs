@@ -20,12 +20,12 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, redirect},
     },
 };

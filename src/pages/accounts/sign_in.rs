@@ -27,11 +27,11 @@ use super::{browser::Browser, security::code_field, sso, welcome};
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::with_retries,
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, redirect},
         legal_links, links,
     },

@@ -30,10 +30,10 @@ use super::{browser::Browser, security::code_field, sign_in::next_of};
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::with_retries,
         context::PageContext,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, redirect},
         legal_links, links,
     },

@@ -37,12 +37,12 @@ use super::{
 use crate::{
     PageResult,
     shared::{
+        alert::alert_with,
         calls::{read, with_retries},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
-        input::alert_with,
         links::{encoded, parameter, with_query},
     },
 };

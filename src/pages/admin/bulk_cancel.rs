@@ -23,12 +23,12 @@ use super::{
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
-        input::alert,
         links,
     },
 };

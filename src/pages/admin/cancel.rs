@@ -18,11 +18,11 @@ use super::{
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         links,
     },
     spaces::booking_id,

@@ -2,51 +2,13 @@
 
 use std::{ops::RangeInclusive, str::FromStr};
 
-use maud::Markup;
 use mesto_api::problem::Problem;
 use mesto_service::{Failure, FieldError, text};
 
-use crate::shared::{context::PageContext, field::Field, form::Form, input::alert, locale::Locale};
-pub(super) use crate::shared::{
-    draft::{Draft, first},
-    input::choice,
-};
+use crate::shared::{form::Form, locale::Locale};
 
 /// Weekdays, as the fields of opening hours name them.
 pub(super) const DAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-
-/// One line of a form.
-pub(super) struct FormField<'a> {
-    /// The field's name. It is a JSON pointer without the first slash, which is how errors refer to
-    /// it.
-    pub name: &'a str,
-    /// The translated label.
-    pub label: String,
-    /// The type of the input.
-    pub kind: &'static str,
-    pub value: String,
-    pub hint: Option<String>,
-    pub required: bool,
-}
-
-impl FormField<'_> {
-    /// Renders the field with any error at or below its pointer.
-    pub(super) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-        let label = self.label.clone();
-        let field = match self.kind {
-            "textarea" => Field::textarea(self.name, label, 4),
-            "email" => Field::email(self.name, label),
-            "password" => Field::new_password(self.name, label),
-            kind => Field::input(kind, self.name, label),
-        };
-        field.value(&self.value).hint(self.hint.clone()).required(self.required).show(ctx, problem)
-    }
-}
-
-/// Renders the error of a whole form, for display above it.
-pub(super) fn error_summary(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-    alert(ctx, problem)
-}
 
 /// Changes a problem's field errors, where a form names or words them otherwise than the API.
 pub(super) fn map_errors(problem: Problem, change: impl FnMut(&mut FieldError)) -> Problem {

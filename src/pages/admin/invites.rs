@@ -31,12 +31,12 @@ use super::{
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{all_spaces, read, with_retries},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
-        input::alert,
         links,
         notice::Notice,
     },

@@ -182,33 +182,3 @@ pub(super) fn space_tabs(
         }
     }
 }
-
-/// The success banner that the query parameter `done` names; nothing for an unknown value.
-pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
-    const DONE: &[&str] = &[
-        "saved",
-        "deleted",
-        "archived",
-        "restored",
-        "cancelled",
-        "removed",
-        "blocked",
-        "handed",
-        "retried",
-        "dropped",
-        "on",
-        "off",
-        "pinged",
-        "replayed",
-    ];
-    let word =
-        links::parameter(query.unwrap_or(""), "done").filter(|word| DONE.contains(&word.as_str()));
-
-    html! {
-        @if let Some(word) = word {
-            div.banner.done role="status" {
-                strong { (ctx.locale.t(&format!("admin-done-{word}"))) }
-            }
-        }
-    }
-}

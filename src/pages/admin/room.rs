@@ -13,7 +13,7 @@ use crate::{
     meetings::public,
     rooms,
     shared::{
-        calls::with_retries, context::PageContext, field::Field, form::Form, input::alert,
+        alert::alert, calls::with_retries, context::PageContext, field::Field, form::Form,
         notice::Notice, upload::Upload,
     },
 };

@@ -33,12 +33,12 @@ use crate::{
     PageResult,
     memberships::{month_name, new_terms},
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::{Draft, first},
         field::Field,
         form::Form,
-        input::alert,
         legal_links,
         locale::Language,
         notice::Notice,

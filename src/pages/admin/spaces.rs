@@ -44,12 +44,12 @@ use super::{
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::Form,
-        input::alert,
         layout::redirect,
         links::{encoded, parameter, with_query},
         locale::Locale,

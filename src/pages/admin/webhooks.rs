@@ -35,12 +35,12 @@ use super::{
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{all_spaces, read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::Form,
-        input::alert,
         layout::icon,
     },
 };

@@ -2,7 +2,7 @@
 // the page for the time between.
 import "./fresh.js";
 import { followStart } from "./parts.js";
-import { say, takeOver, words } from "./send.js";
+import { expireUndo, say, takeOver, words } from "./send.js";
 
 // Safari 15 lacks this. A form without a button is sent with one that is there only for the moment.
 HTMLFormElement.prototype.requestSubmit ??= function (button) {
@@ -38,7 +38,7 @@ document.addEventListener("change", ({ target }) => {
   if (apply && (!typing || target.form.querySelector("[data-part]")) && target.validity.valid) target.form.requestSubmit(apply);
 });
 
-for (const undo of document.querySelectorAll("[data-expires-in-ms]")) setTimeout(() => undo.remove(), undo.dataset.expiresInMs);
+expireUndo(document);
 
 // A message that is there when the page loads is read out only with the focus, and `autofocus` yields to an anchor in the URL.
 document.querySelector(".toast")?.focus({ preventScroll: true });

@@ -5,7 +5,7 @@
 import { openSheet, showSheetOf } from "./dialog.js";
 import { sendsItself } from "./filter.js";
 import { live } from "./live.js";
-import { answer, say, words } from "./send.js";
+import { answer, expireUndo, say, words } from "./send.js";
 
 /** @typedef {{ desk: string, start: string, end: string }} Place */
 /** @typedef {{ time: string, text: string, link: string | null, desk: string, version: number | null, place: Place }} About */
@@ -120,6 +120,7 @@ function takeMessage(result) {
 
   document.querySelector(".toast")?.remove();
   document.getElementById("main")?.prepend(toast);
+  expireUndo(toast);
   /** @type {HTMLElement} */ (document.getElementById("say")).textContent = toast.querySelector("strong")?.textContent ?? "";
   return true;
 }

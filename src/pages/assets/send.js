@@ -26,6 +26,16 @@ export function say(text, seconds = 6) {
   if (seconds) say.timer = setTimeout(() => note.remove(), seconds * 1000);
 }
 
+/**
+ * Takes each Undo button within `root` away when its time is over.
+ * @param {ParentNode} root
+ */
+export function expireUndo(root) {
+  // A timer cannot wait longer than this.
+  const longest = 2 ** 31 - 1;
+  for (const undo of root.querySelectorAll("[data-expires-in-ms]")) setTimeout(() => undo.remove(), Math.min(undo.dataset.expiresInMs, longest));
+}
+
 const wait = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /**

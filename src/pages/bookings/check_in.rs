@@ -29,12 +29,12 @@ use super::{
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::with_retries,
         context::PageContext,
         errors,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, icon},
         links,
         notice::Notice,

@@ -33,13 +33,13 @@ use super::{group_page, picture};
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         errors,
         field::Field,
         form::{ANSWER_PREFIX, Form},
         ignored_parameters::IgnoredParams,
-        input::alert,
         layout::{NavItem, Page, icon},
         links, picker,
     },

@@ -27,12 +27,12 @@ use crate::{
     PageError, PageResult,
     meetings::details,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page},
         links,
         locale::Locale,

@@ -71,12 +71,9 @@ pub(super) struct Seats<'a> {
     zones: BTreeMap<Option<ZoneId>, Arc<Space>>,
 }
 
-/// Whether a desk of a day is in service and, as far as its cells tell, in the member's plan.
-pub(super) fn is_in_reach(day: &Day, (desk, cells): &(Desk, Vec<Cell>)) -> bool {
-    let is_shut_out = day.halls_outside_plan.contains(&desk.hall)
-        && cells.contains(&Cell::Blocked)
-        && !cells.iter().any(|cell| matches!(cell, Cell::Free | Cell::Taken | Cell::Mine(_)));
-    desk.active && !is_shut_out
+/// Whether a desk of a day is in service and in the member's plan.
+pub(super) fn is_in_reach(day: &Day, (desk, _): &(Desk, Vec<Cell>)) -> bool {
+    desk.active && !day.desks_outside_plan.contains(&desk.id)
 }
 
 impl<'a> Seats<'a> {

@@ -75,7 +75,7 @@ fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
                     p.user-text { (place.join(" · ")) }
                     (bookings::title::lines(ctx, details))
                     @if let Some(notice) = &details.notice { p.user-text { (notice) } }
-                    @if booking.is_pending() { span.tag.partly { (locale.t("status-pending")) } }
+                    @if booking.is_pending() { span.tag.waiting { (locale.t("status-pending")) } }
                     @if booking.checked_in_at.is_some() {
                         span.tag.free { (locale.t("home-checked-in")) }
                     }

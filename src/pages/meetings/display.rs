@@ -18,12 +18,12 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::with_retries,
         context::PageContext,
         day_bar, errors,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, redirect},
         links,
         notice::Notice,

@@ -29,12 +29,12 @@ use super::{details, questions};
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         date_bar, dates, day_bar, errors,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page, redirect},
         links,
         locale::Locale,

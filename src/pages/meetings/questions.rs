@@ -13,10 +13,10 @@ use mesto_service::{
 use serde_json::Value;
 
 use crate::shared::{
+    alert::alert,
     context::PageContext,
     field::Field,
     form::{ANSWER_PREFIX, Form},
-    input::alert,
     layout::{NavItem, Page},
     locale::Locale,
 };

@@ -18,12 +18,12 @@ use mesto_service::{Failure, spaces::schedule::at_clock};
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page},
         links,
         notice::Notice,

@@ -19,7 +19,7 @@ use mesto_service::{
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::with_retries, context::PageContext, dates, field::Field, form::Form, input::alert,
+        alert::alert, calls::with_retries, context::PageContext, dates, field::Field, form::Form,
         locale::Locale, notice::Notice,
     },
 };

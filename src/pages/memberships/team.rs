@@ -27,12 +27,12 @@ use super::{allowances, booked_kinds, lines, month_links, month_name, new_terms}
 use crate::{
     PageError, PageResult,
     shared::{
+        alert::alert,
         calls::{all_spaces, read, with_retries},
         context::PageContext,
         errors,
         field::Field,
         form::Form,
-        input::alert,
         layout::{NavItem, Page},
         links,
         notice::Notice,

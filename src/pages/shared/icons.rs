@@ -1,4 +1,4 @@
-//! The icons of the pages, and the sign of Mesto.
+//! The icons of the pages, the sign of Mesto, and a person's initials.
 
 use maud::{Markup, PreEscaped, html};
 
@@ -69,4 +69,14 @@ pub fn icon(name: &str) -> Markup {
     html! {
         svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d=(PreEscaped(path)) {} }
     }
+}
+
+/// "KK" for Kate Kim, and "K" for kate@example.com.
+pub(crate) fn initials(name: &str) -> String {
+    let mut letters = name
+        .split_whitespace()
+        .filter_map(|word| word.chars().find(|letter| letter.is_alphanumeric()));
+    let first = letters.next();
+    let last = letters.next_back();
+    first.into_iter().chain(last).filter_map(|letter| letter.to_uppercase().next()).collect()
 }

@@ -1,5 +1,6 @@
 //! Code that all pages use: layout, sessions, forms, i18n and error pages.
 
+pub(crate) mod alert;
 pub mod calls;
 pub(crate) mod compression;
 pub mod context;
@@ -16,9 +17,8 @@ pub(crate) mod field_errors;
 pub mod form;
 pub(crate) mod freshness;
 pub mod i18n;
-mod icons;
+pub(crate) mod icons;
 pub mod ignored_parameters;
-pub(crate) mod input;
 pub mod layout;
 pub(crate) mod legal_links;
 pub mod links;

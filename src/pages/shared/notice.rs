@@ -8,7 +8,7 @@
 
 use axum::{
     body::Body,
-    http::{HeaderMap, Response, Uri},
+    http::{HeaderMap, Response, Uri, header::SET_COOKIE},
 };
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use maud::{Markup, html};
@@ -146,6 +146,19 @@ impl Notice {
 
     /// As [`Self::back_at`], to this page.
     pub(crate) fn at(self, ctx: &PageContext, page: &str, anchor: &str) -> Response<Body> {
+        self.send(ctx, reader(ctx), page, anchor)
+    }
+
+    /// Signs the visitor out, and redirects to a page that shows the message all the same.
+    pub(crate) fn after_sign_out(self, ctx: &PageContext, page: &str) -> Response<Body> {
+        let mut response = self.send(ctx, String::new(), page, "");
+        for cookie in ctx.sign_out_cookies() {
+            response.headers_mut().append(SET_COOKIE, cookie);
+        }
+        response
+    }
+
+    fn send(self, ctx: &PageContext, reader: String, page: &str, anchor: &str) -> Response<Body> {
         let random_id = || BASE64_URL_SAFE_NO_PAD.encode(random::<6>(ctx.service().entropy()));
         let id = self.name.clone().unwrap_or_else(random_id);
 
@@ -156,7 +169,7 @@ impl Notice {
         }
 
         let path = page.split_once('?').map_or(page, |(path, _)| path).to_owned();
-        let stored = Stored { id, path, reader: reader(ctx), notice: self };
+        let stored = Stored { id, path, reader, notice: self };
         redirect(&to, vec![ctx.cookie(COOKIE, &stored.encode(), LIFETIME_S)])
     }
 

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval, gate,
-    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId},
+    ids::{BlockId, BookingId, DeskId, SpaceId, UserId, ZoneId},
     instant::MINUTE_MS,
     memberships::team::is_reserved_for_other_teams,
     query::{self, Blocked},
@@ -89,10 +89,8 @@ pub struct Day {
     pub bookable: Instant,
     /// Whether the viewer can book the running slot somewhere in the space.
     pub books_running: bool,
-    /// The halls with a desk that the viewer's membership plan does not include, or that is kept
-    /// for other teams.
-    pub halls_outside_plan: BTreeSet<HallId>,
-    /// Those desks.
+    /// The desks that the viewer's membership plan does not include, or that are kept for other
+    /// teams.
     pub desks_outside_plan: BTreeSet<DeskId>,
     /// The time that is left of the viewing member's allowances on that date, for each kind that
     /// has a limit.
@@ -242,7 +240,6 @@ fn day(
     let member = view.caller.filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
     let allowance_of = |kind| Some((kind, time_that_fits_ms(view, member?.user, kind, date)?));
 
-    let outside_plan = desks.iter().filter(|(desk, _)| desks_outside_plan.contains(&desk.id));
     let day = Day {
         allowance_ms: DeskKind::ALL.into_iter().filter_map(allowance_of).collect(),
         slots_of_date: slots.partition_point(is_of_date),
@@ -256,7 +253,6 @@ fn day(
         now: view.now,
         bookable,
         books_running,
-        halls_outside_plan: outside_plan.map(|(desk, _)| desk.hall).collect(),
         desks_outside_plan,
         closure,
         opens: opens.filter(|from| *from > view.now),

@@ -24,8 +24,8 @@ use crate::{
     },
     branding::hall_image_url,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
-        input::alert,
         upload::Upload,
     },
 };

@@ -16,12 +16,12 @@ use crate::{
     PageResult,
     branding::logo_url,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::Form,
-        input::alert,
         locale::Locale,
         upload::Upload,
     },

@@ -33,12 +33,12 @@ use crate::{
         layout::{Section, page},
     },
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::Form,
-        input::alert,
     },
 };
 

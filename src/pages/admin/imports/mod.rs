@@ -41,7 +41,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        calls::all_spaces, context::PageContext, empty, field::Field, form::Form, input::alert,
+        alert::alert, calls::all_spaces, context::PageContext, empty, field::Field, form::Form,
         links, upload::Upload,
     },
 };

@@ -22,11 +22,11 @@ use super::{
 use crate::{
     PageResult,
     shared::{
+        alert::worded_alert,
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::worded_alert,
         links,
         notice::Notice,
     },

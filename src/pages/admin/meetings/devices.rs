@@ -26,11 +26,11 @@ use crate::{
         write_and_redirect,
     },
     shared::{
+        alert::alert,
         calls::{all_spaces, read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
     },
 };
 

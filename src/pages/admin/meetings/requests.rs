@@ -31,12 +31,12 @@ use crate::{
     },
     meetings::attendees,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         errors,
         field::Field,
         form::Form,
-        input::alert,
         notice::Notice,
     },
     spaces::booking_id,

@@ -18,11 +18,11 @@ use crate::{
         people,
     },
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         notice::Notice,
         picker::{self, Picker},
     },

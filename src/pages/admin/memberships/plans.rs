@@ -31,12 +31,12 @@ use crate::{
     },
     memberships::{kind_name, terms, zones},
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::Form,
-        input::alert,
     },
 };
 

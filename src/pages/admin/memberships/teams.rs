@@ -38,12 +38,12 @@ use crate::{
     },
     memberships::{allowances::describe, month_name, new_terms, zones},
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::{Form, NEXT_MONTH, TERMS_FROM},
-        input::alert,
         links,
         picker::{self, Picker},
         table::pager,

@@ -30,7 +30,7 @@ use crate::{
         layout::{Section, page},
     },
     shared::{
-        calls::read, context::PageContext, draft::Draft, field::Field, form::Form, input::alert,
+        alert::alert, calls::read, context::PageContext, draft::Draft, field::Field, form::Form,
         links,
     },
 };

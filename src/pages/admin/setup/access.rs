@@ -25,10 +25,10 @@ use crate::{
         settings::{POLICIES, default_plans, patch_of},
     },
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         field::Field,
         form::Form,
-        input::alert,
         layout::redirect,
     },
 };

@@ -11,10 +11,10 @@ use crate::{
     PageResult,
     admin::{context::AdminContext, form_problem},
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         field::Field,
         form::Form,
-        input::alert,
         layout::redirect,
         upload::Upload,
     },

@@ -31,12 +31,12 @@ use crate::{
         inputs::{number, require_valid},
     },
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         empty,
         field::Field,
         form::Form,
-        input::alert,
         layout::redirect,
         links,
         upload::Upload,

@@ -10,7 +10,7 @@ use super::{SetupStep, active_spaces, brand, language, page};
 use crate::{
     PageResult,
     admin::{context::AdminContext, form_problem, spaces::new},
-    shared::{form::Form, input::alert, layout::redirect},
+    shared::{alert::alert, form::Form, layout::redirect},
 };
 
 pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {

@@ -21,11 +21,14 @@ use mesto_booking::{
 use mesto_service::{FieldError, spaces::layout::WholeSpace};
 
 use crate::{
-    admin::{
-        inputs::{first, number},
-        meetings::questions,
+    admin::{inputs::number, meetings::questions},
+    shared::{
+        context::PageContext,
+        draft::{Draft, first},
+        field::Field,
+        form::Form,
+        locale::Locale,
     },
-    shared::{context::PageContext, draft::Draft, field::Field, form::Form, locale::Locale},
 };
 
 pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";

@@ -32,11 +32,11 @@ use crate::{
         meetings::questions,
     },
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         draft::Draft,
         form::Form,
-        input::alert,
     },
 };
 

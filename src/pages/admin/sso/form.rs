@@ -31,12 +31,12 @@ use crate::{
         inputs::{number, require_valid, too_many},
     },
     shared::{
+        alert::alert_with,
         calls::{all_spaces, read},
         context::PageContext,
         draft::Draft,
         field::Field,
         form::Form,
-        input::alert_with,
     },
 };
 

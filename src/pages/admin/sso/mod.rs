@@ -23,10 +23,10 @@ use super::{
 use crate::{
     PageResult,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         form::Form,
-        input::alert,
         links,
     },
 };

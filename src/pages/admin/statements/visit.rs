@@ -27,10 +27,10 @@ use crate::{
     },
     bookings::sheet::info_of,
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         field::Field,
         form::Form,
-        input::alert,
         links,
         picker::{self, Picker},
     },

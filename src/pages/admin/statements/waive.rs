@@ -19,11 +19,11 @@ use crate::{
         undo,
     },
     shared::{
+        alert::alert,
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
         form::Form,
-        input::alert,
         links,
     },
     spaces::booking_id,

@@ -12,6 +12,7 @@ use crate::{
     admin::{bookings::occupant_name, cancel, layout::sees_members, people},
     bookings::unavailable_tag,
     meetings::questions,
+    shared::icons::initials,
 };
 
 pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup {
@@ -182,14 +183,4 @@ fn at_time(screen: &TodayView<'_>, message: &str, at: Instant) -> String {
 
 fn naming_host(screen: &TodayView<'_>, message: &str, host: &User) -> String {
     screen.ctx.locale.t_with(message, &[("host", people::name(screen.ctx, host).into())])
-}
-
-/// "KK" for Kate Kim, and "K" for kate@example.com.
-fn initials(name: &str) -> String {
-    let mut letters = name
-        .split_whitespace()
-        .filter_map(|word| word.chars().find(|letter| letter.is_alphanumeric()));
-    let first = letters.next();
-    let last = letters.next_back();
-    first.into_iter().chain(last).filter_map(|letter| letter.to_uppercase().next()).collect()
 }

@@ -20,10 +20,10 @@ use crate::{
     },
     bookings::sheet::info_of,
     shared::{
+        alert::alert,
         calls::with_retries,
         field::Field,
         form::Form,
-        input::alert,
         links,
         picker::{self, Picker},
     },

@@ -31,9 +31,7 @@ use super::{
 use crate::{
     bookings::series_page,
     meetings::{details::Asked, questions},
-    shared::{
-        calls::with_retries, dates, draft::first, field::Field, notice::Notice,
-    },
+    shared::{calls::with_retries, dates, draft::first, field::Field, notice::Notice},
 };
 
 const SCOPE: &str = "scope";

@@ -12,7 +12,7 @@ use mesto_service::{
 use super::{APPLY, Sheet, view::Shown};
 use crate::{
     meetings::people_list::{PERSON, PeopleList, TYPED},
-    shared::{errors, field::Field, layout::icon},
+    shared::{errors, field::Field, icons::initials, layout::icon},
 };
 
 /// The field with a hash of each warning about a person that the sheet has shown.
@@ -204,12 +204,4 @@ impl Sheet<'_> {
             }
         }
     }
-}
-
-/// The first letters of a name's first two words.
-fn initials(name: &str) -> String {
-    let letters = name
-        .split_whitespace()
-        .filter_map(|word| word.chars().find(|letter| letter.is_alphanumeric()));
-    letters.take(2).flat_map(char::to_uppercase).collect()
 }

@@ -12,7 +12,7 @@ use mesto_service::{RefusedPart, limits::ALTERNATIVES_MAX, spaces::day::Day};
 use super::{APPLY, Sheet, repeat::SKIPPED, time::ClockTime, view::Shown, whom::Whom};
 use crate::{
     bookings::waitlist,
-    shared::{context::PageContext, dates, errors, input::alert, layout::icon},
+    shared::{alert::alert, context::PageContext, dates, errors, layout::icon},
     spaces::{DeskState, TimeRange, refusal_title},
 };
 

@@ -56,7 +56,8 @@ async fn times_on_the_clock_hold_on_whichever_date_is_chosen() {
         assert_eq!(anna.submit(&form).await.status, 303);
 
         let booked = only_booking(&club, "anna").await;
-        let times = ["starts_at", "ends_at"].map(|name| &booked[name].as_str().expect("a time")[5..]);
+        let times =
+            ["starts_at", "ends_at"].map(|name| &booked[name].as_str().expect("a time")[5..]);
         assert_eq!(times, wanted);
     }
 }
@@ -124,7 +125,8 @@ async fn the_title_and_the_people_survive_a_conflict_and_another_room() {
     let mut anna = browser(&club, "anna").await;
     let form = new_sheet(&club, &mut anna).await;
     club.meeting("boris", ("03-03", 9, 10), json!({})).await;
-    let refused = anna.submit(&form.fill("title", "Sync").fill("attendees", "kim@example.org")).await;
+    let refused =
+        anna.submit(&form.fill("title", "Sync").fill("attendees", "kim@example.org")).await;
     assert_eq!(refused.status, 409);
     assert!(refused.text.contains(&choose_other), "{}", refused.text);
 

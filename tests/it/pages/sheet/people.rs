@@ -41,12 +41,21 @@ async fn typed_and_pasted_people_come_back_as_chips() {
     for (typed, wanted) in [
         ("Ann Lee, Bob Ray", vec![invited("Ann Lee"), invited("Bob Ray")]),
         ("Cy, Bob Ray", vec![invited("Cy"), invited("Bob Ray")]),
-        ("Ann Lee, Kim Ash <kim@example.org>", vec![invited("Ann Lee"), invited("Kim Ash kim@example.org")]),
+        (
+            "Ann Lee, Kim Ash <kim@example.org>",
+            vec![invited("Ann Lee"), invited("Kim Ash kim@example.org")],
+        ),
         (
             "García López, Ana María <ana@example.org>; de Wit, Jan <jan@example.org>",
-            vec![invited("García López, Ana María ana@example.org"), invited("de Wit, Jan jan@example.org")],
+            vec![
+                invited("García López, Ana María ana@example.org"),
+                invited("de Wit, Jan jan@example.org"),
+            ],
         ),
-        ("Sam Hill; Ann Lee; ann lee", vec!["Sam Hill not invited: no address".into(), invited("Ann Lee")]),
+        (
+            "Sam Hill; Ann Lee; ann lee",
+            vec!["Sam Hill not invited: no address".into(), invited("Ann Lee")],
+        ),
     ] {
         let form = new_sheet(&club, &mut anna).await.fill("attendees", typed);
         let shown = anna.submit(&form.fill("apply", "yes")).await;

@@ -28,7 +28,11 @@ async fn taken_and_closed_dates_are_skipped_and_named_before_booking() {
     // Without the list of skipped dates, the button has promised all of them.
     let shown = anna.submit(&form).await;
     assert_eq!(shown.status, 409);
-    for words in ["10 Mar is skipped:</strong> R is already booked 08:00", "17 Mar is skipped", "Book 3 dates"] {
+    for words in [
+        "10 Mar is skipped:</strong> R is already booked 08:00",
+        "17 Mar is skipped",
+        "Book 3 dates",
+    ] {
         assert!(shown.text.contains(words), "{words}: {}", shown.text);
     }
 
