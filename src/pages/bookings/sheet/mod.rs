@@ -33,10 +33,7 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, RefusedPart, Write, bookings::my_bookings::BookingWithPlace};
 
-pub(crate) use self::{
-    refusal::in_the_way,
-    whom::{guest_inputs, info_of},
-};
+pub(crate) use self::{refusal::in_the_way, whom::info_of};
 use crate::{
     PageError, PageResult,
     shared::{calls::read, context::PageContext, dates, form::Form, links, picker},

@@ -1,10 +1,7 @@
 //! For whom the sheet books: the visitor, a guest, or another member.
 
 use maud::{Markup, html};
-use mesto_api::{
-    bookings::wire::info::{GuestRequest, parse_info},
-    problem::Problem,
-};
+use mesto_api::bookings::wire::info::{GuestRequest, parse_info};
 use mesto_booking::{
     accounts::account::User, bookings::info::NewInfo, ids::UserId, spaces::layout::Space,
 };
@@ -18,7 +15,6 @@ use crate::{
     PageError,
     shared::{
         calls::read,
-        context::PageContext,
         field::Field,
         form::Form,
         picker::{self, Picker},
@@ -155,7 +151,12 @@ impl Sheet<'_> {
             let options = [(String::new(), "–".to_owned())].into_iter().chain(members);
             Field::select("user", label, options, &typed).show(ctx, shown.problem())
         };
-        let guest = guest_inputs(ctx, &|name| self.form.text(name), false, shown.problem());
+        let filled =
+            |field: Field, name| field.value(self.form.text(name)).show(ctx, shown.problem());
+        let guest = html! {
+            (filled(Field::text("guest/name", ctx.locale.t("guest-name")), "guest/name"))
+            (filled(Field::email("guest/email", ctx.locale.t("guest-email")), "guest/email"))
+        };
 
         html! {
             @if self.old.is_none() && rights.may_book_member() {
@@ -165,21 +166,6 @@ impl Sheet<'_> {
                 (row("sheet-guest", "person", &html! { div.sheet-pair { (guest) } }))
             }
         }
-    }
-}
-
-/// The fields for a guest's name and address. `value` returns a field's value.
-pub(crate) fn guest_inputs(
-    ctx: &PageContext,
-    value: &dyn Fn(&str) -> String,
-    is_required: bool,
-    problem: Option<&Problem>,
-) -> Markup {
-    let name = Field::text("guest/name", ctx.locale.t("guest-name")).required(is_required);
-    let email = Field::email("guest/email", ctx.locale.t("guest-email"));
-    html! {
-        (name.value(value("guest/name")).show(ctx, problem))
-        (email.value(value("guest/email")).show(ctx, problem))
     }
 }
 
