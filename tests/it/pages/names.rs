@@ -61,7 +61,7 @@ async fn pages_and_downloads_list_names_in_natural_order() {
     let zones = ["Zone 9", "Zone 10"];
     let spaces = ["Office 9", "Office 10"];
     let of_space = |rest: &str| format!("/admin/spaces/nevsky{rest}");
-    let pages: [(String, &[&[&str]]); 18] = [
+    let pages: [(String, &[&[&str]]); 19] = [
         // Without `hall`, the oldest hall is shown.
         (format!("/spaces/nevsky?{day}&view=table"), &[&desks, &halls, &zones]),
         (format!("/spaces/nevsky?{day}&view=timeline"), &[&desks]),
@@ -76,7 +76,8 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         (of_space("/statistics"), &[&desks, &["Floor 9", "Floor 10"]]),
         (format!("{DOWNLOAD}desks"), &[&["Other", "Desk 1,", "Desk 2,", "desk 3,", "Desk 10,"]]),
         (format!("{DOWNLOAD}zones"), &[&["Floor 9", "Zone 9", "Zone 10,2"]]),
-        ("/?space=nevsky".to_owned(), &[&spaces, &[">Desk 1", ">Desk 2"]]),
+        ("/".to_owned(), &[&spaces]),
+        ("/?space=nevsky".to_owned(), &[&[">Desk 1", ">Desk 2"]]),
         ("/find".to_owned(), &[&spaces]),
         ("/admin/spaces".to_owned(), &[&spaces]),
         ("/admin/bookings".to_owned(), &[&spaces]),
