@@ -40,9 +40,8 @@ export function hideCard() {
 /** On a phone the card lies over the foot of the plan, which then ends above it. */
 function makeRoom() {
   const card = part("desk");
-  const page = /** @type {HTMLElement} */ (card.closest(".find"));
   const frame = /** @type {HTMLElement} */ (part("plan").parentElement);
-  page.classList.toggle("has-card", !card.hidden);
+  document.body.classList.toggle("has-card", !card.hidden);
 
   const isOver = !card.hidden && getComputedStyle(card).position === "fixed";
   const covered = isOver ? Math.max(0, frame.getBoundingClientRect().bottom - card.getBoundingClientRect().top) : 0;

@@ -283,12 +283,11 @@ function pick(element) {
 }
 
 /** Scrolls a desk into the part of the plan that the card leaves. */
-function reveal(element) {
+function reveal(element, behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth") {
   const MARGIN_PX = 24;
   const frame = plan.getBoundingClientRect();
   const desk = element.getBoundingClientRect();
   const beyond = (before, after) => Math.min(0, before - MARGIN_PX) || Math.max(0, after + MARGIN_PX);
-  const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
   plan.scrollBy({ left: beyond(desk.left - frame.left, desk.right - frame.right), top: beyond(desk.top - frame.top, desk.bottom - frame.bottom), behavior });
 }
 
@@ -376,7 +375,9 @@ if (plan) {
   // After Back or a reload the desk is chosen again, but not under the message that it has been booked.
   const address = new URLSearchParams(location.search);
   const named = desks.get(address.get("desk"));
+  const own = plan.querySelector("a.desk.mine");
   if (named && !isLeftOut(named) && !address.has("done")) pick(named);
+  else if (own) reveal(own, "auto");
 }
 
 const dateForm = document.getElementById("date-form");

@@ -35,8 +35,8 @@ async function arrive(slug, rules, query) {
  */
 async function chooseTime(page, from, to) {
   await page.click("#time-fold summary");
-  await page.selectOption("[name=from]", from);
-  await page.selectOption("[name=to]", to);
+  await page.selectOption("select[name=from]", from);
+  await page.selectOption("select[name=to]", to);
   await page.click("#time-fold button.main");
   await page.locator("#find-when", { hasText: new RegExp(`^${from}.*${to}$`) }).waitFor();
 }
@@ -92,7 +92,7 @@ export const journeys = {
     await page.locator("#desk-form button").waitFor();
     await page.reload();
     await page.locator("#desk-form button").waitFor();
-    assert.equal(await page.inputValue("[name=from]"), "14:00");
+    assert.equal(await page.inputValue("select[name=from]"), "14:00");
 
     // Half a date is no choice yet.
     await page.click("#other-date summary");
