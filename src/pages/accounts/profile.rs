@@ -28,7 +28,7 @@ use crate::{
         context::PageContext,
         field::Field,
         form::Form,
-        layout::{NavItem, Page, redirect},
+        layout::{NavItem, Page},
         notice::Notice,
     },
 };

@@ -9,7 +9,6 @@ use crate::shared::{
     context::PageContext,
     field::Field,
     layout::{NavItem, Page, icon},
-    links,
 };
 
 /// A section of the admin pages, which has one entry in the menu.

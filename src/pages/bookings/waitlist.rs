@@ -34,7 +34,7 @@ use crate::{
         dates, errors,
         field::Field,
         form::Form,
-        layout::{NavItem, Page, icon, redirect},
+        layout::{NavItem, Page, icon},
         links,
         notice::Notice,
     },

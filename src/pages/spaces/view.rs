@@ -174,13 +174,6 @@ impl<'a> DayView<'a> {
         zones.find(|candidate| Some(candidate.id) == zone).map(|zone| zone.name.as_str())
     }
 
-    /// Returns the link that books a desk, or moves a booking to it, for as much of the chosen time
-    /// as is contiguously free.
-    pub(crate) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
-        let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
-        self.may_move_to(desk, part).then(|| self.sheet_link(desk, part))
-    }
-
     /// Past its deadline, an upcoming booking can only be extended.
     pub(super) fn may_move_to(&self, desk: &Desk, part: Interval) -> bool {
         self.moving.is_none_or(|moving| {

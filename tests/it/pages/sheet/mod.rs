@@ -151,7 +151,7 @@ async fn the_waitlist_books_with_the_title_the_agenda_and_the_people() {
     let list = anna.follow(&joined).await.text;
     assert!(list.contains("Sync") && list.contains("kim@example.org"), "{list}");
 
-    club.cancel("boris", &taken).await;
+    club.cancel("boris", taken["id"].as_str().expect("an id")).await;
     let booked = only_booking(&club, "anna").await;
     assert_eq!([&booked["title"], &booked["description"]], ["Sync", "Plans\nBudget"]);
     assert_eq!(booked["attendees"][0]["email"], "kim@example.org");
@@ -164,7 +164,8 @@ async fn a_stale_sheet_keeps_its_edits_and_takes_back_nobody_elses() {
         Value::from_iter(names.iter().map(|name| json!({"email": format!("{name}@example.org")})))
     };
     let details = json!({"title": "Sync", "attendees": people(&["ann", "bob"])});
-    let id = club.meeting("anna", ("03-03", 9, 10), details).await;
+    let meeting = club.meeting("anna", ("03-03", 9, 10), details).await;
+    let id = meeting["id"].as_str().expect("an id");
     let action = format!("/bookings/{id}/move");
     let mut anna = browser(&club, "anna").await;
 
@@ -199,7 +200,8 @@ async fn the_fields_of_the_former_sheet_still_book() {
     let mut form = new_sheet(&club, &mut anna).await;
     form.fields.retain(|(name, _)| name == "form" || name == "key");
 
-    let (from, to) = (local("03-03", 9), local("03-03", 10));
+    let from = local("03-03", 9);
+    let to = local("03-03", 10);
     for (name, value) in [
         ("desk", club.room.as_str()),
         ("starts_at", &from),
