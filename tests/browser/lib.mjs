@@ -15,7 +15,7 @@ const album = env("MESTO_SHOTS_DIR", "");
 export const MEMBER = ["member@example.com", "member-example-password"];
 export const ADMIN = ["admin@example.com", "admin-example-password"];
 export const PASSWORD = "a few unrelated words";
-const PATIENCE = 45000;
+const PATIENCE = Number(env("MESTO_PATIENCE_MS", "45000"));
 
 /** Where node N serves. */
 export const node = (number) => `http://127.0.0.1:${port + number}`;
