@@ -43,8 +43,9 @@ function keyOf(node) {
 
   const named = node.classList.contains("field") ? node.querySelector("[name]") : node;
   const value = node.matches("option, button, [type=checkbox], [type=radio]") ? node.getAttribute("value") : "";
-  // A form's `id` property may be one of its fields.
-  return [node.nodeName, node.getAttribute("id"), node.classList[0], named?.getAttribute("name"), value].join(" ");
+  // A field has an id only while it has an error.
+  const id = isControl(node) ? "" : node.getAttribute("id");
+  return [node.nodeName, id, node.classList[0], named?.getAttribute("name"), value].join(" ");
 }
 
 /**

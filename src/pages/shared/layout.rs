@@ -109,8 +109,8 @@ impl Page {
         self
     }
 
-    /// Marks a page that shows a secret this once. Its footer then has no form, which would load
-    /// another page in its place.
+    /// Marks a page that cannot be had again, such as one with a secret. Its footer then has no
+    /// form, which would load another page in its place.
     #[must_use]
     pub fn once(mut self, secret: bool) -> Self {
         self.once = secret;

@@ -45,7 +45,7 @@ const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy], [i
 
 const bookings = async (bearer) => (await api("GET", "/bookings?status=active&order=start", { token: bearer })).items;
 const chips = (page) => page.locator(".person-chip strong").allInnerTexts();
-const buttonText = async (page) => (await page.innerText("#sheet-book")).replaceAll("\u2060", "").trim();
+const buttonText = async (page) => (await page.innerText("#sheet-book")).replaceAll("\u2060", "").replaceAll("\u00a0", " ").trim();
 
 async function isInView(page, selector) {
   const { y, height } = await page.locator(selector).boundingBox();
@@ -244,7 +244,7 @@ export const journeys = {
       await page.click("#sheet [name=wait]");
       await page.waitForURL(/waitlist/);
 
-      await api("POST", `/admin/bookings/${other.id}/cancel`, { token: await token(ADMIN), body: { reason: "Moved" } });
+      await api("POST", `/bookings/${other.id}/cancel`, { token: await token(ADMIN), body: { reason: "Moved" } });
       const [booked] = await bookings(bearer);
       assert.deepEqual([booked.title, booked.attendees.length], ["Review", 3]);
       clean(page);

@@ -149,6 +149,8 @@ pub(crate) fn forms_in(html: &str, action: &str) -> Vec<Form> {
     let ours = forms.filter(|form| form.split('>').next().is_some_and(|tag| tag.contains(&start)));
     ours.map(|form| {
         let form = form.split("</form>").next().unwrap_or("");
+        // A template comes last in its form, and its fields are not sent.
+        let form = form.split("<template").next().unwrap_or("");
         let inputs = form.split("<input").skip(1).filter_map(field);
         Form {
             action: action.to_owned(),

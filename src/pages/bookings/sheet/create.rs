@@ -153,7 +153,8 @@ impl Sheet<'_> {
             ],
         );
         let page = format!("/series/{}", booked.series.id);
-        Ok(Notice::new(text).link(ctx.locale.t("series"), page).at(ctx, &back, ""))
+        let notice = Notice::new(text).link(ctx.locale.t("series"), page);
+        Ok(undo::offer(ctx, notice, &details.booking).at(ctx, &back, ""))
     }
 
     /// A manager cannot open a member's booking, so the message is on the team's page.

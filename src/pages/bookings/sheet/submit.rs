@@ -126,6 +126,8 @@ impl Sheet<'_> {
             self.form.remove(OVERAGE_ACCEPTED);
             self.form.remove(SKIPPED);
         }
+        // The page that then asks about overage sends this form again, with a consent that holds.
+        self.form.remove(FORMER_SHOWN);
         Ok(())
     }
 

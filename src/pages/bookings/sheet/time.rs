@@ -24,6 +24,8 @@ use crate::{
 /// A dragged booking of this length or more keeps its times on the clock, and a shorter one keeps
 /// its length.
 const LONG_MS: u64 = 12 * HOUR_MS;
+/// The calendar ends with the year 9999.
+const YEAR_MAX: u16 = 9997;
 /// The amounts by which clocks go back, the shortest first.
 const CLOCK_CHANGES_MS: [u64; 3] = [30 * MINUTE_MS, HOUR_MS, 2 * HOUR_MS];
 
@@ -116,8 +118,9 @@ pub(super) struct NamedTime {
 }
 
 impl Sheet<'_> {
+    /// The form's date, unless the calendar would end before a series from it does.
     pub(super) fn typed_date(&self) -> Option<LocalDate> {
-        date_bar::date_in(&|name| self.form.text(name))
+        date_bar::date_in(&|name| self.form.text(name)).filter(|date| date.year() <= YEAR_MAX)
     }
 
     /// Whether the date field holds something that is not a date of the calendar.

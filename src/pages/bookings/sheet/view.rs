@@ -27,6 +27,7 @@ use crate::{
         empty,
         field::Field,
         layout::{NavItem, Page, icon},
+        links,
     },
     spaces::another_desk,
 };
@@ -70,6 +71,20 @@ pub(super) fn row(id: &str, picture: &str, content: &Markup) -> Markup {
     html! { div.sheet-row id=(id) { (icon(picture)) div { (content) } } }
 }
 
+/// The desk and the time for programs that read them from the page, as the script in
+/// `docs/api/forms.md` does. Browsers do not send the content of a template.
+fn chosen_as_instants(shown: &Shown) -> Markup {
+    html! {
+        @if let Some((desk, time)) = &shown.place.chosen {
+            template {
+                input type="hidden" name="desk" value=(desk.id);
+                input type="hidden" name="starts_at" value=(links::instant(time.from));
+                input type="hidden" name="ends_at" value=(links::instant(time.to));
+            }
+        }
+    }
+}
+
 impl Sheet<'_> {
     pub(super) async fn show(mut self, feedback: Feedback) -> PageResult {
         let ctx = self.ctx;
@@ -91,6 +106,9 @@ impl Sheet<'_> {
             let section = if shown.asked.is_room { NavItem::Calendar } else { NavItem::Find };
             Page::new(title, section, main)
         };
+
+        // The footer's choice of language would load the page anew, without the input.
+        let page = page.once(true);
 
         let problem = shown.feedback.problem.as_ref();
         let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
@@ -193,6 +211,7 @@ impl Sheet<'_> {
                 }
                 div.sheet-body { (self.rows(shown)) }
                 (self.footer(shown))
+                (chosen_as_instants(shown))
             }
         }
     }

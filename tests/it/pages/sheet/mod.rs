@@ -10,7 +10,7 @@ use super::{
     calendar::{browser, sheet},
 };
 use crate::api::{
-    club::{Club, local, succeeded},
+    club::{Club, hours, local, succeeded, with_overage},
     fixture::{Response, get, patch, post},
 };
 
@@ -19,6 +19,12 @@ const BOOK: &str = "/bookings";
 /// The form of a new booking of the room, on 3 March from 9 to 10.
 async fn new_sheet(club: &Club, member: &mut Browser<'_>) -> Form {
     member.open(&sheet(club)).await.form(BOOK)
+}
+
+/// Lets Anna send a title and an agenda to people from outside.
+async fn make_trusted_host(club: &Club) {
+    club.verify("anna").await;
+    club.plan("anna", &[hours(10, "room")]).await;
 }
 
 /// The text below a field that is marked as wrong.
@@ -70,7 +76,7 @@ async fn a_refusal_stands_at_its_field_with_the_limit_and_keeps_the_input() {
     let long_text = "x".repeat(70 * 1024);
 
     for (field, value, cause, kept) in [
-        ("attendees", crowd.join("\n").as_str(), "at most 50", "guest50@example.org</textarea>"),
+        ("attendees", crowd.join("\n").as_str(), "50 or fewer", "guest50@example.org</textarea>"),
         ("attendees", "ann@example", "ann@example: Enter a valid email", "ann@example</textarea>"),
         ("date", "9999-12-31", "Choose a date from", "value=\"9999-12-31\""),
         ("ends_at", "08:00", "after the start", "value=\"08:00\" selected"),
@@ -112,6 +118,7 @@ async fn a_length_outside_the_rules_is_named_and_never_offered() {
 #[tokio::test]
 async fn the_title_and_the_people_survive_a_conflict_and_another_room() {
     let club = Club::new(&["anna", "boris"]).await;
+    make_trusted_host(&club).await;
     let space = club
         .edit_space(|space| {
             let other = json!({"label": "S", "x": 700, "y": 500, "kind": "room"});
@@ -142,6 +149,7 @@ async fn the_title_and_the_people_survive_a_conflict_and_another_room() {
 #[tokio::test]
 async fn the_waitlist_books_with_the_title_the_agenda_and_the_people() {
     let club = Club::new(&["anna", "boris"]).await;
+    make_trusted_host(&club).await;
     let taken = club.meeting("boris", ("03-03", 9, 10), json!({})).await;
     let mut anna = browser(&club, "anna").await;
 
@@ -160,6 +168,7 @@ async fn the_waitlist_books_with_the_title_the_agenda_and_the_people() {
 #[tokio::test]
 async fn a_stale_sheet_keeps_its_edits_and_takes_back_nobody_elses() {
     let club = Club::new(&["anna"]).await;
+    make_trusted_host(&club).await;
     let people = |names: &[&str]| {
         Value::from_iter(names.iter().map(|name| json!({"email": format!("{name}@example.org")})))
     };
@@ -220,4 +229,17 @@ async fn the_fields_of_the_former_sheet_still_book() {
     assert_eq!(booked["attendees"].as_array().map(Vec::len), Some(2));
     let again = post("/api/v1/bookings").json(&json!({"desk": club.room, "starts_at": from}));
     assert_eq!(club.call("anna", again).await.status, 201, "the 3rd has stayed free");
+}
+
+#[tokio::test]
+async fn a_former_sheets_consent_to_overage_is_asked_for_once_more() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(hours(1, "room"))]).await;
+    let mut anna = browser(&club, "anna").await;
+    let mut form = new_sheet(&club, &mut anna).await.fill("ends_at", "12:00");
+    form.fields.retain(|(name, _)| name != "shown");
+
+    let asked = anna.submit(&form.fill("overage", "yes").fill("overage_of", "0123")).await;
+    assert!(club.active("anna").await.is_empty());
+    assert_eq!(anna.submit(&asked.form(BOOK)).await.status, 303);
 }

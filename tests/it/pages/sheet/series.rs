@@ -20,7 +20,7 @@ async fn dates(club: &Club) -> Vec<String> {
 #[tokio::test]
 async fn taken_and_closed_dates_are_skipped_and_named_before_booking() {
     let club = Club::new(&["anna", "boris"]).await;
-    club.meeting("boris", ("03-10", 8, 10), json!({})).await;
+    club.meeting("boris", ("03-10", 9, 10), json!({})).await;
     club.change("spaces/berlin", json!({"closures": [{"date": "2026-03-17"}]})).await;
     let mut anna = browser(&club, "anna").await;
     let form = new_sheet(&club, &mut anna).await.fill("every", "week").fill("until", "2026-03-31");
@@ -29,11 +29,11 @@ async fn taken_and_closed_dates_are_skipped_and_named_before_booking() {
     let shown = anna.submit(&form).await;
     assert_eq!(shown.status, 409);
     for words in [
-        "10 Mar is skipped:</strong> R is already booked 08:00",
+        "10 Mar is skipped:</strong> R is already booked 09:00",
         "17 Mar is skipped",
         "Book 3 dates",
     ] {
-        assert!(shown.text.contains(words), "{words}: {}", shown.text);
+        assert!(shown.text.replace('\u{a0}', " ").contains(words), "{words}: {}", shown.text);
     }
 
     assert_eq!(anna.submit(&shown.form(BOOK)).await.status, 303);
