@@ -188,6 +188,15 @@ impl Locale {
     #[must_use]
     pub fn city(&self, zone: &TimeZoneName) -> String {
         let name = zone.as_str();
+
+        // These zones have no city, and their sign is the opposite of the usual one.
+        if let Some(hours) = name.strip_prefix("Etc/GMT-") {
+            return format!("UTC+{hours}");
+        }
+        if let Some(hours) = name.strip_prefix("Etc/GMT+") {
+            return format!("UTC−{hours}");
+        }
+
         let (_, city) = name.rsplit_once('/').unwrap_or(("", name));
         let known = format!("city-{}", city.to_ascii_lowercase().replace('_', "-"));
         translate_if_known(self.language, &known).unwrap_or_else(|| city.replace('_', "\u{a0}"))
@@ -340,6 +349,8 @@ mod tests {
         for language in ["en", "ru"] {
             assert_eq!(city(language, "America/Argentina/Ushuaia"), "Ushuaia");
             assert_eq!(city(language, "UTC"), "UTC");
+            assert_eq!(city(language, "Etc/GMT-6"), "UTC+6");
+            assert_eq!(city(language, "Etc/GMT+5"), "UTC−5");
         }
     }
 
