@@ -18,7 +18,7 @@ takeOver((page) => loadSheet().then(({ showSheetOf }) => showSheetOf(page), () =
 if (window.SubmitEvent && (document.querySelector("#sheet, .find") || history.state?.sheet)) loadSheet();
 
 document.addEventListener("submit", ({ target }) => {
-  if (target.getAttribute("action") === "/sign-out") sessionStorage.removeItem("mesto-drafts");
+  if (/^\/(sign-out|profile\/(sign-out-everywhere|erase))$/.test(target.getAttribute("action"))) sessionStorage.removeItem("mesto-drafts");
 });
 
 // The picker is loaded when it is first needed.

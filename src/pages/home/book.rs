@@ -17,16 +17,17 @@ use mesto_service::{
 };
 
 use super::{
-    choice::{Choice, DAYS_MAX, OVERAGE_SHOWN, SEAT, SHOWN, Seat, TURN_TO},
+    choice::{Choice, DAYS_MAX, SEAT, SHOWN, Seat, TURN_TO},
     date_list,
     member::Home,
-    planner::{explanation, overage_of},
+    planner::explanation,
     read_spaces,
 };
 use crate::{
     PageError, PageResult,
     bookings::terms,
     meetings::details::Asked,
+    memberships::{allowances, overage},
     shared::{
         calls::with_retries,
         context::PageContext,
@@ -95,8 +96,7 @@ fn promised_seats(home: &Home<'_>, form: &Form) -> Option<Vec<Seat>> {
 
     let places = Vec::from_iter(not_booked(home, &seats).iter().map(Seat::place));
     let forecast = home.ctx.service().forecast(&home.member.caller, &places).ok()?;
-    let shown = form.text(OVERAGE_SHOWN).parse().unwrap_or(0);
-    (overage_of(&forecast.uses) <= shown).then_some(seats)
+    (!overage::is_more_than_shown(form, &forecast.uses)).then_some(seats)
 }
 
 /// The chosen desk and hours on each ticked day, for a choice that no page has answered: without
@@ -129,7 +129,7 @@ async fn plain_seats(home: &Home<'_>, choice: &Choice) -> Result<Option<Vec<Seat
     let is_sent_again = open.len() < seats.len();
     let is_binding =
         |seat: &Seat| terms::is_binding(home.ctx, desk.space, &[desk.id], seat.time.starts());
-    let needs_a_look = overage_of(&forecast.uses) > 0
+    let needs_a_look = allowances::has_overage(&forecast.uses)
         || offered.needs_approval(desk)
         || open.iter().any(is_binding)
         || !is_sent_again && forecast.refusals.iter().any(Option::is_some);

@@ -23,8 +23,6 @@ pub(super) const TURN_TO: &str = "turn_to";
 pub(super) const SHOWN: &str = "shown";
 /// The field of each [`Seat`] that the page has promised.
 pub(super) const SEAT: &str = "seat";
-/// The field with the amount of overage that the page has shown.
-pub(super) const OVERAGE_SHOWN: &str = "overage_shown";
 
 /// The most days that are booked at once.
 pub(super) const DAYS_MAX: usize = 31;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use mesto_api::problem::Problem;
 use mesto_booking::{
     ids::BookingId,
-    memberships::{balance::AllowanceUse, charges::Cover},
+    memberships::balance::AllowanceUse,
     spaces::{calendar::LocalDate, layout::Desk},
 };
 use mesto_service::Failure;
@@ -210,11 +210,6 @@ pub(super) fn explanation(locale: &Locale, failure: Failure) -> String {
     let problem = Problem::from(failure);
     let why = errors::explanation(locale, &problem);
     if why.is_empty() { format!("{}.", errors::title(locale, &problem)) } else { why }
-}
-
-/// A measure of the overage among these uses, to tell whether it has grown.
-pub(super) fn overage_of(uses: &[AllowanceUse]) -> u32 {
-    uses.iter().filter(|used| used.cover != Cover::Included).map(|used| used.quantity).sum()
 }
 
 fn monday_of(date: LocalDate) -> LocalDate {

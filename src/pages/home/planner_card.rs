@@ -9,9 +9,9 @@ use maud::{Markup, html};
 use mesto_booking::spaces::{calendar::LocalDate, layout::Desk};
 
 use super::{
-    choice::{DAY, FIRST, OVERAGE_SHOWN, SEAT, SHOWN, Seat, TURN_TO},
+    choice::{DAY, FIRST, SEAT, SHOWN, Seat, TURN_TO},
     date_list,
-    planner::{DayState, Planner, overage_of, reason},
+    planner::{DayState, Planner, reason},
     seats::NoSeat,
 };
 use crate::{
@@ -321,7 +321,6 @@ impl Planner<'_> {
                 }
                 input type="hidden" name=(SHOWN) value=(choice.summary());
                 @for seat in &promised { input type="hidden" name=(SEAT) value=(seat); }
-                input type="hidden" name=(OVERAGE_SHOWN) value=(overage_of(&self.uses));
                 (overage::accepted(&self.uses))
 
                 @if let Some(alert) = alert { p.alert role="alert" { (alert) } }

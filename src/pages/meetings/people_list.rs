@@ -10,7 +10,7 @@ use mesto_booking::{
     ids::UserId,
     meetings::attendee::{MAX_ATTENDEES, Person},
 };
-use mesto_service::{Failure, FieldError};
+use mesto_service::{Failure, FieldError, text::Expected};
 
 use super::pasted_people::requests;
 use crate::shared::{context::PageContext, form::Form, links, picker};
@@ -19,8 +19,8 @@ use crate::shared::{context::PageContext, form::Form, links, picker};
 pub(crate) const PERSON: &str = "person";
 /// The fields of text: the visible one, and the one that a script fills when text is complete.
 pub(crate) const TYPED: [&str; 2] = ["attendees", "colleague"];
-/// The most typed people that are looked up for one request.
-const LOOKUPS_MAX: usize = 2 * MAX_ATTENDEES;
+/// The most names that are looked up for one request. Each search visits every account.
+const LOOKUPS_MAX: usize = MAX_ATTENDEES + 10;
 
 /// One person, as the organiser knows them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -112,14 +112,15 @@ impl PeopleList {
         }
 
         let typed = TYPED.iter().flat_map(|name| form.all(name)).flat_map(|text| requests(text));
-        for (number, AttendeeRequest { name, email }) in typed.enumerate() {
+        let mut directory = Directory { ctx, listed, lookups: 0 };
+        for AttendeeRequest { name, email } in typed {
             let chip = Chip { name, email, member: None };
-            if number >= LOOKUPS_MAX {
-                list.leave(&chip, too_many());
+            if list.chips.len() == MAX_ATTENDEES || directory.lookups >= LOOKUPS_MAX {
+                list.leave_as_too_many(&chip);
                 continue;
             }
 
-            match look_up(ctx, &chip, listed).await {
+            match directory.look_up(&chip).await {
                 Ok(chips) => chips.into_iter().try_for_each(|chip| list.add(ctx, chip))?,
                 Err(Failure::Fields(errors)) => list.leave(&chip, errors),
                 Err(failure) => return Err(failure),
@@ -148,7 +149,9 @@ impl PeopleList {
         let mut request = AttendeeRequest { name: chip.name.clone(), email: chip.email.clone() };
 
         // A member who can no longer be found is only a name.
-        let address = chip.member.map(|id| ctx.service().address_of_suggested(caller, id));
+        let is_findable = ctx.service().is_enabled(gate::INVITES_BY_NAME);
+        let member = if is_findable { chip.member } else { None };
+        let address = member.map(|id| ctx.service().address_of_suggested(caller, id));
         match address.transpose()?.flatten() {
             Some(address) => request.email = Some(address.into()),
             None => chip.member = None,
@@ -176,7 +179,7 @@ impl PeopleList {
             return Ok(());
         }
         if self.chips.len() == MAX_ATTENDEES {
-            self.leave(&chip, too_many());
+            self.leave_as_too_many(&chip);
         } else {
             self.chips.push((chip, person));
         }
@@ -188,6 +191,14 @@ impl PeopleList {
         let numbered = (2..=MAX_ATTENDEES + 1).map(|number| format!("{name} ({number})"));
         let mut names = std::iter::once(name.to_owned()).chain(numbered);
         names.find(|name| self.chips.iter().all(|(_, person)| person.label() != name))
+    }
+
+    fn leave_as_too_many(&mut self, chip: &Chip) {
+        if self.chips.iter().any(|(other, _)| other.is(chip)) {
+            return;
+        }
+        let error = FieldError::new("/attendees", "too_many", "there are too many attendees");
+        self.leave(chip, vec![error.expecting(Expected::AtMostItems(MAX_ATTENDEES))]);
     }
 
     fn leave(&mut self, chip: &Chip, errors: Vec<FieldError>) {
@@ -202,45 +213,48 @@ impl PeopleList {
     }
 }
 
-/// The error of one person more than a booking may have.
-fn too_many() -> Vec<FieldError> {
-    match parse_attendees(&vec![AttendeeRequest::default(); MAX_ATTENDEES + 1]) {
-        Err(Failure::Fields(errors)) => errors,
-        _ => Vec::new(),
-    }
+/// The members whom the visitor can find by name.
+struct Directory<'a> {
+    ctx: &'a PageContext,
+    /// The people whom the booking lists. Their names are not looked up.
+    listed: &'a [Person],
+    lookups: usize,
 }
 
-/// The people whom a typed entry means: a member by name, or else what was typed.
-async fn look_up(ctx: &PageContext, typed: &Chip, listed: &[Person]) -> Result<Vec<Chip>, Failure> {
-    let as_typed = vec![typed.clone()];
-    let Some(name) = &typed.name else {
-        return Ok(as_typed);
-    };
-    let is_listed = listed.iter().any(|person| person.label() == name);
-    if is_listed || !ctx.service().is_enabled(gate::INVITES_BY_NAME) {
-        return Ok(as_typed);
+impl Directory<'_> {
+    /// The people whom a typed entry means: a member by name, or else what was typed.
+    async fn look_up(&mut self, typed: &Chip) -> Result<Vec<Chip>, Failure> {
+        let as_typed = vec![typed.clone()];
+        let Some(name) = &typed.name else {
+            return Ok(as_typed);
+        };
+        let is_listed = self.listed.iter().any(|person| person.label() == name);
+        if is_listed || !self.ctx.service().is_enabled(gate::INVITES_BY_NAME) {
+            return Ok(as_typed);
+        }
+
+        if typed.email.is_none()
+            && let Some(member) = self.member_named(name).await?
+        {
+            return Ok(vec![member]);
+        }
+
+        // A comma may lie within one name, as in "Lee, Ann". It lies between two if a member's whole
+        // name stands before it.
+        if let Some((first, second)) = name.split_once(',')
+            && let Some(member) = self.member_named(first.trim()).await?
+        {
+            let second = second.trim();
+            let found = if typed.email.is_none() { self.member_named(second).await? } else { None };
+            let other = found.unwrap_or(Chip { name: Some(second.to_owned()), ..typed.clone() });
+            return Ok(vec![member, other]);
+        }
+        Ok(as_typed)
     }
 
-    if typed.email.is_none()
-        && let Some(member) = member_named(ctx, name).await?
-    {
-        return Ok(vec![member]);
+    async fn member_named(&mut self, name: &str) -> Result<Option<Chip>, Failure> {
+        self.lookups += 1;
+        let member = picker::member_named(self.ctx, "/attendees", name).await?;
+        Ok(member.map(|(name, id)| Chip::of_member(&name, id)))
     }
-
-    // A comma may lie within one name, as in "Lee, Ann". It lies between two if a member's whole
-    // name stands before it.
-    if let Some((first, second)) = name.split_once(',')
-        && let Some(member) = member_named(ctx, first.trim()).await?
-    {
-        let second = second.trim();
-        let other = if typed.email.is_none() { member_named(ctx, second).await? } else { None };
-        let other = other.unwrap_or(Chip { name: Some(second.to_owned()), ..typed.clone() });
-        return Ok(vec![member, other]);
-    }
-    Ok(as_typed)
-}
-
-async fn member_named(ctx: &PageContext, name: &str) -> Result<Option<Chip>, Failure> {
-    let member = picker::member_named(ctx, "/attendees", name).await?;
-    Ok(member.map(|(name, id)| Chip::of_member(&name, id)))
 }

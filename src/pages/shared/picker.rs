@@ -176,8 +176,9 @@ pub(crate) async fn member_named(
         .strip_suffix(')')
         .and_then(|rest| rest.rsplit_once(" ("))
         .and_then(|(name, id)| Some((name.to_owned(), id.parse::<UserId>().ok()?)));
-    if with_id.is_some() {
-        return Ok(with_id);
+    if let Some((name, id)) = with_id {
+        let is_theirs = find(ctx, &name).await?.iter().any(|person| person.id == id);
+        return Ok(is_theirs.then_some((name, id)));
     }
 
     let people = find(ctx, line).await?;

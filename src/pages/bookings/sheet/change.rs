@@ -16,11 +16,7 @@ use mesto_service::{
 use super::{BACK, Sheet, submit::Order};
 use crate::{
     bookings::done,
-    meetings::{
-        details::Asked,
-        people_list::{Chip, PeopleList},
-        questions,
-    },
+    meetings::{details::Asked, people_list::PeopleList, questions},
     shared::{
         calls::{with_retries, with_timed_retries},
         layout::redirect,
@@ -55,10 +51,8 @@ impl Sheet<'_> {
         }
 
         if PeopleList::is_in(form) {
-            let list = &order.people.list;
-            let people = list.people()?;
-            let listed = old.attendees.iter().map(|attendee| Chip::of_listed(&attendee.person));
-            let is_same = list.chips.iter().map(|(chip, _)| chip.clone()).eq(listed);
+            let people = order.people.list.people()?;
+            let is_same = order.people.are_those_of(&old.attendees);
             edit.attendees = (!is_same).then_some(people);
         }
 

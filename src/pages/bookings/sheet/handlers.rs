@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, RawQuery};
 
-use super::{Feedback, OpenedFrom, Sheet, open, send};
+use super::{Feedback, OpenedFrom, Sheet, form_of_link, open, send};
 use crate::{
     PageResult,
     shared::{context::PageContext, form::Form},
@@ -47,7 +47,7 @@ pub(crate) async fn edit(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let opened_from = OpenedFrom::Change(booking_id(&id)?);
-    let form = Form::of_query(&ctx, &query.unwrap_or_default());
+    let form = form_of_link(&ctx, query);
     Sheet::new(&ctx, opened_from, None, form).await?.show(Feedback::default()).await
 }
 

@@ -74,11 +74,16 @@ impl Sheet<'_> {
     }
 
     /// The ticked weekdays, or else the series' own.
-    fn weekdays(&self, series: &Series) -> Vec<String> {
+    pub(super) fn weekdays(&self, series: &Series) -> Vec<String> {
         match self.form.all("weekday") {
             [] => weekdays_of(series),
             ticked => ticked.to_vec(),
         }
+    }
+
+    /// The form's end, or else the series' own.
+    pub(super) fn until(&self, series: &Series) -> String {
+        self.form.optional("until").unwrap_or_else(|| series.rule.until.to_string())
     }
 
     /// The style hides the weekdays and the end unless the later dates change.

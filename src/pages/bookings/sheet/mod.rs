@@ -36,7 +36,8 @@ use mesto_service::{Failure, RefusedPart, Write, bookings::my_bookings::BookingW
 pub(crate) use self::{refusal::in_the_way, whom::info_of};
 use crate::{
     PageError, PageResult,
-    shared::{calls::read, context::PageContext, dates, form::Form, links, picker},
+    meetings::people_list::PERSON,
+    shared::{calls::read, context::PageContext, dates, draft, form::Form, links, picker},
     spaces::TimeRange,
 };
 
@@ -172,6 +173,22 @@ impl<'a> Sheet<'a> {
     }
 }
 
+/// The fields that a link fills in. It may come from anybody, so it fills in none that are hidden
+/// and stand for something else than what is shown.
+fn form_of_link(ctx: &PageContext, query: Option<String>) -> Form {
+    let query = Form::of_query(ctx, &query.unwrap_or_default());
+    let mut form = query.clone();
+    form.set("user", picker::in_query(&query.text("user")));
+
+    let first_values = draft::first("");
+    for (name, _) in query.pairs() {
+        if name == PERSON || name.starts_with(&first_values) {
+            form.remove(name);
+        }
+    }
+    form
+}
+
 /// Shows the sheet that a link asks for.
 pub(crate) async fn open(
     ctx: &PageContext,
@@ -179,9 +196,7 @@ pub(crate) async fn open(
     space: String,
     query: Option<String>,
 ) -> PageResult {
-    let mut form = Form::of_query(ctx, &query.unwrap_or_default());
-    form.set("user", picker::in_query(&form.text("user")));
-
+    let form = form_of_link(ctx, query);
     let opened_from = match (opened_from, form.text("moving").parse()) {
         (OpenedFrom::Book, Ok(moving)) => OpenedFrom::Change(moving),
         _ => opened_from,

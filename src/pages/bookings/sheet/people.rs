@@ -3,7 +3,11 @@
 //! The `data-*` attributes are for `assets/chips.js`.
 
 use maud::{Markup, html};
-use mesto_booking::{ids::UserId, meetings::attendee::Person, spaces::layout::Desk};
+use mesto_booking::{
+    ids::UserId,
+    meetings::attendee::{Attendee, Person},
+    spaces::layout::Desk,
+};
 use mesto_service::{
     Failure,
     meetings::invitation_preview::{Delivery, InvitationDraft, InvitationPreview, WithheldBecause},
@@ -11,7 +15,7 @@ use mesto_service::{
 
 use super::{APPLY, Sheet, view::Shown};
 use crate::{
-    meetings::people_list::{PERSON, PeopleList, TYPED},
+    meetings::people_list::{Chip, PERSON, PeopleList, TYPED},
     shared::{errors, field::Field, icons::initials, layout::icon},
 };
 
@@ -36,6 +40,21 @@ impl People {
         };
         let coming = self.previews.iter().filter(is_coming).count();
         desk.capacity.get().is_none_or(|seats| coming < usize::from(seats))
+    }
+
+    /// Whether these are a booking's attendees. A sheet that is sent again still has the chips of
+    /// the members whom it has added, and the booking has only their names.
+    pub(super) fn are_those_of(&self, attendees: &[Attendee]) -> bool {
+        let is_same = |(number, attendee): (usize, &Attendee)| {
+            let (chip, person) = &self.list.chips[number];
+            let is_listed = matches!(
+                self.previews[number].delivery,
+                Delivery::AlreadyInvited | Delivery::Declined
+            );
+            *chip == Chip::of_listed(&attendee.person)
+                || chip.member.is_some() && is_listed && person.name == attendee.person.name
+        };
+        self.list.chips.len() == attendees.len() && attendees.iter().enumerate().all(is_same)
     }
 
     fn is_host_unverified(&self) -> bool {

@@ -54,8 +54,7 @@ impl Sheet<'_> {
     pub(super) fn fingerprint(&self, desk: DeskId, time: TimeRange, dates: &[LocalDate]) -> String {
         let whom = self.whom();
         let user = if whom == Whom::Member { self.form.text("user") } else { String::new() };
-        let later =
-            self.changed_series().map(|_| (self.form.all("weekday"), self.form.text("until")));
+        let later = self.changed_series().map(|series| (self.weekdays(series), self.until(series)));
         let all = format!("{desk} {time:?} {dates:?} {later:?} {whom:?} {}", user.trim());
         blake3::hash(all.as_bytes()).to_hex()[..16].to_owned()
     }

@@ -12,7 +12,12 @@ use mesto_service::{RefusedPart, limits::ALTERNATIVES_MAX, spaces::day::Day};
 use super::{APPLY, Sheet, repeat::SKIPPED, time::ClockTime, view::Shown, whom::Whom};
 use crate::{
     bookings::waitlist,
-    shared::{alert::alert, context::PageContext, dates, errors, layout::icon},
+    shared::{
+        alert::{alert, alert_with},
+        context::PageContext,
+        dates, errors,
+        layout::icon,
+    },
     spaces::{DeskState, TimeRange, refusal_title},
 };
 
@@ -107,6 +112,8 @@ impl Sheet<'_> {
                     strong { (ctx.locale.t("series-not-changed")) }
                     (in_the_way(ctx, &shown.feedback.parts))
                 }
+            } @else if problem.code() == Code::UpgradePending {
+                (alert_with(ctx, Some(problem), &html! { p { (ctx.locale.t("sheet-without-details")) } }))
             } @else {
                 (alert(ctx, Some(problem)))
                 @if shown.preview.skipped.is_empty() { (in_the_way(ctx, &shown.feedback.parts)) }

@@ -9,7 +9,7 @@ use super::{Sheet, time::ClockTime};
 use crate::{
     meetings::{
         details::Asked,
-        people_list::{Chip, PERSON, PeopleList},
+        people_list::{Chip, PERSON, TYPED},
         questions,
     },
     shared::{
@@ -66,7 +66,7 @@ impl Sheet<'_> {
         let stored = self.stored_fields(old).await;
 
         let names_time = ["starts_at", "local_start", "c"].iter().any(|name| self.form.has(name));
-        let names_people = PeopleList::is_in(&self.form);
+        let names_people = self.form.has(PERSON) || self.form.has(TYPED[0]);
         let names_answers = self.form.has(questions::ANSWERED);
         let is_first_showing = !self.form.has(&first("desk"));
         for (name, values) in stored {

@@ -6,12 +6,17 @@ use mesto_booking::{ids::DeskId, spaces::layout::Space};
 use mesto_service::{Caller, Failure, bookings::booking::NewBooking};
 
 use super::{
-    APPLY, Feedback, OpenedFrom, Sheet, change::DRAGGED, people::People, preview::SHOWN,
-    repeat::SKIPPED, whom::Rights,
+    APPLY, Feedback, OpenedFrom, Sheet,
+    change::DRAGGED,
+    people::People,
+    preview::{Candidate, SHOWN},
+    repeat::SKIPPED,
+    whom::Rights,
 };
 use crate::{
     PageError, PageResult,
     meetings::people_list::PERSON,
+    memberships::overage,
     shared::{date_bar, errors, form::OVERAGE_ACCEPTED, notice::Notice},
     spaces::{TimeRange, refusal_title},
 };
@@ -125,10 +130,24 @@ impl Sheet<'_> {
         if self.form.text(SHOWN) != self.fingerprint(wanted.desk, time, &dates) {
             self.form.remove(OVERAGE_ACCEPTED);
             self.form.remove(SKIPPED);
+        } else if self.form.has(OVERAGE_ACCEPTED) && self.has_more_overage(space, wanted).await? {
+            self.form.remove(OVERAGE_ACCEPTED);
         }
         // The page that then asks about overage sends this form again, with a consent that holds.
         self.form.remove(FORMER_SHOWN);
         Ok(())
+    }
+
+    /// Whether other bookings have made this one's overage larger than the sheet has shown.
+    async fn has_more_overage(&self, space: &Space, wanted: NewBooking) -> Result<bool, Failure> {
+        let place = self.place(space).await?;
+        let Some((desk, time)) = &place.chosen else {
+            return Ok(false);
+        };
+
+        let candidate = Candidate { day: place.day(), desk, time: *time, user: wanted.user };
+        let preview = self.preview(candidate, &Feedback::default()).await;
+        Ok(overage::is_more_than_shown(&self.form, &preview.uses))
     }
 
     async fn carry_out(&self, order: &Order<'_>) -> Result<Response<Body>, Failure> {
@@ -151,7 +170,9 @@ impl Sheet<'_> {
             matches!(failure, Failure::Fields(_) | Failure::Questions(_) | Failure::Refused(_))
                 && !problem.code().retryable()
                 && problem.code() != Code::NotFound;
-        let is_fixable = is_about_input || errors::is_account_limit(&problem);
+        let is_fixable = is_about_input
+            || errors::is_account_limit(&problem)
+            || problem.code() == Code::UpgradePending;
 
         // A drag has no sheet to go back to.
         if let Some(old) = &self.old

@@ -176,6 +176,12 @@ impl Sheet<'_> {
         self.whom() == Whom::Me && self.every().is_none() && !has_details
     }
 
+    /// Whether the changed booking had a value in this field. The field then stays when it is
+    /// emptied, since one that is not sent changes nothing.
+    fn had(&self, name: &str) -> bool {
+        self.form.optional(&first(name)).is_some()
+    }
+
     fn heading(&self, shown: &Shown) -> String {
         let locale = &self.ctx.locale;
         let kind = shown.place.chosen.as_ref().map(|(desk, _)| desk.kind()).unwrap_or_default();
@@ -221,7 +227,8 @@ impl Sheet<'_> {
         let is_room = shown.asked.is_room;
         let list = &shown.people.list;
         // The people who were typed for a room stay in sight when a desk is chosen instead.
-        let has_people = is_room || !list.chips.is_empty() || !list.left_over.is_empty();
+        let has_people =
+            is_room || self.had(PERSON) || !list.chips.is_empty() || !list.left_over.is_empty();
 
         let time = html! { (self.time_fields(shown)) (self.refusal_at(shown, Cause::Time)) };
         let desk = html! { (self.desk_fields(shown)) (self.refusal_at(shown, Cause::Desk)) };
@@ -280,8 +287,8 @@ impl Sheet<'_> {
         let locale = &ctx.locale;
         let is_room = shown.asked.is_room;
         let agenda = self.form.text("description");
-        let has_agenda =
-            (is_room || !agenda.is_empty()) && ctx.service().is_enabled(gate::HAS_DESCRIPTIONS);
+        let has_agenda = (is_room || self.had("description") || !agenda.is_empty())
+            && ctx.service().is_enabled(gate::HAS_DESCRIPTIONS);
         if is_room && !has_agenda {
             return html! {};
         }

@@ -243,3 +243,40 @@ async fn a_former_sheets_consent_to_overage_is_asked_for_once_more() {
     assert!(club.active("anna").await.is_empty());
     assert_eq!(anna.submit(&asked.form(BOOK)).await.status, 303);
 }
+
+#[tokio::test]
+async fn the_consent_to_overage_covers_only_the_amount_that_was_shown() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(hours(2, "room"))]).await;
+    let mut anna = browser(&club, "anna").await;
+    let form = new_sheet(&club, &mut anna).await.fill("ends_at", "12:00");
+    let shown = anna.submit(&form.fill("apply", "yes")).await.form(BOOK);
+
+    // One hour of the three was overage, and now all are.
+    club.meeting("anna", ("03-02", 20, 22), json!({})).await;
+    let asked = anna.submit(&shown).await;
+    assert_eq!(club.active("anna").await.len(), 1);
+
+    let form = asked.form(BOOK);
+    for _ in 0..2 {
+        assert_eq!(anna.submit(&form).await.status, 303);
+    }
+    assert_eq!(club.active("anna").await.len(), 2);
+}
+
+#[tokio::test]
+async fn an_emptied_agenda_of_a_desk_is_removed() {
+    let club = Club::new(&["anna"]).await;
+    let body = json!({"desk": club.desk, "starts_at": local("03-03", 9), "description": "Plans"});
+    let booking = succeeded(club.call("anna", post("/api/v1/bookings").json(&body)).await);
+    let path = format!("/bookings/{}", booking["id"].as_str().expect("an id"));
+    let mut anna = browser(&club, "anna").await;
+
+    let form = anna.open(&format!("{path}/edit")).await.form(&format!("{path}/move"));
+    let form = form.fill("description", "");
+    let shown = anna.submit(&form.clone().fill("apply", "yes")).await;
+    assert!(shown.text.contains("<textarea name=\"description\""), "the field is still sent");
+
+    anna.submit(&form).await;
+    assert!(only_booking(&club, "anna").await["description"].is_null());
+}

@@ -2,10 +2,13 @@
 
 use serde_json::json;
 
-use super::{BOOK, browser, error_at, new_sheet, only_booking};
-use crate::api::{
-    club::{Club, email, hours, succeeded},
-    fixture::{Response, patch},
+use super::{BOOK, browser, error_at, new_sheet, only_booking, sheet};
+use crate::{
+    api::{
+        club::{Club, email, hours, succeeded},
+        fixture::{Response, patch},
+    },
+    pages::later_dates::weekly_meeting,
 };
 
 /// The text of each chip.
@@ -120,4 +123,36 @@ async fn a_typed_address_looks_the_same_with_and_without_an_account() {
         seen.push(chips(&anna.submit(&form).await).join("; ").replace(&address, ""));
     }
     assert_eq!(seen[0], seen[1]);
+}
+
+#[tokio::test]
+async fn a_link_cannot_hide_a_member_behind_another_name() {
+    let club = club_with(&["Ann Lee"]).await;
+    let member = club.read(&format!("users/{}", email("member0"))).await["id"].clone();
+    let member = member.as_str().expect("an id");
+    let mut anna = browser(&club, "anna").await;
+
+    for field in [
+        format!("person=name%3DLawyer%26member%3D{member}"),
+        format!("attendees=Lawyer+({member})"),
+    ] {
+        let shown = chips(&anna.open(&format!("{}&{field}", sheet(&club))).await);
+        assert!(shown.iter().all(|chip| chip.ends_with("no address")), "{shown:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_change_of_later_dates_that_adds_a_member_can_be_sent_again() {
+    let club = club_with(&["Ann Lee"]).await;
+    let page = weekly_meeting(&club).await;
+    let mut anna = browser(&club, "anna").await;
+    let form = anna.series_sheet(&page).await;
+    let shown = anna.submit(&form.clone().fill("attendees", "Ann Lee").fill("apply", "yes")).await;
+
+    let form = shown.form(&form.action);
+    for _ in 0..2 {
+        assert_eq!(anna.submit(&form).await.status, 303);
+    }
+    let active = club.active("anna").await;
+    assert!(active.iter().all(|booking| booking["attendees"].as_array().map(Vec::len) == Some(1)));
 }

@@ -141,3 +141,4 @@ field-not-waitable = Warten können Sie nur auf eine einzelne eigene Buchung.
 js-not-booked = Ohne Speichern geschlossen.
 js-reopen = Wieder öffnen
 chip-unverified = evtl. keine E-Mail
+sheet-without-details = Bis dahin geht es ohne Titel, Agenda und Personen.

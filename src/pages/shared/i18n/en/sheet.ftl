@@ -141,3 +141,4 @@ field-not-waitable = You can wait only for a single booking of your own.
 js-not-booked = Closed without saving.
 js-reopen = Reopen
 chip-unverified = may get no email
+sheet-without-details = Until then it works without a title, an agenda and people.

@@ -141,3 +141,4 @@ field-not-waitable = Solo puede esperar por una reserva propia y única.
 js-not-booked = Cerrado sin guardar.
 js-reopen = Volver a abrir
 chip-unverified = quizá sin correo
+sheet-without-details = Hasta entonces funciona sin título, orden del día ni personas.

@@ -141,3 +141,4 @@ field-not-waitable = Vous ne pouvez attendre que pour une seule réservation à 
 js-not-booked = Fermé sans enregistrer.
 js-reopen = Rouvrir
 chip-unverified = peut-être sans e-mail
+sheet-without-details = D’ici là, cela fonctionne sans titre, ordre du jour ni personnes.
