@@ -66,6 +66,7 @@ export const alone = {
   async "nothing moves, however late its parts come"() {
     const strangers = ["/", "/sign-in", plan(day(3)), `${plan(day(3))}&view=table`, `${plan(day(3))}&view=timeline`];
     const members = ["/", "/bookings", "/profile", "/admin/spaces", "/admin/spaces/nevsky", "/admin/bookings", "/admin/spaces/nevsky/statistics", "/admin/cluster"];
+    members.push("/admin/today?space=nevsky", `/spaces/nevsky/book?date=${day(3)}`);
     // The page itself comes slowly, so that a browser could show half of it; or what makes it look as it does.
     for (const [phone, slow] of [[false, /html/], [true, /html/], [false, /css|font|javascript/]]) {
       const page = await person({ phone, line: await line({ slow }) });
@@ -126,10 +127,11 @@ export const alone = {
       });
     const yardsticks = [];
     for (let round = 0; round < 9; round += 1) yardsticks.push((await measured(layOut)).work);
+    await page.click("#filter-fold summary");
     const sift = () =>
       page.evaluate(async () => {
         const began = performance.now();
-        document.querySelector(".chip input").click();
+        document.querySelector("#filter-fold .chip input").click();
         await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
         return performance.now() - began;
       });

@@ -89,12 +89,14 @@ const editing = {
     assert.deepEqual(floor.plan.walls.at(-1), { x1: 600, y1: 0, x2: 600, y2: 500 });
 
     const member = await person({ language });
-    await register(member);
+    const bearer = await token(await register(member));
     await member.goto(`/spaces/nevsky?date=${day(language === "en" ? 8 : 9)}&from=10:00&to=12:00&hall=${id}`);
     await member.locator("a.desk.free", { hasText: "S-10" }).click();
     await member.locator("#desk-form button").click();
-    await member.waitForURL(/done=booked/);
-    assert.equal(await member.locator("main h1").first().innerText(), "S-10");
+    await member.locator(".toast", { hasText: "S-10" }).waitFor();
+    await member.locator("a.desk.mine", { hasText: "S-10" }).waitFor();
+    const { items } = await api("GET", "/bookings", { token: bearer });
+    assert.deepEqual(items.map((booking) => booking.desk), [floor.desks[2].id]);
     clean(page);
     clean(member);
   }),
@@ -451,10 +453,10 @@ const managing = {
     const [email] = await register(somebody);
     const page = await admin({ scripts: false });
     await page.goto(`/admin/spaces/nevsky/book?date=${day(10)}`);
-    await page.fill("main form[method=post] [name=user]", email);
+    await page.fill("#sheet [name=user]", email);
     await page.selectOption("[name=starts_at]", { index: 1 });
     await page.selectOption("[name=ends_at]", { index: 2 });
-    await page.click("main form[method=post] button.main");
+    await page.click("#sheet-book");
     await page.locator(".toast", { hasText: "booked for" }).waitFor();
     await page.goto(`/admin/bookings?space=nevsky&user=${encodeURIComponent(email)}`);
     assert.equal(await page.locator("main tbody tr").count(), 1);

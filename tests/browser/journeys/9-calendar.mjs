@@ -38,19 +38,19 @@ export const alone = {
     await one.goto(CALENDAR);
     await drag(one, await at(one, 0, 9), await at(one, 0, 9.5));
     await one.mouse.up();
-    await one.waitForURL(/book/);
+    await one.locator("dialog[open] #sheet").waitFor();
     await until(() => one.evaluate(() => document.activeElement.name === "title"), "the title has the focus");
     await one.keyboard.type("Weekly sync");
-    await one.click("[name=colleague]");
+    await one.click("#sheet [name=attendees]");
     for (const name of COLLEAGUES) {
       await one.keyboard.type(name.slice(0, 5));
       await one.getByRole("option", { name }).click();
     }
-    await one.locator('.chip:has([name=every][value="week"])').click();
-    await one.locator("#total").waitFor();
+    await one.selectOption("#sheet [name=every]", "week");
+    await one.locator("#sheet[data-current]:not([aria-busy]) #total").waitFor();
     await looked(one, { language: "en" }, "sheet");
-    await one.click(".ticket button.main");
-    await one.waitForURL(/series/);
+    await one.click("#sheet-book");
+    await one.locator(".toast", { hasText: "Booked 4 dates" }).waitFor();
     const bearer = await token(account);
     const first = async () => (await api("GET", "/bookings?order=start", { token: bearer, at: (lead % 3) + 1 })).items[0];
     const { title, attendees, starts_at, ends_at } = await first();
@@ -58,7 +58,7 @@ export const alone = {
 
     await other.goto(CALENDAR);
     await other.mouse.click(...(await at(other, 2, 9)));
-    await other.click(".ticket button.main");
+    await other.click("dialog[open] #sheet-book");
     await other.locator(".toast").waitFor();
     await one.goto(CALENDAR);
     await one.locator("#grid .entry.taken").waitFor();
@@ -93,7 +93,7 @@ export const alone = {
     }
     const phone = await person({ phone: true, language: "ru" });
     await signIn(phone, account);
-    for (const [name, path] of [["calendar-day", CALENDAR], ["calendar-month", `${CALENDAR}&view=month`], ["home-rooms", "/?kind=room"]]) {
+    for (const [name, path] of [["calendar-day", CALENDAR], ["calendar-month", `${CALENDAR}&view=month`], ["home-rooms", "/?space=atrium&kind=room"]]) {
       await phone.goto(path);
       await looked(phone, { language: "ru", phone: true }, name);
     }

@@ -6,6 +6,8 @@ import { ADMIN, api, clean, cluster, kill, leader, looked, person, register, sig
 const QUARTER_MS = 15 * 60000;
 const [DESKTOP, PHONE] = [{ language: "en" }, { language: "en", phone: true }];
 const toast = (page, text) => page.locator(".toast", { hasText: text }).waitFor();
+/** Waits until the sheet shows the node's answer to its present values. */
+const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy])").waitFor();
 const clock = (ms) => new Date(ms).toISOString().slice(11, 16);
 
 /**
@@ -71,7 +73,9 @@ export const alone = {
     await desk.goto(`/bookings/${booking}`);
     await desk.click("#edit");
     await desk.fill("[name=attendees]", `${invited}\nSpeaker <speaker@example.org>`);
-    await desk.click(".ticket button.main");
+    await desk.locator(".person-chip strong", { hasText: "Speaker" }).waitFor();
+    await settled(desk);
+    await desk.click("#sheet-book");
     await desk.getByText("Details saved").waitFor();
     await looked(desk, DESKTOP, "meeting");
     await outsider.reload();
@@ -80,21 +84,19 @@ export const alone = {
     await member.locator("#invitations", { hasText: "Boardroom" }).waitFor();
     await looked(member, PHONE, "invitations");
 
-    await member.goto("/?kind=room");
+    await member.goto("/?space=forum");
+    await member.click("#offers summary");
     const find = member.getByRole("form", { name: "Find a room: Forum" });
-    // The home page has the first four spaces, and other journeys add some.
-    if ((await api("GET", "/spaces?limit=4", { token: admin })).items.some(({ slug }) => slug === "forum")) {
-      await find.locator("[name=people]").selectOption("4");
-      await find.locator("[name=at]").selectOption({ label: local(starts + 8 * QUARTER_MS) });
-      await looked(member, PHONE, "find-room");
-      await find.getByRole("button").click();
-    } else {
-      await member.goto(`/spaces/forum/room?people=4&at=${new Date(starts + 8 * QUARTER_MS).toISOString()}`);
-    }
-    await member.getByRole("heading", { name: "Nook" }).waitFor();
+    await find.locator("[name=people]").selectOption("4");
+    await find.locator("[name=at]").selectOption({ label: local(starts + 8 * QUARTER_MS) });
+    await looked(member, PHONE, "find-room");
+    await find.getByRole("button").click();
+    await settled(member);
+    assert.match(await member.innerText("#sheet [name=desk] :checked"), /^Nook/);
+    assert.equal(await member.inputValue("#sheet [name=starts_at]"), local(starts + 8 * QUARTER_MS));
     await member.getByLabel("Purpose").fill("Planning");
     await looked(member, PHONE, "request-room");
-    await member.getByRole("button", { name: "Request", exact: true }).click();
+    await member.getByRole("button", { name: /^Request\b/ }).click();
     await member.getByRole("link", { name: "Add to calendar" }).waitFor();
     await looked(member, PHONE, "requested");
     await desk.goto("/spaces/forum?kind=room");

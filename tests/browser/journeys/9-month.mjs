@@ -74,7 +74,7 @@ export const alone = {
     }
 
     const confirm = ({ id }, date, hours) => member.goto(`/spaces/works/book?desk=${id}&starts_at=${at(date, 9)}&ends_at=${at(date, 9 + hours)}`);
-    const take = () => Promise.all([member.waitForURL(/done=booked/), member.click(".ticket form button.main")]);
+    const take = () => Promise.all([member.waitForURL(/done=booked/), member.click("#sheet-book")]);
     await confirm(desks[1], 20, 8);
     await member.getByRole("alert").getByText("nothing is left").waitFor();
     const { id } = await api("GET", `/admin/users/${people[1][0]}`, { token: admin });
@@ -106,7 +106,7 @@ export const alone = {
     await manager.goto(`/spaces/works/for-team?date=${MONTH}-25`);
     await manager.selectOption("[name=user]", { label: people[3][0] });
     await looked(manager, { language: "en" }, "book-for-team");
-    await manager.click("main button.main");
+    await manager.click("#sheet-book");
     await toast(manager, `booked for ${people[3][0]}`);
     booked[3].days += 1;
     assert.equal(await manager.locator("#members .rows > li").count(), 8);

@@ -1,25 +1,52 @@
 // Pages that stay open: in twenty tabs, past midnight and after a sleep, and a calendar whose grid cannot be drawn.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, day, looked, person, register, report, signIn, somebody, token, until } from "../lib.mjs";
+import { ADMIN, api, clean, looked, person, register, report, signIn, somebody, token, until } from "../lib.mjs";
 
 const HOUR_MS = 3600000;
 const DAY_MS = 24 * HOUR_MS;
+/** The spaces lie where it is about noon, so that no real midnight passes during a journey. */
+const HOURS_AHEAD = 12 - new Date().getUTCHours();
+const TIME_ZONE = `Etc/GMT${HOURS_AHEAD > 0 ? "-" : "+"}${Math.abs(HOURS_AHEAD)}`;
+
+/** @param {number} ahead */
+const day = (ahead) => new Date(Date.now() + HOURS_AHEAD * HOUR_MS + ahead * DAY_MS).toISOString().slice(0, 10);
 const DATE = day(3);
 
+/** @type {string[]} */
+const madeSpaces = [];
+
 /**
- * Makes a space of two desks that is always open, with Moscow's time. Returns their ids.
+ * Makes a space of two desks that is always open. Returns their ids.
  * @param {string} slug
  */
 async function makeSpace(slug) {
   const hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["00:00", "24:00"]]]));
   const desks = ["One", "Two"].map((label, number) => ({ label, x: 200 + 300 * number, y: 200 }));
   const halls = [{ name: "Hall", plan: { width: 800, height: 400 }, desks }];
-  const body = { slug, name: slug, time_zone: "Europe/Moscow", slot_minutes: 60, opening_hours: hours, rules: { days_ahead: 30 }, halls };
+  const body = { slug, name: slug, time_zone: TIME_ZONE, slot_minutes: 60, opening_hours: hours, rules: { days_ahead: 30 }, halls };
   const space = await api("PUT", `/admin/spaces/${slug}`, { token: await token(ADMIN), body });
+  madeSpaces.push(slug);
   return space.halls[0].desks.map(({ id }) => id);
 }
 
-const book = (bearer, desk, date = DATE) => api("POST", "/bookings", { token: bearer, body: { desk, starts_at: `${date}T10:00:00+03:00` } });
+/**
+ * The journey, followed by the removal of its spaces, which later journeys would be offered.
+ * @param {() => Promise<void>} walk
+ */
+const tidily = (walk) => async () => {
+  try {
+    await walk();
+  } finally {
+    const admin = await token(ADMIN);
+    for (const slug of madeSpaces.splice(0)) await api("DELETE", `/admin/spaces/${slug}`, { token: admin, body: { cancel_bookings: true } });
+  }
+};
+
+/** Books a desk from ten o'clock. */
+function book(bearer, desk, date = DATE) {
+  const starts_at = new Date(Date.parse(date) + (10 - HOURS_AHEAD) * HOUR_MS).toISOString();
+  return api("POST", "/bookings", { token: bearer, body: { desk, starts_at } });
+}
 
 /** Opens a tab, and notes the requests of its streams that are open. */
 async function openTab(context, path) {
@@ -62,8 +89,7 @@ async function staysAfterSleep(page, why) {
   assert.equal(page.loads, loads, why);
 }
 
-// The spaces that these add would change what the other journeys are offered.
-export const alone = {
+const walks = {
   async "twenty tabs of two spaces stay live, also when the stream's holder freezes or closes"() {
     const desks = { north: await makeSpace("north"), south: await makeSpace("south") };
     const page = await person();
@@ -141,15 +167,15 @@ export const alone = {
   },
 
   async "a page is not reloaded over what was typed, under a dialog, or while the node is away"() {
-    const [desk] = await makeSpace("midnight");
+    const [desk] = await makeSpace("typing");
     const page = await sleeper();
     await signIn(page, ADMIN);
 
-    await openYesterday(page, "/spaces/midnight/visitors");
+    await openYesterday(page, "/spaces/typing/visitors");
     await page.locator("main form[method=post] input[type=text]").first().fill("Ann Lee");
     await staysAfterSleep(page, "what was typed stays");
 
-    await openYesterday(page, "/spaces/midnight/calendar");
+    await openYesterday(page, "/spaces/typing/calendar");
     await page.evaluate(() => document.body.appendChild(document.createElement("dialog")).showModal());
     await staysAfterSleep(page, "a dialog stays");
 
@@ -164,7 +190,7 @@ export const alone = {
     await page.unroute(/\/calendar$/);
     await until(() => page.loads === 1, "the page is renewed once it can be");
 
-    await openYesterday(page, `/spaces/midnight/book?desk=${desk}&date=${DATE}`);
+    await openYesterday(page, `/spaces/typing/book?desk=${desk}&date=${DATE}`);
     await staysAfterSleep(page, "the sheet stays");
     clean(page);
   },
@@ -202,16 +228,16 @@ export const alone = {
   },
 
   async "days that are past or beyond the window are hatched in the calendar"() {
-    await makeSpace("plain");
+    await makeSpace("hatched");
     for (const how of [{ language: "de" }, { language: "ru", phone: true }]) {
       const page = await person(how);
       await signIn(page);
       for (const ahead of [-7, 37]) {
-        await page.goto(`/spaces/plain/calendar?view=week&date=${day(ahead)}`);
+        await page.goto(`/spaces/hatched/calendar?view=week&date=${day(ahead)}`);
         await until(async () => (await page.locator("#grid .unbookable:visible").count()) === 2 * 7, "every day of both desks is hatched");
       }
       for (const view of ["week", "day", "month"]) {
-        await page.goto(`/spaces/plain/calendar?view=${view}&date=${day(31)}`);
+        await page.goto(`/spaces/hatched/calendar?view=${view}&date=${day(31)}`);
         await page.locator(view === "month" ? "td.unbookable" : "#grid .ec-day").first().waitFor();
         await looked(page, how, `calendar-window-${view}`);
       }
@@ -220,7 +246,7 @@ export const alone = {
   },
 
   async "the calendar is a table where its grid cannot be drawn"() {
-    const [desk] = await makeSpace("plain");
+    const [desk] = await makeSpace("gridless");
     const bearer = await token(await somebody());
     const failures = [
       [/event-calendar-.*\.js/, (route) => route.abort()],
@@ -232,7 +258,7 @@ export const alone = {
       const page = await person();
       await page.addInitScript(() => (navigator.serviceWorker.register = async () => {}));
       await page.route(address, fail);
-      await page.goto(`/spaces/plain/calendar?date=${day(4 + number)}`);
+      await page.goto(`/spaces/gridless/calendar?date=${day(4 + number)}`);
       await page.locator("#agenda a.add").first().waitFor();
       assert.equal(await page.locator("#grid").isVisible(), false);
 
@@ -245,3 +271,6 @@ export const alone = {
     }
   },
 };
+
+// Alone, because their spaces would change what the other journeys are offered.
+export const alone = Object.fromEntries(Object.entries(walks).map(([name, walk]) => [name, tidily(walk)]));

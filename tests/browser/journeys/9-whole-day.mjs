@@ -32,6 +32,9 @@ async function clicks(page, selectors, done) {
   await page.waitForURL(new RegExp(`done=${done}`));
 }
 
+/** Waits until the sheet shows the node's answer to its present values. */
+const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy])").waitFor();
+
 export const alone = {
   async "a member, guests and the front desk, while the leader is killed"() {
     const [admin, lead] = [await token(ADMIN), await leader()];
@@ -50,11 +53,11 @@ export const alone = {
     const member = await person(phone);
     const bearer = await token(await register(member));
     const bookings = async () => (await api("GET", "/bookings?status=active", { token: bearer, at: phone.at })).items;
-    await clicks(member, ["#offer", ".ticket button.main"], "booked");
+    await clicks(member, ["#offer", "#sheet-book"], "booked");
     const [first] = await bookings();
     assert.ok(Date.parse(first.starts_at) < Date.now(), "the running slot is booked");
     await desk.locator(`#today-expected [id="${first.id}"]`).waitFor();
-    await member.goto("/");
+    await member.goto("/?space=nevsky");
     await looked(member, phone, "day-check-in");
     await clicks(member, ["form.check-in-due button"], "here");
     await desk.locator(`#today-expected [id="${first.id}"]`).waitFor({ state: "detached" });
@@ -80,15 +83,18 @@ export const alone = {
     await member.goto(sheet.href);
     await member.selectOption("[name=starts_at]", { index: (await member.locator("[name=starts_at] option").count()) - 1 });
     await member.fill("[name=title]", "Planning");
-    await member.click(".ticket button.main");
+    await settled(member);
+    await member.click("#sheet-book");
     await member.waitForURL(/done=booked/);
     const room = new URL(member.url()).pathname;
     await member.goto("/spaces/nevsky/guest");
     await member.fill("[name='guest/name']", "Invited Guest");
     await member.selectOption("[name=starts_at]", { index: 2 });
+    await settled(member);
     await member.selectOption("[name=ends_at]", { index: 3 });
+    await settled(member);
     await looked(member, phone, "day-guest");
-    await member.click("main button.main");
+    await member.click("#sheet-book");
     await member.waitForURL(/done=booked/);
 
     // The front desk finds the guest and checks them in, and cancels the room with a reason.

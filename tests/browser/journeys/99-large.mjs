@@ -1,6 +1,6 @@
 // Daily work in a space of a real size, with every click counted. It adds a space to the shared cluster, so it comes last.
 import assert from "node:assert/strict";
-import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, day, kill, leader, looked, node, person, pictured, report, signIn, token, until } from "../lib.mjs";
+import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, day, kill, leader, looked, node, person, pictured, report, signIn, token } from "../lib.mjs";
 
 const SCREEN = { width: 1366, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -34,6 +34,9 @@ async function findMember(page, click, typed, name) {
 }
 
 const toast = (page, text) => page.locator(".toast", { hasText: text });
+
+/** Waits until the sheet shows the node's answer to its present values. */
+const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy])").waitFor();
 
 /** Removes the spaces of other journeys, and cancels the example member's bookings of the coming days, as in a new cluster. */
 async function tidy() {
@@ -69,14 +72,16 @@ export const alone = {
     await busy(await person());
     const page = await open(MEMBER);
     await page.goto("/");
-    await page.locator(".home", { hasText: "Weekly review" }).waitFor();
+    await page.locator("#today .stub:not(.idle)").first().waitFor();
+    assert.equal(await page.innerText("#planner [name=desk] :checked"), "G-09 · your usual");
+    await page.goto("/bookings");
+    await page.locator("main", { hasText: "Weekly review" }).waitFor();
 
     const { items } = await api("GET", "/bookings?limit=100", { token: await token(MEMBER) });
     for (const label of ["G-09", "Bellows"]) {
       const starts = items.filter(({ desk_label }) => desk_label === label).map(({ starts_at }) => Date.parse(starts_at));
       assert.ok(Math.min(...starts) < Date.now() && Math.max(...starts) > Date.now(), `${label} is booked in the past and in the future`);
     }
-    assert.equal(await page.innerText("#planner [name=desk] :checked"), "G-09 · your usual");
     clean(page);
   },
 
@@ -115,13 +120,14 @@ export const alone = {
     await counted("booking for a member next Tuesday", 5, async (click) => {
       await findMember(page, click, "fis", "Farid Fischer");
       await click(page.getByRole("link", { name: "Book in Nevsky" }));
-      const days = await page.locator("[name=day]").evaluateAll((buttons) => buttons.map(({ value }) => value));
-      const tuesday = days.slice(1).find((date) => new Date(date).getUTCDay() === 2);
-      await click(page.locator(`[name=day][value="${tuesday}"]`));
-      await page.locator(`[name=day][value="${tuesday}"][aria-pressed=true]`).waitFor();
+      const tuesday = [2, 3, 4, 5, 6, 7, 8].map((ahead) => day(ahead)).find((date) => new Date(date).getUTCDay() === 2);
+      await settled(page);
+      await click(page.locator("#sheet [name=date]"));
+      await page.fill("#sheet [name=date]", tuesday);
+      await settled(page);
       await page.selectOption("[name=kind]", "parking");
       await page.locator("[name=desk] option", { hasText: "P-1" }).waitFor({ state: "attached" });
-      await click(page.locator("main button.main"));
+      await click(page.locator("#sheet-book"));
       await toast(page, "booked for Farid Fischer").waitFor();
       assert.equal(new URL(page.url()).searchParams.get("date"), tuesday);
     });
@@ -201,10 +207,13 @@ export const alone = {
     assert.deepEqual([await page.locator("[name=plan] :checked").innerText(), await page.inputValue("[name=note]")], ["Flex 100", "Owes a key"]);
 
     await page.goto(`/admin/spaces/foundry/book?kind=room&date=${day(10)}`);
-    const length = async () => Date.parse(await page.inputValue("[name=ends_at]")) - Date.parse(await page.inputValue("[name=starts_at]"));
+    const timeIn = async (name) => Date.parse(`${day(10)}T${await page.inputValue(`#sheet [name=${name}]`)}Z`);
+    const length = async () => (await timeIn("ends_at")) - (await timeIn("starts_at"));
+    await settled(page);
     assert.equal(await length(), 3600 * 1000);
     await page.selectOption("[name=starts_at]", { index: 8 });
-    await until(async () => (await length()) === 3600 * 1000, "To follows From");
+    await settled(page);
+    assert.equal(await length(), 3600 * 1000, "To follows From");
     clean(page);
   },
 
@@ -216,13 +225,15 @@ export const alone = {
     const calendar = `/spaces/foundry/calendar?date=${meeting.starts_at.slice(0, 10)}`;
     await page.goto(calendar);
     await page.locator(`#grid a[href="/bookings/${meeting.id}"]`).press("Enter");
-    await page.getByRole("link", { name: /^Edit title/ }).press("Enter");
-    const free = await page.locator("[name=starts_at] option").first().getAttribute("value");
+    await page.locator("#edit").press("Enter");
+    await settled(page);
+    const earliest = await page.locator("[name=starts_at] option").first().getAttribute("value");
     await page.locator("[name=starts_at]").press("Home");
-    await page.locator("#sheet-head", { hasText: "Replaces" }).waitFor();
-    await page.locator(".ticket button.main").press("Enter");
+    await page.locator("#total", { hasText: "Replaces" }).waitFor();
+    await page.locator("#sheet-book").press("Enter");
     await page.waitForURL(/done=moved/);
-    assert.equal(Date.parse((await api("GET", `/bookings/${meeting.id}`, { token: bearer })).starts_at), Date.parse(free));
+    const moved = await api("GET", `/bookings/${meeting.id}`, { token: bearer });
+    assert.equal(moved.starts_at.slice(0, 16), `${meeting.starts_at.slice(0, 10)}T${earliest}`);
 
     const pages = { home: "/", rooms: "/?kind=room", plan: "/spaces/foundry", room: `/desks/${meeting.desk}`, sheet: `/bookings/${meeting.id}/edit?scope=later`, request: "/spaces/foundry/request" };
     for (const view of ["day", "week", "month", "mine"]) pages[view] = `${calendar}&view=${view}`;
@@ -260,7 +271,7 @@ export const alone = {
     await page.route("**/series", async (route) => (await new Promise((done) => setTimeout(done, 600)), route.continue()));
     const chip = (name) => page.locator(`.chip:has([name=weekday][value=${name}])`);
     for (const name of ["sat", "sun"]) await chip(name).click();
-    await page.locator("form[data-sending]").waitFor({ state: "detached" });
+    await settled(page);
     assert.equal(await page.locator("[name=weekday]:is([value=sat], [value=sun]):checked").count(), 2);
   },
 
