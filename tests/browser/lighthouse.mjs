@@ -22,9 +22,10 @@ const page = await browser.newPage();
 
 const date = new Date(Date.now() + 4 * 86400000).toISOString().slice(0, 10);
 const plan = `/spaces/nevsky?date=${date}&from=10:00&to=12:00`;
+const sheet = `/spaces/nevsky/book?date=${date}&kind=room`;
 const asked = process.argv.slice(2);
 const ofStrangers = asked.length ? asked : ["/", "/sign-in", plan, `${plan}&view=table`];
-const ofMembers = asked.length ? asked : ["/", plan, "/bookings", "/profile", "/admin/bookings", "/admin/spaces/nevsky/statistics"];
+const ofMembers = asked.length ? asked : ["/", plan, sheet, "/bookings", "/profile", "/admin/today", "/admin/bookings", "/admin/spaces/nevsky/statistics"];
 let bad = 0;
 
 /**
