@@ -62,6 +62,38 @@ async function pickDesk(page) {
   await page.locator("#desk-form button").waitFor();
 }
 
+/** @param {Page} page */
+const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy])").waitFor();
+
+/**
+ * Opens the sheet over the large example's calendar, and fills in a weekly meeting with three people.
+ * @param {Page} page
+ * @param {string} title
+ */
+async function planMeeting(page, title) {
+  await page.goto(`/spaces/foundry/calendar?date=${day(ahead)}`);
+  await page.locator("#grid .entry").first().waitFor();
+  await page.click("#new-booking");
+  await settled(page);
+  await page.selectOption("#sheet [name=starts_at]", "12:00");
+  await settled(page);
+
+  // The rooms that are free come before the group of those that are not.
+  const room = await page.locator("#sheet [name=desk] > option", { hasNotText: "Anvil" }).first().getAttribute("value");
+  await page.selectOption("#sheet [name=desk]", room);
+  await page.fill("#sheet [name=title]", title);
+  await page.selectOption("#sheet [name=every]", "week");
+  for (const name of ["Anna Adams", "Nora Lindqvist"]) {
+    await page.fill("#sheet [name=attendees]", name);
+    await page.getByRole("option", { name }).first().click();
+  }
+  await page.fill("#sheet [name=attendees]", "kim@example.org");
+  await page.keyboard.press("Enter");
+  await page.locator(".person-chip strong").nth(2).waitFor();
+  await settled(page);
+  await page.locator("#sheet [name=attendees]").blur();
+}
+
 const { error } = await travel("pictures", async () => {
   await prepare();
   const hall = await fill();
@@ -80,12 +112,13 @@ const { error } = await travel("pictures", async () => {
     await signIn(admin, ADMIN);
     await admin.goto(`/admin/spaces/nevsky/halls/${hall}`);
     await save(admin, `editor${suffix}`);
+
+    const phone = await person({ language, phone: true, dark: true });
+    await phone.setViewportSize({ width: 390, height: 844 });
+    await signIn(phone);
+    await pickDesk(phone);
+    await save(phone, `phone${suffix}`);
   }
-  const phone = await person({ phone: true, dark: true });
-  await phone.setViewportSize({ width: 390, height: 900 });
-  await signIn(phone);
-  await pickDesk(phone);
-  await save(phone, "phone");
 
   await addLargeExample();
   for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
@@ -96,8 +129,7 @@ const { error } = await travel("pictures", async () => {
       await admin.goto(path);
       await save(admin, name + suffix);
     }
-    await admin.goto("/spaces/foundry/calendar");
-    await admin.locator("#grid .entry").first().waitFor();
+    await planMeeting(admin, language === "ru" ? "Планёрка" : "Design sync");
     await save(admin, `calendar${suffix}`);
   }
 });
