@@ -72,6 +72,7 @@ export const alone = {
     await toast(desk, "approved");
     await desk.goto(`/bookings/${booking}`);
     await desk.click("#edit");
+    await settled(desk);
     await desk.fill("[name=attendees]", `${invited}\nSpeaker <speaker@example.org>`);
     await desk.locator(".person-chip strong", { hasText: "Speaker" }).waitFor();
     await settled(desk);

@@ -97,6 +97,7 @@ export const alone = {
     await take();
     booked[1].roomHours += 8;
     await member.goto(`/spaces/works/again?desk=${room.id}&starts_at=${at(22, 9)}&ends_at=${at(22, 10)}`);
+    await member.locator("#sheet[data-current]").waitFor();
     await member.fill("[name=until]", `${MONTH}-23`);
     await member.locator(".sheet .uses.overage").waitFor();
     await looked(member, { language: "en", phone: true }, "overage-of-series");

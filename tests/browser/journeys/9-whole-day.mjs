@@ -81,6 +81,7 @@ export const alone = {
     const sheet = new URL(await member.locator("#new-booking").getAttribute("href"), member.url());
     sheet.searchParams.delete("back");
     await member.goto(sheet.href);
+    await settled(member);
     await member.selectOption("[name=starts_at]", { index: (await member.locator("[name=starts_at] option").count()) - 1 });
     await member.fill("[name=title]", "Planning");
     await settled(member);
@@ -88,6 +89,7 @@ export const alone = {
     await member.waitForURL(/done=booked/);
     const room = new URL(member.url()).pathname;
     await member.goto("/spaces/nevsky/guest");
+    await settled(member);
     await member.fill("[name='guest/name']", "Invited Guest");
     await member.selectOption("[name=starts_at]", { index: 2 });
     await settled(member);

@@ -268,6 +268,7 @@ export const alone = {
     const page = await open(MEMBER, { phone: true });
     const monday = [7, 8, 9, 10, 11, 12, 13].map((ahead) => day(ahead)).find((date) => new Date(date).getUTCDay() === 1);
     await page.goto(`/spaces/foundry/again?date=${monday}&week=1`);
+    await settled(page);
     await page.route("**/series", async (route) => (await new Promise((done) => setTimeout(done, 600)), route.continue()));
     const chip = (name) => page.locator(`.chip:has([name=weekday][value=${name}])`);
     for (const name of ["sat", "sun"]) await chip(name).click();
