@@ -160,6 +160,33 @@ export async function withinTheHour(seconds = 15) {
 /** The plan of a day, from one hour to another. */
 export const plan = (date, from = "10:00", to = "12:00") => `/spaces/nevsky?date=${date}&from=${from}&to=${to}`;
 
+/** Chooses a time on Find a desk, and waits until the page is for it. `fields` may name `from`, `to` and `end_day`. */
+export async function chooseTime(page, fields) {
+  await page.click("#time-fold summary");
+  for (const [name, value] of Object.entries(fields)) await page.selectOption(`#time-fold [name=${name}]`, value);
+  await page.click("#time-fold button.main");
+  await page.locator("#find-when", { hasText: new RegExp(`${fields.from ?? ""}.*${fields.to ?? ""}$`) }).waitFor();
+}
+
+/** Waits for the message that a plan shows after a booking, and returns its text. */
+export async function bookedOnPlan(page) {
+  await page.locator("#find-note .own").waitFor();
+  const text = await page.innerText(".toast");
+  await page.waitForLoadState();
+  return text;
+}
+
+/** Books the desk that is chosen on the plan, and goes on to the booking's page. */
+export async function bookAndOpen(page) {
+  await page.click("#desk-form button");
+  await bookedOnPlan(page);
+  await page.click("#find-note .own a");
+  await page.waitForURL(/\/bookings\/bkg_/);
+}
+
+/** Waits until the booking sheet shows the node's answer to its present values. */
+export const sheetSettled = (page) => page.locator("#sheet[data-current]:not([aria-busy], [inert])").waitFor();
+
 /** The path of the booking that a page shows. */
 export const shown = (page) => new URL(page.url()).pathname;
 

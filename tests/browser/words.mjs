@@ -2,6 +2,7 @@
 export const words = {
   en: {
     yours: "Booking confirmed",
+    booked: "Booked:",
     moved: "Booking changed",
     cancelled: "Booking cancelled",
     back: "Booking restored",
@@ -12,6 +13,7 @@ export const words = {
   },
   ru: {
     yours: "Бронь подтверждена",
+    booked: "Забронировано:",
     moved: "Бронь перенесена",
     cancelled: "Бронь отменена",
     back: "Бронь восстановлена",

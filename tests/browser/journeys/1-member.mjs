@@ -1,6 +1,6 @@
 // A member's days.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, day, person, plan, register, shown, signIn, somebody, taken, token, until, withinTheHour } from "../lib.mjs";
+import { ADMIN, api, bookAndOpen, bookedOnPlan, chooseTime, clean, day, person, plan, register, shown, signIn, somebody, taken, token, until, withinTheHour } from "../lib.mjs";
 import { inBoth } from "../words.mjs";
 
 const heading = (page) => page.locator("main h1").first().innerText();
@@ -15,6 +15,12 @@ async function openAllDay(slug) {
   return slug;
 }
 
+async function filterBy(page, feature) {
+  await page.click("#filter-fold summary");
+  await page.locator("#filter-fold .chip", { hasText: feature }).click();
+  await page.click("#filter-fold button.main");
+}
+
 export const journeys = {
   ...inBoth("registers, and books in two clicks from the start page", async (language, say) => {
     const page = await person({ language });
@@ -23,7 +29,7 @@ export const journeys = {
     await withinTheHour();
     await page.goto(`/?space=${await openAllDay(`always-${language}`)}`);
     await page.locator("#offer").click();
-    await page.locator(".ticket button.main").click();
+    await page.locator("#sheet-book").click();
     await page.waitForURL(/\/bookings\/bkg_/);
     assert.ok((await page.innerText(".banner.done")).includes(say.yours));
     await page.goto("/bookings");
@@ -38,12 +44,15 @@ export const journeys = {
     await page.locator("a.desk.free").nth(2).click();
     const label = await page.innerText("#desk-label");
     await page.locator("#desk-form button").click();
-    await page.waitForURL(/done=booked/);
+    assert.ok((await bookedOnPlan(page)).includes(`${say.booked} ${label}`));
+    assert.equal(await page.locator("a.desk.mine .label").textContent(), label);
+    await page.locator("#find-note .own a").click();
+    await page.waitForURL(/\/bookings\/bkg_/);
     assert.equal(await heading(page), label);
     const first = shown(page);
 
     await page.locator('.ticket a[href$="/move"]').click();
-    await page.locator("a.desk.free").nth(9).waitFor();
+    await page.locator(".find-note.moving").waitFor();
     await page.waitForLoadState();
     assert.equal(await page.locator("a.desk.mine[href]", { hasText: label }).count(), 1, "its own desk is one's own, and can be had");
     await page.locator("a.desk.free").nth(9).click();
@@ -71,7 +80,7 @@ export const journeys = {
     await register(page);
     await page.goto(plan(day(days[language] + 30)));
     await page.locator("a.desk.free").first().click({ position: { x: 8, y: 30 } });
-    await page.locator(".ticket button.main").click();
+    await page.locator("#sheet-book").click();
     assert.ok((await page.innerText(".banner.done")).includes(say.yours));
     await page.locator('.ticket form[action$="/cancel"] button').click();
     assert.ok((await page.innerText(".banner.done")).includes(say.cancelled));
@@ -80,10 +89,10 @@ export const journeys = {
     // The table and the calendar too.
     await page.goto(`${plan(day(days[language] + 32))}&view=table`);
     await page.locator("table.desks a.button").first().click();
-    assert.equal(await page.locator(".ticket button.main").count(), 1);
+    assert.equal(await page.locator("#sheet-book").count(), 1);
     await page.goto(`${plan(day(days[language] + 32))}&view=timeline`);
     await page.locator("#new-booking").click();
-    await page.locator(".ticket button.main").click();
+    await page.locator("#sheet-book").click();
     await page.locator(".agenda .entry.mine").waitFor();
   }),
 
@@ -105,12 +114,14 @@ export const journeys = {
     await page.goto(plan(day(37)));
     const offered = page.locator("a.desk[href]:not([aria-disabled])");
     const all = await offered.count();
-    await page.locator(".chip", { hasText: "Standing desk" }).click();
+    await filterBy(page, "Standing desk");
     await until(async () => /of 8 available/.test(await page.innerText("#summary")), "the summary counts standing desks");
     assert.equal(await offered.count(), 8);
     assert.ok(all > 8);
+    await offered.first().click();
+    assert.ok(await page.locator("#desk").isVisible());
     await page.locator("a.desk[aria-disabled]").first().click({ force: true });
-    assert.ok(await page.locator("#desk-some").isHidden(), "what the filter leaves out cannot be picked");
+    assert.ok(await page.locator("#desk").isHidden(), "what the filter leaves out cannot be picked");
     assert.ok(page.url().includes("feature=standing"), "the address keeps the filter");
     await page.reload();
     assert.equal(await offered.count(), 8);
@@ -120,14 +131,13 @@ export const journeys = {
   async "what is chosen on the plan goes along to the next day, and through signing in"() {
     const page = await person();
     await page.goto(plan(day(50)));
-    await page.locator("[name=from]").selectOption("14:00");
-    await page.locator("[name=to]").selectOption("18:00");
-    await page.locator(".chip", { hasText: "Standing desk" }).click();
+    await chooseTime(page, { from: "14:00", to: "18:00" });
+    await filterBy(page, "Standing desk");
     const chosen = { date: day(51), from: "14:00", to: "18:00", feature: "standing" };
-    await page.locator("a.step").last().click();
+    await page.locator(".day-strip > [aria-current] + a").click();
     await page.waitForURL(({ searchParams }) => searchParams.get("date") === day(51));
     assert.deepEqual(Object.fromEntries(new URL(page.url()).searchParams), chosen);
-    await page.locator("[name=to]").selectOption("17:00");
+    await chooseTime(page, { to: "17:00" });
     await page.locator(".about a", { hasText: "Sign in" }).click();
     const here = await page.locator("main [name=next]").inputValue();
     assert.deepEqual(Object.fromEntries(new URL(here, page.url()).searchParams), { ...chosen, to: "17:00" });
@@ -145,13 +155,12 @@ export const journeys = {
     await page.locator(".find[data-live=yes]").waitFor();
     await page.locator(`#${desk}`).click();
     const when = page.locator("#desk-when");
-    assert.match(await when.innerText(), /^14:00.*16:00$/);
+    assert.match(await when.innerText(), /, 14:00.*16:00$/);
     await taken(await somebody(), "A-05", date, "14:00", "15:00");
-    await when.filter({ hasText: /^15:00.*16:00$/ }).waitFor();
-    assert.match(await page.locator(".note").innerText(), /^A-05: Partly available, 15:00.*16:00$/);
-    await page.locator("#desk-form button").click();
-    await page.waitForURL(/done=booked/);
-    assert.match(await page.locator(".facts strong").first().innerText(), /15:00.*16:00$/);
+    await when.filter({ hasText: /, 15:00.*16:00$/ }).waitFor();
+    assert.match(await page.locator(".note").innerText(), /^A-05: Partly available, .*, 15:00.*16:00$/);
+    await bookAndOpen(page);
+    assert.match(await page.locator(".facts strong").first().innerText(), /15:00.*16:00( \(Moscow\))?$/);
     clean(page);
   },
 

@@ -1,6 +1,6 @@
 // Several people, and several nodes.
 import assert from "node:assert/strict";
-import { api, clean, cluster, day, kill, leader, node, person, plan, register, report, token, until } from "../lib.mjs";
+import { api, bookedOnPlan, clean, cluster, day, kill, leader, node, person, plan, register, report, sheetSettled, token, until } from "../lib.mjs";
 import { inBoth, words } from "../words.mjs";
 
 const state = (page, id) => page.locator(`#${id}`).getAttribute("class");
@@ -22,18 +22,33 @@ export const journeys = {
     await Promise.all([anna.goto(plan(date)), boris.goto(plan(date))]);
     const id = await pick(anna, 6);
     await boris.locator(`#${id}`).click();
-    // At once, as two thumbs: a click of Playwright looks where the button is first, and by then the plan may have changed.
-    const press = (page) => page.locator("#desk-form button").evaluate((button) => button.click());
-    await Promise.all([press(anna), press(boris)]);
-    const over = (page) => page.locator(".conflict h1, .banner.done").first().waitFor();
+
+    // Neither form arrives before both are on their way, or the live plan would warn the slower one.
+    const held = [];
+    for (const page of [anna, boris]) {
+      await page.route("**/bookings", (route) => (held.length < 2 ? held.push(route) : route.continue()));
+      await page.locator("#desk-form button").click();
+    }
+    await until(() => held.length === 2, "both forms are on their way");
+    await Promise.all(held.map((route) => route.continue()));
+
+    const over = (page) => page.locator("dialog[open] .sheet-refusal, .toast").first().waitFor();
     await Promise.all([over(anna), over(boris)]);
     const lost = [];
-    for (const page of [anna, boris]) if (await page.locator(".conflict").count()) lost.push(page);
+    for (const page of [anna, boris]) if (await page.locator(".sheet-refusal").count()) lost.push(page);
     assert.equal(lost.length, 1, "exactly one has the desk");
-    assert.equal(await lost[0].locator(".conflict h1").innerText(), say.quicker);
-    await lost[0].locator(".alternatives button").first().click();
-    await lost[0].waitForURL(/done=booked/);
-    assert.ok((await lost[0].innerText(".banner.done")).includes(say.yours));
+    const [loser] = lost;
+    assert.equal(await loser.innerText(".sheet-refusal strong"), say.quicker);
+
+    const nearest = loser.locator(".alternatives button").first();
+    const label = await nearest.innerText();
+    await nearest.click();
+    await loser.locator(".sheet-refusal").waitFor({ state: "detached" });
+    await sheetSettled(loser);
+    await loser.click("#sheet-book");
+    assert.ok((await bookedOnPlan(loser)).includes(`${say.booked} ${label}`));
+    assert.match(await state(loser, id), /taken/);
+    assert.match(await state(loser === anna ? boris : anna, id), /mine/);
     clean(anna);
     clean(boris);
   }),
@@ -51,12 +66,14 @@ export const journeys = {
     assert.match(await state(watcher, id), /free/);
     const before = watcher.url();
     await other.locator("#desk-form button").click();
-    await other.waitForURL(/done=booked/);
+    await bookedOnPlan(other);
     const began = Date.now();
     await until(async () => /taken/.test(await state(watcher, id)), "the desk is taken on the watcher's plan");
     report(`seen on the other node after ${Date.now() - began} ms`);
     assert.equal(watcher.url(), before);
-    assert.equal(await watcher.innerText("#desk-state"), "BOOKED");
+    assert.equal(await watcher.textContent("#desk-state"), "Booked");
+    assert.ok(await watcher.isHidden("#desk-link"), "it is no longer offered");
+    await other.locator("#find-note .own a").click();
     // A node that cannot say at once what has changed is asked again, and not all the time.
     const asked = [];
     await watcher.route(/day\.json/, async (route) => {
@@ -115,10 +132,9 @@ export const alone = {
       await route.continue();
     });
     await page.locator("#desk-form button").click();
-    await page.waitForURL(/done=booked/);
+    const message = await bookedOnPlan(page);
     await page.unroute("**/bookings");
-    const banner = await page.innerText(".banner.done");
-    assert.ok(banner.includes(say.yours), banner);
+    assert.ok(message.includes(say.booked), message);
     await cluster("start", String(lead));
     const mine = await api("GET", "/bookings", { token: await token(account), at: lead });
     assert.equal(mine.items.length, 1, "it counted once");
@@ -136,8 +152,7 @@ export const alone = {
     await page.locator("#desk-form button").click();
     await page.locator(".note", { hasText: say.noAnswer }).waitFor();
     await cluster("start", String(own));
-    await page.waitForURL(/done=booked/);
-    assert.ok((await page.innerText(".banner.done")).includes(say.waited));
+    assert.ok((await bookedOnPlan(page)).includes(say.waited));
     const mine = await api("GET", "/bookings", { token: await token(account), at: lead });
     assert.equal(mine.items.length, 1, "it counted once");
   }),

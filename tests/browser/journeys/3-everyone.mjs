@@ -1,13 +1,12 @@
 // For everyone: axe, the keyboard, a small phone, and a picture of every page where they are asked for.
 import assert from "node:assert/strict";
-import { ADMIN, CLOSED, api, called, clean, day, looked, person, plan, readers, register, shown, somebody, taken, token } from "../lib.mjs";
+import { ADMIN, CLOSED, api, bookedOnPlan, called, clean, day, looked, person, plan, readers, register, sheetSettled, shown, somebody, taken, token } from "../lib.mjs";
 
 /** Every page that a stranger sees, and every one that a member sees. */
 const strangers = { hero: "/", "sign-in": "/sign-in", register: "/register", plan: plan(day(3)), nothing: "/nothing", offline: "/offline" };
 const members = {
   start: "/",
   plan: plan(day(3)),
-  picked: plan(day(3)),
   table: `${plan(day(3))}&view=table`,
   timeline: `${plan(day(3))}&view=timeline`,
   rooms: `/spaces/nevsky?date=${day(3)}&kind=room`,
@@ -30,19 +29,33 @@ async function walk(page, look, number) {
   await page.goto(plan(day(40 + number), "14:00", "17:00"));
   await page.locator("a.desk.free").nth(12).click();
   await page.locator("#desk-form button").click();
-  await page.waitForURL(/done=booked/);
+  await bookedOnPlan(page);
   await look("booked");
+  await page.locator("#find-note .own a").click();
+  await page.waitForURL(/\/bookings\/bkg_/);
+  await look("booking");
   const booking = shown(page);
   await page.goto(`${booking}/move`);
   await look("moving");
   for (const [name, path] of Object.entries(members)) {
     await page.goto(path);
-    if (name === "picked") await page.locator("a.desk.free").nth(4).click();
     await look(name);
   }
-  const confirm = await page.goto(plan(day(3))).then(() => page.locator("a.desk.free").first().getAttribute("data-link"));
-  await page.goto(confirm);
+
+  await page.goto(plan(day(3)));
+  for (const fold of ["time-fold", "filter-fold", "other-date"]) {
+    await page.click(`#${fold} summary`);
+    await look(fold);
+    await page.keyboard.press("Escape");
+  }
+  await page.locator("a.desk.free").nth(4).click();
+  await look("picked");
+  await page.click("#desk-again");
+  await sheetSettled(page);
+  await look("dialog");
+  await page.goto(await page.locator("a.desk.chosen").getAttribute("data-link"));
   await look("confirm");
+
   await page.goto(booking);
   await page.locator('.ticket form[action$="/cancel"] button').click();
   await page.waitForURL(/done=cancelled/);
@@ -82,12 +95,12 @@ async function walkOn(page, look, number) {
 
   const again = await taken(await somebody(), `A-${String(number + 13)}`, day(12));
   await page.goto(`/spaces/nevsky/again?${new URLSearchParams({ desk: again.desk, ...ends(day(5)) })}`);
-  await look("again");
+  await sheetSettled(page);
   await page.fill("[name=until]", day(19));
-  await press("/series");
-  await page.locator(".in-the-way li").waitFor();
-  await look("again-conflicts");
-  await press("/series");
+  await sheetSettled(page);
+  await page.locator(".skipped").waitFor();
+  await look("again");
+  await page.click("#sheet-book");
   await page.waitForURL(/done=booked/);
   await look("series");
   await page.locator(".booking h2 a").first().click();
@@ -167,20 +180,36 @@ export const journeys = {
     await press("ArrowDown", "ArrowUp");
     assert.equal(await focused(), second, "down and up again");
     await press("Enter", "Enter");
-    await page.waitForURL(/done=booked/);
+    await bookedOnPlan(page);
+    assert.ok(await page.evaluate(() => document.activeElement.matches(".toast")), "the message has the focus");
+    await tabTo(() => document.activeElement.matches("#find-note .own a"));
+    await press("Enter");
+    await page.waitForURL(/\/bookings\/bkg_/);
     await tabTo(() => document.activeElement.matches('form[action$="/cancel"] button'));
     await press("Enter");
     await page.waitForURL(/done=cancelled/);
     // Stepping through a list passes other values, so that nothing is sent before one says so.
     await page.goto(`${plan(day(38))}&view=table`);
     const before = page.url();
-    await page.locator("[name=from]").focus();
+    await tabTo(() => document.activeElement.matches("#time-fold summary"));
+    await press("Enter");
+    await tabTo(() => document.activeElement.matches("select[name=from]"));
     await press("ArrowDown");
-    await page.locator(".filter .show").waitFor();
+    await tabTo(() => document.activeElement.matches("#time-fold button.main"));
     assert.equal(page.url(), before);
-    await tabTo(() => document.activeElement.matches(".filter .show"));
     await press("Enter");
     await page.waitForURL(/from=11%3A00/);
+
+    // The sheet takes the focus, and gives it back when it is closed.
+    await tabTo(() => document.activeElement.matches("table.desks a.button"));
+    await press("Enter");
+    await page.locator("dialog[open] #sheet-book:focus").waitFor();
+    await press("Escape");
+    await page.locator("table.desks a.button:focus").waitFor();
+    await press("Enter");
+    await page.locator("dialog[open] #sheet-book:focus").waitFor();
+    await press("Enter");
+    assert.match(await bookedOnPlan(page), /11:00.*12:00/);
     clean(page);
   },
 };

@@ -1,6 +1,6 @@
 // More than one desk at one time: waiting for a desk, several at once, one again and again.
 import assert from "node:assert/strict";
-import { api, clean, day, person, plan, register, shown, somebody, taken, token, until } from "../lib.mjs";
+import { api, clean, day, person, plan, register, sheetSettled, shown, somebody, taken, token, until } from "../lib.mjs";
 import { inBoth, languages } from "../words.mjs";
 
 const number = (language) => languages.indexOf(language);
@@ -63,8 +63,8 @@ export const journeys = {
     // Any desk of a hall that has free ones: it is offered instead.
     await page.goto(`/spaces/nevsky/wait?date=${date}&from=10:00&to=12:00`);
     await press(page, "/waitlist");
-    assert.equal(await page.locator(".conflict h1").innerText(), "A desk is available");
-    await press(page, "/bookings");
+    assert.match(await page.innerText("#sheet .alert"), /^A desk is available/);
+    await page.click("#sheet-book");
     assert.match(page.url(), /done=booked/);
     clean(page);
   },
@@ -78,16 +78,18 @@ export const journeys = {
     await desk.click();
     // Somebody else is quicker, while the form is on its way.
     const other = await somebody();
-    await page.route("**/bookings", async (route) => {
+    const overtake = async (route) => {
       await taken(other, "A-04", date);
       await route.continue();
-    });
+    };
+    await page.route("**/bookings", overtake, { times: 1 });
     await page.locator("#desk-form button").click();
-    await page.locator(".conflict h1").waitFor();
-    await page.locator('.conflict a[href*="/wait?"]').click();
-    await page.waitForURL(/\/wait\?/);
-    await press(page, "/waitlist");
-    await page.waitForURL(/done=joined/);
+    await page.click("dialog[open] #sheet-wait summary");
+    await page.click("#sheet [name=wait]");
+    await page.locator(".toast").waitFor();
+    assert.match(page.url(), /\/spaces\/nevsky\?.*done=joined/);
+    await page.goto("/waitlist");
+    assert.match(await page.innerText(".booking"), /10:00.*12:00[^]*A-04/);
     clean(page);
   },
 
@@ -97,7 +99,7 @@ export const journeys = {
     const page = await person({ language, scripts: language === "en" });
     await register(page);
     await page.goto(`${plan(date)}&view=table`);
-    await page.locator('button[formaction$="/together"]').click();
+    await page.locator('.ways a[href*="/together?"]').click();
     await page.fill("[name=seats]", "3");
     await page.locator(".filter button").click();
     await page.locator('.booking button[name=desk]').first().click();
@@ -127,18 +129,20 @@ export const journeys = {
     const first = 8 + number(language);
     const label = `A-${10 + number(language)}`;
     await taken(await somebody(), label, day(first + 7));
-    const page = await person({ language, scripts: language === "ru" });
+    const scripts = language === "ru";
+    const page = await person({ language, scripts });
     await register(page);
     await page.goto(`${plan(day(first))}&view=table`);
     await page.locator("table.desks tr", { hasText: label }).locator("a.button").click();
-    await page.locator(".sheet .more summary").click();
-    await page.locator('.chip:has([name=every][value="week"])').click();
-    await page.fill("[name=until]", day(first + 21));
-    await page.click(".ticket button.main");
-    await page.locator(".in-the-way li").waitFor();
-    assert.equal(await page.locator(".in-the-way li").count(), 1);
-    await page.click(".ticket button.main");
-    await page.waitForURL(/\/series\/srs_.*done=booked/);
+    await page.selectOption("#sheet [name=every]", "week");
+    await page.fill("#sheet [name=until]", day(first + 21));
+    // Without scripts, the first press only shows which date would be skipped.
+    if (scripts) await sheetSettled(page);
+    else await page.click("#sheet-book");
+    assert.match(await page.innerText(".skipped"), new RegExp(` ${Number(day(first + 7).slice(8))}\\s.*${label}`));
+    await page.click("#sheet-book");
+    if (scripts) await page.click('.toast a[href^="/series/"]');
+    await page.waitForURL(/\/series\/srs_/);
     assert.equal(await page.locator(".booking").count(), 3);
     // One of them is cancelled, then those from the last on, then the rest.
     await page.locator('.booking form[action$="/cancel"] button').first().click();

@@ -1,6 +1,6 @@
 // Find a desk on a phone: the plan has the screen, and what is booked is what the button says.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, day, looked, person, register, somebody, token, until } from "../lib.mjs";
+import { ADMIN, api, chooseTime, clean, day, looked, person, register, somebody, token, until } from "../lib.mjs";
 
 const SCREEN = { width: 390, height: 844 };
 const DAILY = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["08:00", "20:00"]]]));
@@ -30,19 +30,6 @@ async function arrive(slug, rules, query) {
 
 /**
  * @param {import("playwright-core").Page} page
- * @param {string} from
- * @param {string} to
- */
-async function chooseTime(page, from, to) {
-  await page.click("#time-fold summary");
-  await page.selectOption("select[name=from]", from);
-  await page.selectOption("select[name=to]", to);
-  await page.click("#time-fold button.main");
-  await page.locator("#find-when", { hasText: new RegExp(`^${from}.*${to}$`) }).waitFor();
-}
-
-/**
- * @param {import("playwright-core").Page} page
  * @param {string} selector
  */
 async function box(page, selector) {
@@ -52,7 +39,7 @@ async function box(page, selector) {
 }
 
 export const journeys = {
-  async "find: the plan has the screen, and Book stays in view"() {
+  async "the plan has the screen, and Book stays in view"() {
     const { page, idOf } = await arrive("find-screen", {}, `date=${day(3)}&from=09:00&to=17:00`);
     const how = { language: "en", phone: true };
     const navigation = await box(page, ".about");
@@ -73,10 +60,10 @@ export const journeys = {
     clean(page);
   },
 
-  async "find: the choice goes along, comes back, and is what is booked"() {
+  async "the choice goes along, comes back, and is what is booked"() {
     const { page, bearer, idOf } = await arrive("find-choice", { guests_per_member: 1 }, `date=${day(3)}`);
     await page.click(`#${idOf(2)}`);
-    await chooseTime(page, "14:00", "18:00");
+    await chooseTime(page, { from: "14:00", to: "18:00" });
     const said = await page.innerText("#desk-form button");
     assert.match(said, /14:00–.18:00$/);
 
@@ -113,7 +100,7 @@ export const journeys = {
     clean(page);
   },
 
-  async "find: a rest that is too short is no longer offered"() {
+  async "a rest that is too short is no longer offered"() {
     const { page, idOf } = await arrive("find-short", { shortest_slots: 3 }, `date=${day(3)}&from=10:00&to=14:00`);
     await page.click(`#${idOf(1)}`);
     await page.locator("#desk-form button").waitFor();

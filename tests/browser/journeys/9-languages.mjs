@@ -11,6 +11,8 @@ const pages = {
   start: "/",
   plan: plan(day(3)),
   table: `${plan(day(3))}&view=table`,
+  calendar: `/spaces/nevsky/calendar?date=${day(3)}`,
+  sheet: `/spaces/nevsky/again?date=${day(3)}`,
   bookings: "/bookings",
   profile: "/profile",
   security: "/profile/security",

@@ -1,6 +1,6 @@
 // Bookings that last over midnight, in a space that never closes.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, day, looked, person, register, signIn, token, until } from "../lib.mjs";
+import { ADMIN, api, bookAndOpen, chooseTime, clean, day, looked, person, register, signIn, token, until } from "../lib.mjs";
 
 /**
  * Creates a space that never closes.
@@ -22,34 +22,49 @@ export const journeys = {
     const page = await person(how);
     await register(page);
     await page.goto(`/spaces/nights?date=${day(2)}&from=22:00&to=23:00`);
-    await page.selectOption("[name=to]", "02:00");
-    await page.selectOption("[name=end_day]", "0");
-    assert.equal(await page.inputValue("[name=to]"), "23:00", "an end on the same day is after the start");
-    await page.selectOption("[name=to]", "02:00");
-    assert.equal(await page.inputValue("[name=end_day]"), "1", "an earlier end is on the next day");
+    await page.click("#time-fold summary");
+    await page.selectOption("select[name=to]", "02:00");
+    await page.selectOption("select[name=end_day]", "0");
+    assert.equal(await page.inputValue("select[name=to]"), "23:00", "an end on the same day is after the start");
+    await page.selectOption("select[name=to]", "02:00");
+    assert.equal(await page.inputValue("select[name=end_day]"), "1", "an earlier end is on the next day");
+    await page.click("#time-fold button.main");
 
     /**
-     * Takes the first free desk once its button names this end, and returns the time that the booking then shows.
+     * Chooses the first free desk, and waits until its button names this end.
      * @param {string} end
      * @param {string} name
-     * @returns {Promise<string>}
      */
-    const take = async (end, name) => {
+    const choose = async (end, name) => {
       await page.locator("a.desk.free").first().click();
       await until(async () => (await page.innerText("#desk-when")).endsWith(end), "the button names the end");
       await looked(page, how, name);
-      await page.locator("#desk-form button").click();
-      await page.waitForURL(/done=/);
-      return page.innerText(".ticket .facts dd");
     };
-    const booked = await take("02:00", "night");
+    const time = () => page.innerText(".ticket .facts dd");
+    const startMove = async () => {
+      await page.locator('.ticket a[href$="/move"]').click();
+      await page.locator(".find[data-live=yes]").waitFor();
+    };
+    const move = async () => {
+      await page.locator("#desk-form button").click();
+      await page.waitForURL(/done=moved/);
+    };
+
+    await choose("02:00", "night");
+    await bookAndOpen(page);
+    const booked = await time();
     assert.match(booked, /22:00 – .*02:00[^]*\n4\sh$/);
-    await page.locator('.ticket a[href$="/move"]').click();
-    assert.equal(await take("02:00", "night-move"), booked);
-    await page.locator('.ticket a[href$="/move"]').click();
-    await page.selectOption("[name=end_day]", "3");
-    await page.selectOption("[name=to]", "10:00");
-    assert.match(await take("10:00", "days-move"), /\n60\sh$/);
+
+    await startMove();
+    await choose("02:00", "night-move");
+    await move();
+    assert.equal(await time(), booked);
+
+    await startMove();
+    await chooseTime(page, { end_day: "3", to: "10:00" });
+    await choose("10:00", "days-move");
+    await move();
+    assert.match(await time(), /\n60\sh$/);
     await looked(page, how, "days-booked");
     clean(page);
 

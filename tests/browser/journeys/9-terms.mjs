@@ -1,6 +1,6 @@
 // Terms before the button, the bookings that an edit affects, and input that outlives its session.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, day, person, pictured, register, signIn, token, until } from "../lib.mjs";
+import { ADMIN, api, bookAndOpen, clean, day, person, pictured, register, signIn, token, until } from "../lib.mjs";
 
 const daily = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["08:00", "20:00"]]]));
 
@@ -26,8 +26,7 @@ export const journeys = {
     await pictured(page, "terms-binding", false);
     await pick(page, "terms", 6);
     assert.match(await page.innerText("#desk-form"), /^You can cancel or change a booking up to[^.]*\.\s*Book/);
-    await page.locator("#desk-form button").click();
-    await page.waitForURL(/done=booked/);
+    await bookAndOpen(page);
 
     const staff = await person();
     await signIn(staff, ADMIN);
@@ -50,8 +49,7 @@ export const journeys = {
     const page = await person();
     await register(page);
     await pick(page, "edited", 3);
-    await page.locator("#desk-form button").click();
-    await page.waitForURL(/done=booked/);
+    await bookAndOpen(page);
 
     const staff = await person();
     await signIn(staff, ADMIN);
