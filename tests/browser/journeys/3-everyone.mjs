@@ -1,6 +1,6 @@
 // For everyone: axe, the keyboard, a small phone, and a picture of every page where they are asked for.
 import assert from "node:assert/strict";
-import { ADMIN, CLOSED, api, bookedOnPlan, called, clean, day, looked, person, plan, readers, register, sheetSettled, shown, somebody, taken, token } from "../lib.mjs";
+import { ADMIN, CLOSED, api, bookedOnPlan, called, clean, day, looked, person, plan, readers, register, sheetSettled, shown, signIn, somebody, taken, token } from "../lib.mjs";
 
 /** Every page that a stranger sees, and every one that a member sees. */
 const strangers = { hero: "/", "sign-in": "/sign-in", register: "/register", plan: plan(day(3)), nothing: "/nothing", offline: "/offline" };
@@ -108,7 +108,9 @@ async function walkOn(page, look, number) {
   await page.goto("/bookings");
   await look("bookings-series");
 
-  // The secrets that are shown once.
+  // The secrets that are shown once. They need a recent sign-in, however long the walk has taken.
+  await page.context().clearCookies();
+  await signIn(page, await somebody());
   await page.goto("/profile/security");
   await press("/profile/factor");
   await page.locator(".secret").waitFor();
