@@ -9,7 +9,7 @@ import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 
 export const PATIENCE_MS = Number(process.env.MESTO_PATIENCE_MS || 45000);
-const START_MS = 60000;
+const START_MS = 120000;
 
 /** geckodriver adds those that switch off updates, telemetry and most other background services. */
 const FIREFOX_PREFERENCES = {
@@ -36,8 +36,8 @@ export const engines = {
   webkit: {
     server: "WebKitWebDriver",
     capabilities: { "webkitgtk:browserOptions": { args: ["--automation"] } },
-    // With loopback alone, GLib would report that the machine is offline. There is no graphics card and no desktop.
-    env: { GIO_USE_NETWORK_MONITOR: "base", WEBKIT_DISABLE_COMPOSITING_MODE: "1", DBUS_SESSION_BUS_ADDRESS: "disabled:" },
+    // With loopback alone, GLib would report that the machine is offline. There is no desktop, and so no bus.
+    env: { GIO_USE_NETWORK_MONITOR: "base", DBUS_SESSION_BUS_ADDRESS: "disabled:" },
   },
 };
 
@@ -58,7 +58,7 @@ function executorAt(address) {
 }
 
 /**
- * Starts a browser with a fresh profile.
+ * Starts a browser with a fresh profile. `printed` collects its output.
  * @param {Engine} engine
  */
 export async function start({ server, capabilities, env }) {
@@ -84,5 +84,5 @@ export async function start({ server, capabilities, env }) {
     process.off("exit", kill);
     kill();
   }
-  return { driver, stop };
+  return { driver, printed, stop };
 }

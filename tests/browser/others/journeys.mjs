@@ -181,31 +181,6 @@ export const journeys = {
     await hasBooked(member, []);
   },
 
-  async "a booking in one of eight tabs appears in the others"(page) {
-    const { slug, places } = await addSpace("desk");
-    const member = await signInAsMember(page);
-    const tabs = [];
-    while (tabs.length < TABS) {
-      if (tabs.length > 0) await page.driver.switchTo().newWindow("tab");
-      await page.open(`/spaces/${slug}?date=${day(3)}&from=10:00&to=11:00`);
-      await page.shows(LIVE);
-      tabs.push(await page.driver.getWindowHandle());
-    }
-
-    await page.point(`#${places[0]}`);
-    await page.click("#desk-form button");
-    await page.shows(".toast");
-    await hasBooked(member, [[places[0], instant(3, 10), instant(3, 11)]]);
-    for (const tab of tabs) {
-      await page.driver.switchTo().window(tab);
-      await page.shows(`#${places[0]}.mine`);
-    }
-
-    // The tab in front learns of a change without being shown anew.
-    await book(await addMember("Olaf Berg"), places[1], instant(3, 10));
-    await page.shows(`#${places[1]}.taken`);
-  },
-
   async "the front desk checks a member in on Today"(page) {
     const { slug, places } = await addSpace("desk", { check_in: { opens_minutes_before: 120, release_minutes_after: 15 } });
     await signIn(page, ADMIN);
@@ -253,5 +228,31 @@ export const journeys = {
       [desks.places[6], instant(3, 9), instant(3, 17)],
       [rooms.places[0], instant(4, 14), instant(4, 15)],
     ]);
+  },
+
+  // The last, because it leaves its tabs open.
+  async "a booking in one of eight tabs appears in the others"(page) {
+    const { slug, places } = await addSpace("desk");
+    const member = await signInAsMember(page);
+    const tabs = [];
+    while (tabs.length < TABS) {
+      if (tabs.length > 0) await page.addTab();
+      await page.open(`/spaces/${slug}?date=${day(3)}&from=10:00&to=11:00`);
+      await page.shows(LIVE);
+      tabs.push(await page.driver.getWindowHandle());
+    }
+
+    await page.point(`#${places[0]}`);
+    await page.click("#desk-form button");
+    await page.shows(".toast");
+    await hasBooked(member, [[places[0], instant(3, 10), instant(3, 11)]]);
+    for (const tab of tabs) {
+      await page.driver.switchTo().window(tab);
+      await page.shows(`#${places[0]}.mine`);
+    }
+
+    // The tab in front learns of a change without being shown anew.
+    await book(await addMember("Olaf Berg"), places[1], instant(3, 10));
+    await page.shows(`#${places[1]}.taken`);
   },
 };

@@ -43,14 +43,9 @@ export class Page {
     return this.driver.get(this.site + path);
   }
 
-  /** Leaves only the first tab open. */
-  async closeOtherTabs() {
-    const [first, ...others] = await this.driver.getAllWindowHandles();
-    for (const tab of others) {
-      await this.driver.switchTo().window(tab);
-      await this.driver.close();
-    }
-    await this.driver.switchTo().window(first);
+  /** Opens a tab and goes there. WebKit's driver leaves a new tab hidden, so there it is a window. */
+  addTab() {
+    return this.driver.switchTo().newWindow(this.engine === "webkit" ? "window" : "tab");
   }
 
   /**

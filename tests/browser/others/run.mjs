@@ -17,7 +17,7 @@ async function hadNoErrors(page, errors) {
 }
 
 /**
- * Walks a journey in one tab, signed out. The relay's port is new, so the pages find no storage and no service worker.
+ * Walks a journey, which begins signed out. The relay's port is new, so the pages find no storage and no service worker.
  * @param {import("selenium-webdriver").WebDriver} driver
  * @param {string} engine
  * @param {string} name
@@ -26,7 +26,6 @@ async function travel(driver, engine, name) {
   const relay = await startRelay();
   const page = new Page(driver, engine, relay.address);
   try {
-    await page.closeOtherTabs();
     await page.open("/sign-in");
     await driver.manage().deleteAllCookies();
     await page.resize(WIDE);
@@ -55,7 +54,7 @@ for (const engine of Object.keys(engines)) {
   if (names.length === 0) continue;
   count += names.length;
 
-  const { driver, stop } = await start(engines[engine]);
+  const { driver, printed, stop } = await start(engines[engine]);
   console.log(`${engine} ${(await driver.getCapabilities()).getBrowserVersion()}`);
   for (const name of names) {
     const began = Date.now();
@@ -63,7 +62,7 @@ for (const engine of Object.keys(engines)) {
       await travel(driver, engine, name);
       console.log(`ok   ${engine}: ${name} (${((Date.now() - began) / 1000).toFixed(1)} s)`);
     } catch (error) {
-      console.log(`FAIL ${engine}: ${name}\n${error.stack}`);
+      console.log(`FAIL ${engine}: ${name}\n${error.stack}\n${printed.splice(0).slice(-10).join("\n")}`);
       failures.push(`FAIL ${engine}: ${name}: ${error.message.split("\n")[0]}`);
     }
   }
