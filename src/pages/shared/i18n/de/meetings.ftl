@@ -147,7 +147,6 @@ field-no-dates = Die Serie hat an diesen Tagen keinen Termin.
 ## Invitations, waiting changes and room calendars
 
 description = Beschreibung
-description-optional = Agenda oder Videolink (optional)
 accept = Zusagen
 accept-all = Für alle Termine zusagen
 decline-all = Alle Termine ablehnen

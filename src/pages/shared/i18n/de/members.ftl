@@ -137,7 +137,6 @@ another-desk = { $kind ->
 }
 alternatives = Zu dieser Zeit in der Nähe frei
 title = Titel
-title-optional = Titel (optional)
 done-titled = Titel gespeichert
 guest = Gast
 host = Gastgeber

@@ -151,7 +151,6 @@ field-no-dates = The series has no date on these days.
 ## Invitations, waiting changes and room calendars
 
 description = Description
-description-optional = Agenda or video link (optional)
 accept = Accept
 accept-all = Accept all dates
 decline-all = Decline all dates

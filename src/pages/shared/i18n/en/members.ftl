@@ -137,7 +137,6 @@ another-desk = { $kind ->
 }
 alternatives = Available nearby at this time
 title = Title
-title-optional = Title (optional)
 done-titled = Title saved
 guest = Guest
 host = Host

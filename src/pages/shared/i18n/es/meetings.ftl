@@ -147,7 +147,6 @@ field-no-dates = La serie no tiene ninguna fecha en esos días.
 ## Invitations, waiting changes and room calendars
 
 description = Descripción
-description-optional = Orden del día o enlace de vídeo (opcional)
 accept = Aceptar
 accept-all = Aceptar todas las fechas
 decline-all = Rechazar todas las fechas

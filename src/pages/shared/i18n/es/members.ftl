@@ -137,7 +137,6 @@ another-desk = { $kind ->
 }
 alternatives = Libres cerca a esta hora
 title = Título
-title-optional = Título (opcional)
 done-titled = Título guardado
 guest = Invitado
 host = Anfitrión

@@ -148,7 +148,6 @@ field-no-dates = La série n’a aucune date ces jours-là.
 ## Invitations, waiting changes and room calendars
 
 description = Description
-description-optional = Ordre du jour ou lien vidéo (facultatif)
 accept = Accepter
 accept-all = Accepter toutes les dates
 decline-all = Refuser toutes les dates

@@ -137,7 +137,6 @@ another-desk = { $kind ->
 }
 alternatives = Libres à proximité à cet horaire
 title = Titre
-title-optional = Titre (facultatif)
 done-titled = Titre enregistré
 guest = Invité
 host = Hôte

@@ -147,7 +147,6 @@ field-no-dates = В эти дни у серии нет броней.
 ## Invitations, waiting changes and room calendars
 
 description = Описание
-description-optional = Повестка или ссылка на видеозвонок (необязательно)
 accept = Принять
 accept-all = Принять все даты
 decline-all = Отклонить все даты

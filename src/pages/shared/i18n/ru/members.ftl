@@ -138,7 +138,6 @@ another-desk = { $kind ->
    *[desk] Другой стол
 }
 title = Название
-title-optional = Название (необязательно)
 done-titled = Название сохранено
 guest = Гость
 host = Принимает
