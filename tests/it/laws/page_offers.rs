@@ -35,11 +35,14 @@ pub(super) async fn take_offer(world: &mut World) -> Checked {
     };
     let home = browser.open("/").await;
     Law::NoServerError.require(!home.status.is_server_error(), "Home fails", name)?;
+
     let mut offers = home.links("/spaces/");
-    offers.retain(|it| it.contains("/book?"));
-    let Some(link) = offers.get(choice % offers.len().max(1)) else {
-        return Ok(());
-    };
+    offers.retain(|link| link.contains("/book?"));
+    if offers.is_empty() || choice % 3 == 0 {
+        return plan_day(&mut browser, &home, choice).await;
+    }
+
+    let link = &offers[choice % offers.len()];
     let mut page = browser.open(link).await;
     if let Some(form) = page.forms("/bookings").pop() {
         page = browser.submit(&form).await;
@@ -49,6 +52,32 @@ pub(super) async fn take_offer(world: &mut World) -> Checked {
         page.status.is_redirection(),
         format!("an offer of Home is refused: {}", refusal(&page)),
         link,
+    )
+}
+
+/// Ticks one day of the planner, and books the seat that the page then names.
+async fn plan_day(browser: &mut Browser<'_>, home: &Response, choice: usize) -> Checked {
+    let boxes = home.text.split("type=\"checkbox\" name=\"day\" value=\"").skip(1);
+    let days = Vec::from_iter(boxes.filter_map(|rest| rest.split('"').next()));
+    let Some(day) = days.get(choice % days.len().max(1)) else {
+        return Ok(());
+    };
+
+    let ticked = home.form("/").fill("day", day).fill("apply", "yes");
+    let form = browser.submit(&ticked).await.form("/").fill("day", day);
+    if form.value("seat").is_empty() {
+        return Ok(());
+    }
+
+    let mut page = browser.submit(&form).await;
+    if page.status.is_redirection() {
+        page = browser.follow(&page).await;
+    }
+    let is_refused = page.text.contains("toast refusal") || !page.status.is_success();
+    Law::Offers.require(
+        !is_refused || page.text.contains("id=\"questions\""),
+        "a seat that the planner names is refused",
+        form.value("seat"),
     )
 }
 
