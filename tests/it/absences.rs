@@ -225,6 +225,8 @@ fn restricted_words_appear_exactly_where_they_are_allowed() {
     // The integration tests of a package may do what the package may not.
     let is_product =
         |inner: &Path| !(inner.ends_with("tests") && inner.parent().is_some_and(is_package));
+
+    let mut faults = Vec::new();
     for (folders, words, allowed) in RULES {
         let paths = folders.iter().flat_map(|folder| files(Path::new(folder), &is_product));
         let sources: Vec<(String, PathBuf)> = paths.map(|path| (read(&path), path)).collect();
@@ -232,17 +234,20 @@ fn restricted_words_appear_exactly_where_they_are_allowed() {
             let mut users = Vec::new();
             for (source, path) in &sources {
                 if source.lines().any(|line| names(line, word)) {
-                    let is_allowed = allowed.iter().any(|place| path.starts_with(place));
-                    assert!(is_allowed, "`{word}` must not appear in {}", path.display());
+                    if !allowed.iter().any(|place| path.starts_with(place)) {
+                        faults.push(format!("`{word}` must not appear in {}", path.display()));
+                    }
                     users.push(path);
                 }
             }
             for place in *allowed {
-                let is_needed = users.iter().any(|path| path.starts_with(place));
-                assert!(is_needed, "{place} needs no exception for `{word}`");
+                if !users.iter().any(|path| path.starts_with(place)) {
+                    faults.push(format!("{place} needs no exception for `{word}`"));
+                }
             }
         }
     }
+    assert!(faults.is_empty(), "{faults:#?}");
 }
 
 #[test]
