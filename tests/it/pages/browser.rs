@@ -133,6 +133,13 @@ impl Response {
         form.unwrap_or_else(|| panic!("no form to {action} has {field}: {}", self.text))
     }
 
+    /// The values of the buttons by which a refused sheet offers other desks.
+    pub(crate) fn alternatives(&self) -> Vec<&str> {
+        let buttons = self.text.split("name=\"apply\" value=\"").skip(1);
+        let values = buttons.filter_map(|rest| rest.split('"').next());
+        values.filter(|value| value.starts_with("desk:")).collect()
+    }
+
     /// The links of a page that begin like this.
     pub(crate) fn links(&self, start: &str) -> Vec<String> {
         let links = self.text.split("href=\"").skip(1);
@@ -175,10 +182,7 @@ fn field(tag: &str) -> Option<(String, String)> {
         let rest = tag.split_once(&format!(" {name}=\""))?.1;
         Some(rest.split('"').next()?.replace("&amp;", "&"))
     };
-    let is_unticked = attribute("type").as_deref() == Some("radio")
-        && attribute("name").is_some_and(|it| ["for", "every", "scope"].contains(&it.as_str()))
-        && !tag.contains(" checked");
-    if attribute("type").as_deref() == Some("checkbox") || is_unticked {
+    if attribute("type").as_deref() == Some("checkbox") {
         return None;
     }
     Some((attribute("name")?, attribute("value").unwrap_or_default()))

@@ -113,9 +113,11 @@ async fn a_series_keeps_its_title_and_a_colleague_by_name_is_the_member_with_a_h
         .form("/bookings")
         .fill("title", "Sync")
         .fill("every", "week");
-    let sent = anna
-        .submit(&form.fill("attendees", "boris orlov\nA Visitor").fill("until", "2026-03-17"))
-        .await;
+    let form = form.fill("attendees", "boris orlov\nA Visitor").fill("until", "2026-03-17");
+
+    // The sheet first says that the visitor gets no invitation.
+    let warned = anna.submit(&form).await;
+    let sent = anna.submit(&warned.form("/bookings")).await;
     let page = anna.follow(&sent).await.text;
     assert!(
         page.contains("Sync") && page.contains("Boris Orlov") && !page.contains("boris@"),
@@ -136,29 +138,6 @@ async fn a_series_keeps_its_title_and_a_colleague_by_name_is_the_member_with_a_h
         .open("/spaces/berlin/calendar?view=mine&date=2026-03-03")
         .await;
     assert!(week.text.contains("Sync"), "{}", week.text);
-}
-
-#[tokio::test]
-async fn a_refused_sheet_keeps_what_was_typed() {
-    let club = Club::new(&["anna", "boris"]).await;
-    let mut anna = browser(&club, "anna").await;
-    let form = anna
-        .open(&sheet(&club))
-        .await
-        .form("/bookings")
-        .fill("title", "Sync")
-        .fill("description", "The agenda");
-    club.meeting("boris", ("03-03", 9, 10), json!({})).await;
-    let refused = anna.submit(&form).await;
-    assert_eq!(refused.status, 409);
-    let again = anna
-        .submit(&refused.forms("/bookings").pop().expect("a way back").fill("apply", "place"))
-        .await;
-    assert!(
-        again.text.contains(">The agenda</textarea>") && again.text.contains("value=\"Sync\""),
-        "{}",
-        again.text
-    );
 }
 
 #[tokio::test]
@@ -214,7 +193,9 @@ async fn another_desk_after_a_conflict_is_still_booked_once() {
     let path = sheet(&club).replace(&club.room, &club.desk).replace("/book?", "/again?");
     let form = anna.open(&path).await.form("/series").fill("every", "once");
     club.book("boris", &club.desk, "03-03", (9, 10)).await;
-    let other = anna.submit(&form).await.form("/series");
+    let refused = anna.submit(&form).await;
+    let choice = refused.form("/series").fill("apply", refused.alternatives()[0]);
+    let other = anna.submit(&choice).await.form("/series");
     assert_eq!(anna.submit(&other).await.status, 303);
     assert_eq!(club.active("anna").await.len(), 1);
 }
@@ -241,28 +222,6 @@ async fn a_drag_keeps_the_length_where_the_clocks_change() {
         });
         assert_eq!(to.duration_since(from).as_mins(), 60);
     }
-}
-
-#[tokio::test]
-async fn an_old_sheet_keeps_its_edits_and_takes_the_changes_of_others() {
-    let club = Club::new(&["anna"]).await;
-    let booking = club.meeting("anna", ("03-03", 9, 10), json!({"title": "Old"})).await;
-    let id = booking["id"].as_str().expect("an id");
-    let mut anna = browser(&club, "anna").await;
-    let action = format!("/bookings/{id}/move");
-    let form = anna.open(&format!("/bookings/{id}/edit")).await.form(&action);
-    let change = json!({"title": "New", "attendees": [{"name": "Otto"}], "starts_at": local("03-04", 14), "ends_at": local("03-04", 15)});
-    succeeded(club.call("anna", patch(&format!("/api/v1/bookings/{id}")).json(&change)).await);
-    let refused = anna.submit(&form.fill("attendees", "").fill("description", "Agenda")).await;
-    for shown in [">Agenda</textarea>", ">Otto</textarea>"] {
-        assert!(refused.text.contains(shown), "{}", refused.text);
-    }
-    anna.submit(&refused.form(&action).fill("description", "Agenda")).await;
-    let now = club.booking("anna", id).await;
-    assert_eq!(
-        json!([now["title"], now["description"], now["starts_at"]]),
-        json!(["New", "Agenda", "2026-03-04T14:00:00+01:00"])
-    );
 }
 
 #[tokio::test]

@@ -32,7 +32,7 @@ fn assert_interval(booking: &Value, (from, to): (&str, &str)) {
     assert_eq!([&booking["starts_at"], &booking["ends_at"]], [from, to]);
 }
 
-/// Opens the confirmation page to which a desk on the plan links.
+/// Opens the sheet to which a desk on the plan links.
 async fn pick(browser: &mut Browser<'_>, plan: &Response, desk: &str) -> Response {
     let links = plan.links(&format!("/spaces/always/book?desk={desk}"));
     browser.open(links.first().expect("a link")).await
@@ -117,7 +117,7 @@ async fn a_member_books_several_days_and_sees_what_is_taken_on_any_of_them() {
     let live = format!("/spaces/always/day.json?{WEEK_QUERY}");
     assert_eq!(browser.open(&live).await.body["when"], WEEK_SHORT);
     let confirm = pick(&mut browser, &plan, &second).await;
-    says(&confirm, WEEK_SHOWN);
+    says(&confirm, &format!("Book {WEEK_SHORT}"));
     browser.submit(&confirm.form("/bookings")).await;
     assert_interval(&newest(&app).await, WEEK);
 }
@@ -133,12 +133,12 @@ async fn an_end_before_the_start_is_on_the_next_day_where_the_space_is_open_over
     let plan = browser.open(night).await;
     assert!(untouched(&plan).ends_with("from=22:00&to=02:00&end_day=1"));
     let confirm = pick(&mut browser, &plan, &desk).await;
-    let shown = "Tomorrow, 22:00 – Wednesday, 4\u{a0}March, 02:00";
+    let shown = "Book Tue, 3\u{a0}Mar, 22:00 – Wed, 4\u{a0}Mar, 02:00";
     says(&confirm, shown);
 
     let cells = ["2026-03-03T22:00:00Z", "2026-03-03T23:00:00Z"].map(|at| format!("{desk}.{at}"));
     let picked = format!("/spaces/always/book?c={}&c={}", cells[0], cells[1]);
-    let shown = "Tomorrow, 23:00 – Wednesday, 4\u{a0}March, 01:00";
+    let shown = "Book Tue, 3\u{a0}Mar, 23:00 – Wed, 4\u{a0}Mar, 01:00";
     says(&browser.open(&picked).await, shown);
 
     // A day that does not lead into the next offers no end date, and says what it cannot do.
@@ -176,8 +176,9 @@ async fn groups_series_and_waitlists_take_several_days() {
     let free = if taken == first { second } else { first };
     let again = format!("/spaces/always/again?{WEEK_QUERY}&desk={free}");
     let page = boris.open(&again).await;
-    says(&page, WEEK_SHOWN);
     let form = page.form("/series").fill("every", "week");
+    let shown = ["date", "starts_at", "ends_at"].map(|name| form.value(name));
+    assert_eq!(shown, ["2026-03-09", "09:00", "17:00+4"]);
     let booked = boris.submit(&form.fill("until", "2026-03-30")).await;
     let last = "Monday, 30\u{a0}March, 09:00 – Friday, 3\u{a0}April, 17:00";
     says(&boris.follow(&booked).await, last);
@@ -190,13 +191,13 @@ async fn the_front_desk_books_several_days() {
     let mut root = admin(&app).await;
     let path = "/admin/spaces/always/book";
     let page = root.open(&format!("{path}?date=2026-03-09")).await;
-    let end = "2026-03-13T16:00:00Z";
+    let end = "17:00+4";
     let option = format!("value=\"{end}\">Fri, 13\u{a0}Mar, 17:00<");
     says(&page, &option);
     let form = page.form(path);
     let form = form.fill("user", "anna@example.com");
     let form = form.fill("desk", &desk).fill("ends_at", end);
-    let form = form.fill("starts_at", "2026-03-09T08:00:00Z");
+    let form = form.fill("starts_at", "09:00");
     root.submit(&form).await;
     assert_interval(&newest(&app).await, WEEK);
 }

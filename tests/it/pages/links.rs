@@ -52,8 +52,7 @@ async fn another_desk_is_for_the_same_time_and_the_same_booking() {
     let confirm = anna.open(&link).await;
     let moving = format!("&moving={id}");
     leads(&confirm, &moving);
-    says(&confirm, "<dt>Replaces</dt>");
-    says(&confirm, "10:00–\u{2060}12:00");
+    says(&confirm, "Replaces: A-1, Tue, 3\u{a0}Mar, 10:00–\u{2060}12:00");
     let other = app.member("other@example.com").await;
     booked(&app, &other, &desks[3], "15:00", "17:00").await;
     let form = confirm.form(&format!("/bookings/{id}/move"));

@@ -102,9 +102,11 @@ async fn loser_of_a_race_is_offered_the_nearest_desk() {
     let conflict = boris.submit(&his).await;
     assert_eq!(conflict.status, StatusCode::CONFLICT);
     assert!(conflict.text.contains("Этот стол уже занят"), "{}", conflict.text);
-    let others = conflict.forms("/bookings");
+    let others = conflict.alternatives();
     assert_eq!(others.len(), 3, "three desks are left");
-    let taken = boris.submit(&others[0]).await;
+
+    let chosen = boris.submit(&conflict.form("/bookings").fill("apply", others[0])).await;
+    let taken = boris.submit(&chosen.form("/bookings")).await;
     let shown = boris.follow(&taken).await;
     assert!(shown.text.contains("Бронь подтверждена"), "{}", shown.text);
 }
@@ -120,8 +122,8 @@ async fn holder_of_the_desk_is_not_told_that_someone_was_quicker() {
     assert_eq!(again.status, StatusCode::CONFLICT);
     assert!(again.text.contains("You've already booked this desk"), "{}", again.text);
     assert!(!again.text.contains("no longer available"), "{}", again.text);
-    assert!(again.forms("/bookings").is_empty(), "no other can be had");
-    assert!(again.links("/spaces/nevsky/wait").is_empty(), "no need to");
+    assert!(again.alternatives().is_empty(), "no other can be had");
+    assert!(!again.text.contains("id=\"sheet-wait\""), "no need to wait");
     assert_eq!(again.links("/bookings/bkg_").len(), 1, "{}", again.text);
 }
 

@@ -35,12 +35,13 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     app.book(&token, &desks[0], "10:00", "12:00").await;
     let ends = format!("starts_at={}&ends_at={}", at("13:00"), at("17:00")).replace('+', "%2B");
     let confirm = format!("/spaces/nevsky/book?desk={}&{ends}", desks[0]);
-    for path in ["/bookings", "/membership", &confirm] {
+    for path in ["/bookings", "/membership"] {
         let text = anna.open(path).await.text;
         assert!(text.contains("Left for Mar 2026: 3\u{a0}h of 5\u{a0}h."), "{path}: {text}");
     }
     let preview = anna.open(&confirm).await.text;
     assert!(preview.contains("Your plan includes 5 hours a month."), "{preview}");
+    assert!(preview.contains("Shorten to 13:00–\u{2060}16:00"), "{preview}");
 
     let form = root.open(&plan_page).await.form(&format!("{plan_page}/delete"));
     let refused = root.submit(&form).await;

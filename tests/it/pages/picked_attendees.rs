@@ -23,11 +23,11 @@ async fn club_with(names: [(&str, &str); 2]) -> Club {
     club
 }
 
-/// The lines that the picker adds for all whom it finds.
-async fn lines(anna: &mut Browser<'_>, typed: &str) -> Vec<String> {
+/// One property of all whom the picker finds.
+async fn found(anna: &mut Browser<'_>, typed: &str, property: &str) -> Vec<String> {
     let found = anna.open(&format!("/people.json?q={typed}")).await.text;
     let found: Vec<Value> = serde_json::from_str(&found).expect("a list");
-    Vec::from_iter(found.iter().map(|it| it["line"].as_str().expect("a line").to_owned()))
+    found.iter().map(|person| person[property].as_str().expect("a text").to_owned()).collect()
 }
 
 async fn invitations(club: &Club, name: &str) -> usize {
@@ -37,23 +37,27 @@ async fn invitations(club: &Club, name: &str) -> usize {
 
 #[tokio::test]
 async fn namesakes_and_names_with_punctuation_are_invited_and_removed_one_by_one() {
-    for (names, first) in
-        [(["Max Lee", "Max Lee"], "Max Lee"), (["\"Red\" Max", "Max; Jr, <B>"], "Red Max")]
-    {
-        let club = club_with([("one", names[0]), ("two", names[1])]).await;
-        let mut anna = browser(&club, "anna").await;
-        let form = anna.open(&sheet(&club)).await.form("/bookings");
-        let picked = lines(&mut anna, "max").await.join("\n");
-        let made = anna.submit(&form.fill("attendees", &picked)).await;
-        assert_eq!([invitations(&club, "one").await, invitations(&club, "two").await], [1, 1]);
-        let (path, _) = made.header("location").split_once('?').expect("a booking");
-        let form = anna.open(&format!("{path}/edit")).await.form(&format!("{path}/move"));
-        anna.submit(&form.fill("attendees", first)).await;
-        assert_eq!(
-            invitations(&club, "one").await + invitations(&club, "two").await,
-            1,
-            "{names:?}"
-        );
+    for names in [["Max Lee", "Max Lee"], ["\"Red\" Max", "Max; Jr, <B>"]] {
+        // The script of earlier releases typed a line for each person.
+        for (property, field) in [("chip", "person"), ("line", "attendees")] {
+            let club = club_with([("one", names[0]), ("two", names[1])]).await;
+            let invited =
+                async || invitations(&club, "one").await + invitations(&club, "two").await;
+            let mut anna = browser(&club, "anna").await;
+
+            let mut form = anna.open(&sheet(&club)).await.form("/bookings");
+            let picked = found(&mut anna, "max", property).await;
+            form.fields.extend(picked.into_iter().map(|value| (field.to_owned(), value)));
+            let made = anna.submit(&form).await;
+            assert_eq!([invitations(&club, "one").await, invitations(&club, "two").await], [1, 1]);
+
+            let (path, _) = made.header("location").split_once('?').expect("a booking");
+            let action = format!("{path}/move");
+            let form = anna.open(&format!("{path}/edit")).await.form(&action);
+            let without_first = anna.submit(&form.fill("apply", "remove:0")).await;
+            anna.submit(&without_first.form(&action)).await;
+            assert_eq!(invited().await, 1, "{names:?} by {property}");
+        }
     }
 }
 

@@ -43,7 +43,7 @@ async fn rooms_open_on_the_calendar() {
     // The hour of the desks starts at 10:00 too, and must not be taken for the room's slot.
     let cell = |time: &str| format!("c={neva}.{TOMORROW}T{time}:00Z");
     let link = format!("/spaces/nevsky/book?{}&{}", cell("07:00"), cell("07:15"));
-    assert!(anna.open(&link).await.text.contains("Book this room?"));
+    assert!(anna.open(&link).await.text.contains("Book a room"));
     assert_eq!(confirm(&app, &mut anna, &link).await["ends_at"], at("10:30"));
 
     let desks = find(&mut anna, "kind=desk&view=timeline").await;
@@ -108,7 +108,8 @@ async fn the_forms_of_staff_offer_only_the_times_of_the_chosen_kind() {
     for path in ["/admin/spaces/nevsky/book", "/spaces/nevsky/guest"] {
         for (kind, is_room) in [("", false), ("room", true)] {
             let page = root.open(&format!("{path}?date={TOMORROW}&kind={kind}")).await;
-            let offered = ["T07:15", ">Neva ·", ">A-1 ·"].map(|text| page.text.contains(text));
+            let offered =
+                ["value=\"10:15\"", ">Neva ·", ">A-1 ·"].map(|text| page.text.contains(text));
             assert_eq!(offered, [is_room, is_room, !is_room], "{path} {kind}");
         }
     }

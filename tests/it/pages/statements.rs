@@ -238,7 +238,8 @@ async fn staff_are_offered_overage_after_a_refusal_and_an_upgraded_owner_the_nam
     let refused = root.submit(&form.fill("user", &email("anna")).fill("desk", &club.desk)).await;
     assert!(refused.text.contains("name=\"allow_overage\""), "{}", refused.text);
     let asked = root.submit(&refused.form(path).fill("allow_overage", "yes")).await;
-    root.submit(&asked.form(path)).await;
+    assert!(asked.text.contains("name=\"allow_overage\" value=\"yes\" checked"), "{}", asked.text);
+    root.submit(&asked.form(path).fill("allow_overage", "yes")).await;
     assert_eq!(club.balances("anna", "03").await, "plan 0/0+1");
 
     let offer = root.open("/admin/statement").await.text;

@@ -39,7 +39,8 @@ async fn a_code_is_asked_for_without_a_password_in_the_page() {
     let asked = browser.submit(&form).await;
     assert!(!asked.text.contains(PASSWORD), "{}", asked.text);
     says(&asked, "please enter your password again");
-    says(&asked, "autocomplete=\"current-password\" required autofocus");
+    let password = asked.text.split('<').find(|tag| tag.contains("\"current-password\""));
+    assert!(password.is_some_and(|tag| tag.contains(" required autofocus")), "{password:?}");
     let again = asked.form("/sign-in");
     assert_eq!(again.value("email"), "anna@example.com");
     let again = again.fill("password", PASSWORD).fill("code", &code(&app, &secret));

@@ -59,8 +59,9 @@ async fn a_waitlist_books_the_desk_or_offers_a_hold_to_confirm_or_decline() {
     let page = anna.open(&asking("wait", &desks[0], "10:00", "11:00")).await;
     let form_again = page.form("/waitlist");
     let twice = anna.submit(&form_again.fill("where", &format!("desk:{}", desks[0]))).await;
-    assert!(twice.text.contains("You're already on this waitlist"), "{}", twice.text);
-    assert!(!twice.links("/waitlist").is_empty(), "{}", twice.text);
+    assert!(twice.header("location").starts_with("/waitlist"), "{twice:?}");
+    let list = anna.follow(&twice).await;
+    assert!(list.text.contains("You're already on this waitlist"), "{}", list.text);
     join(&mut anna, "12:00", "13:00", "hold").await;
     join(&mut anna, "14:00", "15:00", "hold").await;
     for id in [first, second, third] {
@@ -149,12 +150,16 @@ async fn series_lists_conflicts_skips_them_and_shows_as_one_line() {
     sent = sent.fill("until", &until.to_string());
     let in_the_way = anna.submit(&sent).await;
     assert_eq!(in_the_way.status, StatusCode::CONFLICT, "{}", in_the_way.text);
-    assert!(in_the_way.text.contains("Этот стол уже занят"), "{}", in_the_way.text);
+    assert!(
+        in_the_way.text.contains("A-1: время 10:00–\u{2060}11:00 уже занято"),
+        "{}",
+        in_the_way.text
+    );
     // On Friday the space is closed, which is no day that it is open.
-    let left_out = in_the_way.text.matches("name=\"except\"").count();
+    let left_out = in_the_way.text.matches("name=\"skipped\"").count();
     assert_eq!(left_out, 1, "{}", in_the_way.text);
     let rest = in_the_way.form("/series").fill("every", "day");
-    assert_eq!(rest.value("except"), TOMORROW);
+    assert_eq!(rest.value("skipped"), TOMORROW);
     let booked = anna.submit(&rest).await;
     let series = anna.follow(&booked).await;
     let all = series.text.matches("class=\"booking-what\"").count();

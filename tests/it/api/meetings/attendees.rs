@@ -277,13 +277,15 @@ async fn the_details_form_overwrites_no_newer_attendee_and_no_older_answer() {
     club.rules(asking("new")).await;
     let page = path(&booking, "").replace("/api/v1", "");
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
-    for expected in ["boris", "vera"] {
+    for expected in [&["boris"][..], &["boris", "vera"]] {
         let form = anna.open(&format!("{page}/edit")).await.form(&format!("{page}/move"));
         // The second time, this changes nothing.
         succeeded(club.call("desk", patch(&path(&booking, "")).json(&attendees(&["boris"]))).await);
         anna.submit(&form.fill("attendees", &email("vera"))).await;
         let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
-        assert_eq!(shown["attendees"][0]["email"], email(expected));
+        let listed = shown["attendees"].as_array().expect("attendees").iter();
+        let listed = Vec::from_iter(listed.map(|person| person["email"].clone()));
+        assert_eq!(listed, Vec::from_iter(expected.iter().map(|name| email(name))));
         assert_eq!(shown["answers"], booking["answers"]);
     }
 }

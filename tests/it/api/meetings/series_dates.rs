@@ -122,7 +122,9 @@ async fn the_form_changes_only_the_people_who_were_edited() {
     let page = series_path(&series, "").replace("/api/v1/bookings", "");
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
     let form = anna.series_sheet(&page).await;
-    let sent = anna.submit(&form.fill("attendees", &["always", "new"].map(email).join("\n"))).await;
+    let edited = form.clone().fill("attendees", &email("new")).fill("apply", "remove:1");
+    let shown = anna.submit(&edited).await;
+    let sent = anna.submit(&shown.form(&form.action)).await;
     assert_eq!(sent.status, 303, "{}", sent.text);
     let shown = succeeded(club.call("anna", get(&series_path(&series, ""))).await);
     let dates = shown["bookings"].as_array().expect("bookings").iter().map(addresses);

@@ -144,6 +144,7 @@ fn page_routes() -> BTreeSet<String> {
                     match first {
                         "PASSWORD_RESET_PATH" => mesto_service::mail::PASSWORD_RESET_PATH,
                         "EMAIL_VERIFICATION_PATH" => mesto_service::mail::EMAIL_VERIFICATION_PATH,
+                        "home::UNDO_PATH" => "/undo-days",
                         _ if first.starts_with("\"/") => first.trim_matches('"'),
                         _ => panic!("teach this test the path {first} in {}", path.display()),
                     }

@@ -95,8 +95,12 @@ async fn an_end_that_the_clocks_skip_is_the_end_of_the_gap() {
     let plan = browser.open("/spaces/berlin?date=2026-03-29&from=01:00&to=02:00").await;
     let link = plan.links("/spaces/berlin/book").remove(0);
     let form = browser.open(&link).await.form("/bookings");
+    assert_eq!([form.value("starts_at"), form.value("ends_at")], ["01:00", "03:00"]);
+
+    browser.submit(&form).await;
+    let booked = club.active("anna").await.remove(0);
     assert_eq!(
-        [form.value("starts_at"), form.value("ends_at")],
-        ["2026-03-29T00:00:00Z", "2026-03-29T01:00:00Z"]
+        [&booked["starts_at"], &booked["ends_at"]],
+        ["2026-03-29T01:00:00+01:00", "2026-03-29T03:00:00+02:00"]
     );
 }
