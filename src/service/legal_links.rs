@@ -1,16 +1,8 @@
-//! The owner's legal links: parsing a typed one, and reading them for pages and emails.
+//! Reading the owner's legal links for pages and emails.
 
-use mesto_booking::{
-    legal_links::LegalLinks,
-    query,
-    text::{TextError, WebAddress},
-};
-use url::Url;
+use mesto_booking::{legal_links::LegalLinks, query};
 
-use crate::{
-    FieldError, Service,
-    text::{self, Expected},
-};
+use crate::Service;
 
 impl Service {
     /// Returns the links from this node's state. It is one lookup and needs no quorum.
@@ -19,38 +11,4 @@ impl Service {
         let read = self.read_local(|view| query::legal_links(view.store));
         read.map(|indexed| indexed.value).unwrap_or_default()
     }
-}
-
-/// Reads a typed link. A blank text is no link.
-pub fn parse_link(typed: &str) -> Result<Option<WebAddress>, FieldError> {
-    let typed = text::clean(typed);
-    if typed.is_empty() {
-        return Ok(None);
-    }
-
-    let stored = stored_form(&typed).ok_or(TextError::Malformed);
-    match stored.and_then(|text| text.parse()) {
-        Ok(address) => Ok(Some(address)),
-        Err(TextError::TooLong { max_chars }) => Err(Expected::AtMost(max_chars).error("too_long")),
-        Err(TextError::Empty | TextError::Malformed) => {
-            let why = "must be an http or https URL, without spaces, a user name or a password";
-            Err(FieldError::new("", "malformed", why))
-        }
-    }
-}
-
-/// The link as it was typed if that can be stored, or else in the form that browsers send.
-fn stored_form(typed: &str) -> Option<String> {
-    let url = Url::parse(typed).ok()?;
-    let (scheme, _) = typed.split_once("://")?;
-
-    // The parser drops line breaks and encodes spaces, which would hide a mistake in pasting.
-    let is_one_word = !typed.contains(|c: char| c.is_whitespace() || c.is_control());
-    let has_credentials = !url.username().is_empty() || url.password().is_some();
-    if !is_one_word || has_credentials || !scheme.eq_ignore_ascii_case(url.scheme()) {
-        return None;
-    }
-
-    let is_plain = typed.is_ascii() && scheme == url.scheme();
-    Some(if is_plain { typed.to_owned() } else { url.into() })
 }

@@ -29,7 +29,7 @@ mod http_client;
 pub mod i18n;
 pub mod imports;
 pub mod json;
-pub mod legal_links;
+mod legal_links;
 pub mod limits;
 pub mod mail;
 pub mod meetings;

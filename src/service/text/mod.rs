@@ -8,6 +8,7 @@
 mod address;
 mod amenities;
 mod encoding;
+mod link;
 mod names;
 pub(crate) mod number;
 pub(crate) mod password;
@@ -32,6 +33,7 @@ pub use self::{
     address::{ascii_host, ascii_mailbox, ascii_url},
     amenities::{has_amenity, parse_amenity, stored_amenity},
     encoding::{EncodingError, decode_body, decode_file, line_and_column, syntax_hint},
+    link::parse_link,
     names::{Search, named},
     person_search::PersonSearch,
     slug::{LATIN_SPELLINGS, suggest_slug},

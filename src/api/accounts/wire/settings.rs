@@ -10,9 +10,9 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     accounts::{invites::NewInvite, sessions::Secret},
-    legal_links::parse_link,
     limits::INVITE_DAYS_DEFAULT,
     settings::SettingsChange,
+    text::parse_link,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
