@@ -232,7 +232,9 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
             }
             "time" if name.starts_with("end") => "20:00".to_owned(),
             _ if ["user", "host"].contains(&name) => email("bo"),
-            "text" if name.ends_with("email") && is_thorough => {
+            // A group's seat is the visitor's own while it names nobody.
+            _ if name == "email" => continue,
+            "text" if name == "guest/email" && is_thorough => {
                 typed.push(mark.to_lowercase());
                 email(&mark.to_lowercase())
             }

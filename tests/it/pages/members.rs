@@ -103,7 +103,7 @@ async fn loser_of_a_race_is_offered_the_nearest_desk() {
     assert_eq!(conflict.status, StatusCode::CONFLICT);
     assert!(conflict.text.contains("Этот стол уже занят"), "{}", conflict.text);
     let others = conflict.alternatives();
-    assert_eq!(others.len(), 3, "three desks are left");
+    assert_eq!(others.len(), 4, "four of the space's five desks are left");
 
     let chosen = boris.submit(&conflict.form("/bookings").fill("apply", others[0])).await;
     let taken = boris.submit(&chosen.form("/bookings")).await;
