@@ -8,6 +8,8 @@ use mesto_service::i18n::Texts;
 
 /// Emails that are given `$kind`, although English has no use for it.
 const GET_KIND: [&str; 3] = ["booked", "booked-subject", "hold-expired-subject"];
+/// Messages that are given `$count`, although English has no use for it.
+const GET_COUNT: [&str; 3] = ["planner-book", "planner-request", "planner-desk-on"];
 const CATEGORIES: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 const CATEGORY_OF_NUMBER: &str = "category = { $n ->
     [zero] zero
@@ -56,6 +58,9 @@ pub(super) fn faults(texts: &Texts, english: &Texts) -> Vec<String> {
         match english.get(id) {
             Some(original) if GET_KIND.contains(&id) => {
                 faults.extend(variable_faults(&source, &format!("{original} $kind ->")));
+            }
+            Some(original) if GET_COUNT.contains(&id) => {
+                faults.extend(variable_faults(&source, &format!("{original} $count ->")));
             }
             Some(original) => faults.extend(variable_faults(&source, original)),
             None if id.starts_with("city-") || is_month_alone(id) => {}

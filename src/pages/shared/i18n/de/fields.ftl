@@ -13,7 +13,6 @@ field-expected-line = Geben Sie eine Zeile Text ohne Steuerzeichen ein.
 field-expected-amenity = Geben Sie ein Ausstattungsmerkmal in einer Zeile ein, ohne Komma oder Semikolon.
 field-expected-tag = Verwenden Sie Buchstaben (a–z), Ziffern, Leerzeichen und Bindestriche, beginnend mit einem Buchstaben, z. B. ruhiger raum.
 field-expected-length = Verwenden Sie höchstens { $max } Zeichen.
-field-expected-items = Die Liste ist zu lang. Erlaubt sind höchstens { $max }.
 field-expected-dates = Eine Serie kann höchstens { $max } Termine haben. Wählen Sie ein früheres Ende.
 field-expected-number = Geben Sie eine ganze Zahl von { $min } bis { $max } ein.
 field-too-common = Dieses Passwort ist zu verbreitet. Ein paar unzusammenhängende Wörter ergeben ein starkes Passwort.

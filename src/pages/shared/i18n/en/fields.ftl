@@ -13,7 +13,6 @@ field-expected-line = Enter one line of text, without control characters.
 field-expected-amenity = Enter one amenity, on one line, without commas or semicolons.
 field-expected-tag = Use Latin letters, digits, spaces and hyphens, starting with a letter, e.g. quiet room.
 field-expected-length = Use at most { $max } characters.
-field-expected-items = The list is too long. The limit is { $max }.
 field-expected-dates = A series can have at most { $max } dates. Choose an earlier end.
 field-expected-number = Enter a whole number from { $min } to { $max }.
 field-too-common = This password is too common. A few unrelated words make a strong password.

@@ -13,7 +13,6 @@ field-expected-line = Escriba una sola línea de texto, sin caracteres de contro
 field-expected-amenity = Escriba un solo elemento, en una línea, sin comas ni puntos y comas.
 field-expected-tag = Use letras (a–z), dígitos, espacios y guiones, empezando por una letra, p. ej., sala tranquila.
 field-expected-length = Use como máximo { $max } caracteres.
-field-expected-items = La lista es demasiado larga. El máximo es { $max }.
 field-expected-dates = Una serie puede tener como máximo { $max } fechas. Elija una fecha final anterior.
 field-expected-number = Escriba un número entero de { $min } a { $max }.
 field-too-common = Esta contraseña es demasiado común. Unas cuantas palabras sin relación forman una contraseña segura.

@@ -13,7 +13,6 @@ field-expected-line = Saisissez une seule ligne de texte, sans caractères de co
 field-expected-amenity = Saisissez un seul équipement, sur une ligne, sans virgule ni point-virgule.
 field-expected-tag = Utilisez des lettres (a–z), des chiffres, des espaces et des tirets, en commençant par une lettre, p. ex. salle calme.
 field-expected-length = Utilisez au plus { $max } caractères.
-field-expected-items = La liste est trop longue. Le maximum est de { $max }.
 field-expected-dates = Une série peut compter au plus { $max } dates. Choisissez une fin plus proche.
 field-expected-number = Saisissez un nombre entier de { $min } à { $max }.
 field-too-common = Ce mot de passe est trop courant. Quelques mots sans rapport entre eux font un mot de passe solide.
