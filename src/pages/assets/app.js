@@ -15,7 +15,7 @@ HTMLFormElement.prototype.requestSubmit ??= function (button) {
 // The sheet's scripts are loaded where a sheet is, was or may be. Without them it is a plain form.
 const loadSheet = () => import("./dialog.js");
 takeOver((page) => loadSheet().then(({ showSheetOf }) => showSheetOf(page), () => false));
-if (window.SubmitEvent && (document.querySelector("#sheet, .find") || history.state?.sheet)) loadSheet();
+if (window.SubmitEvent && (document.querySelector("#sheet, .find") || history.state?.sheet)) loadSheet().catch(() => {});
 
 document.addEventListener("submit", ({ target }) => {
   if (/^\/(sign-out|profile\/(sign-out-everywhere|erase))$/.test(target.getAttribute("action"))) sessionStorage.removeItem("mesto-drafts");
@@ -23,7 +23,7 @@ document.addEventListener("submit", ({ target }) => {
 
 // The picker is loaded when it is first needed.
 document.addEventListener("focusin", ({ target }) => {
-  if (target.matches("[data-picker]")) import("./picker.js").then(({ enhance }) => enhance(target));
+  if (target.matches("[data-picker]")) import("./picker.js").then(({ enhance }) => enhance(target), () => {});
 });
 
 // A form whose choices depend on one of its fields asks for itself again when that is chosen with the pointer. From the keyboard,
