@@ -122,3 +122,14 @@ impl DailyLimit {
         self.recipients.has_room_after(used) && self.recipients.remember(address, false)
     }
 }
+
+/// For each person, whether they are a member who is picked by name, now or in `booking` before.
+#[must_use]
+pub fn picked_members(
+    store: &dyn Store,
+    booking: Option<&Booking>,
+    people: &[Person],
+) -> Vec<bool> {
+    let listed = booking.map(|booking| super::attendees(store, booking)).unwrap_or_default();
+    people.iter().map(|person| person.is_picked_among(&listed)).collect()
+}

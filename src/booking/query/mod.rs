@@ -48,7 +48,7 @@ pub use feeds::{
     room_feed_by_token, room_feeds,
 };
 pub use history::{history, is_history_indexed};
-pub use invitation_outlook::{InvitationOutlook, invitation_outlooks};
+pub use invitation_outlook::{InvitationOutlook, invitation_outlooks, picked_members};
 pub use invitations::{
     InvitedDate, dates_of, dates_with, has_accepted, has_opted_out, invitation, invitation_token,
     is_trusted_host, may_send_own_text, recipient,

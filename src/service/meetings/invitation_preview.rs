@@ -111,13 +111,10 @@ fn preview(
             && !reaches_attendee(view, host.id, text, are_authors_proven, to_member)
     };
 
-    let listed = booking.as_ref().map(|booking| query::attendees(view.store, booking));
-    let listed = listed.unwrap_or_default();
-    let preview_one = |(person, outlook): (&Person, InvitationOutlook)| {
+    let preview_one = |(is_member, outlook): (bool, InvitationOutlook)| {
         let delivery = delivery(outlook, sends_email);
         let gets_emails =
             sends_email && matches!(delivery, Delivery::Emailed | Delivery::AlreadyInvited);
-        let is_member = person.is_picked_among(&listed);
         InvitationPreview {
             delivery,
             withholds_title: gets_emails && is_withheld(draft.title, is_member),
@@ -132,7 +129,8 @@ fn preview(
         draft.people,
         is_by_staff,
     );
-    let people = Vec::from_iter(draft.people.iter().zip(outlooks).map(preview_one));
+    let are_members = query::picked_members(view.store, booking.as_ref(), draft.people);
+    let people = Vec::from_iter(are_members.into_iter().zip(outlooks).map(preview_one));
     let withheld_because = withheld_because(&people, &host, are_authors_proven);
     Ok(InvitationPreviews { people, withheld_because })
 }

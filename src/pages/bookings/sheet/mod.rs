@@ -211,7 +211,8 @@ pub(crate) async fn send(
     space: Option<String>,
     form: Form,
 ) -> PageResult {
-    Sheet::new(ctx, opened_from, space, form).await?.submit().await
+    let sheet = Sheet::new(ctx, opened_from, space, form).await?;
+    Box::pin(sheet.submit()).await
 }
 
 /// Shows the sheet for a desk and a time that another page's form could not book, with the reason
