@@ -38,7 +38,7 @@ pub(super) async fn take_offer(world: &mut World) -> Checked {
 
     let mut offers = home.links("/spaces/");
     offers.retain(|link| link.contains("/book?"));
-    if offers.is_empty() || choice % 3 == 0 {
+    if offers.is_empty() || choice.is_multiple_of(3) {
         return plan_day(&mut browser, &home, choice).await;
     }
 
