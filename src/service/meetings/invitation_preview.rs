@@ -103,12 +103,12 @@ fn preview(
         Some(booking) => has_proven_authors(view, booking),
         None => {
             let maker = query::user(view.store, caller.user);
-            is_proven(&host) && maker.as_ref().is_some_and(is_proven)
+            host.as_ref().is_none_or(is_proven) && maker.as_ref().is_some_and(is_proven)
         }
     };
     let is_withheld = |text: &str, to_member: bool| {
         !text.trim().is_empty()
-            && !reaches_attendee(view, host.id, text, are_authors_proven, to_member)
+            && !reaches_attendee(view, draft.host, text, are_authors_proven, to_member)
     };
 
     let preview_one = |(is_member, outlook): (bool, InvitationOutlook)| {
@@ -124,14 +124,14 @@ fn preview(
 
     let outlooks = query::invitation_outlooks(
         view.judged(),
-        host.id,
+        draft.host,
         booking.as_ref(),
         draft.people,
         is_by_staff,
     );
     let are_members = query::picked_members(view.store, booking.as_ref(), draft.people);
     let people = Vec::from_iter(are_members.into_iter().zip(outlooks).map(preview_one));
-    let withheld_because = withheld_because(&people, &host, are_authors_proven);
+    let withheld_because = withheld_because(&people, host.as_ref(), are_authors_proven);
     Ok(InvitationPreviews { people, withheld_because })
 }
 
@@ -155,7 +155,7 @@ fn host_of(
     caller: &Caller,
     id: UserId,
     is_by_staff: bool,
-) -> Result<User, Failure> {
+) -> Result<Option<User>, Failure> {
     let host = query::user(view.store, id);
     let team = query::managed_team(view.store, caller.actor());
     let is_in_team = team.is_some() && host.as_ref().is_some_and(|host| host.team() == team);
@@ -163,7 +163,12 @@ fn host_of(
     if id != caller.user && !is_by_staff && !is_in_team {
         return Err(Failure::Forbidden);
     }
-    host.ok_or(Failure::NotFound("user"))
+
+    // A walk-in guest and a request from the public have no host.
+    if host.is_none() && id != UserId::NOBODY {
+        return Err(Failure::NotFound("user"));
+    }
+    Ok(host)
 }
 
 fn delivery(outlook: InvitationOutlook, sends_email: bool) -> Delivery {
@@ -180,7 +185,7 @@ fn delivery(outlook: InvitationOutlook, sends_email: bool) -> Delivery {
 
 fn withheld_because(
     people: &[InvitationPreview],
-    host: &User,
+    host: Option<&User>,
     are_authors_proven: bool,
 ) -> Option<WithheldBecause> {
     let withholds_text =
@@ -188,7 +193,7 @@ fn withheld_because(
     let is_over_limit = people.iter().any(|person| person.delivery == Delivery::OverLimit);
 
     if (withholds_text && !are_authors_proven)
-        || (is_over_limit && host.email_verified_at.is_none())
+        || (is_over_limit && host.is_some_and(|host| host.email_verified_at.is_none()))
     {
         return Some(WithheldBecause::HostUnverified);
     }

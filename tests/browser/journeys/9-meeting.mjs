@@ -74,7 +74,6 @@ export const alone = {
     await desk.click("#edit");
     await settled(desk);
     await desk.fill("[name=attendees]", `${invited}\nSpeaker <speaker@example.org>`);
-    await desk.press("[name=attendees]", "Enter");
     await desk.locator(".person-chip strong", { hasText: "Speaker" }).waitFor();
     await settled(desk);
     await desk.click("#sheet-book");
