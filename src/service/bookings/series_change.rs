@@ -125,6 +125,34 @@ impl Service {
         self.show_series(caller, proposed).await
     }
 
+    /// The dates that the changed part of a series would have, in order, as this node knows it. The
+    /// booking rules are not checked.
+    ///
+    /// # Errors
+    /// Fails if the series is not the caller's, or the edit yields no such dates.
+    pub async fn dates_after_change(
+        &self,
+        caller: &Caller,
+        series: SeriesId,
+        edit: &SeriesEdit,
+    ) -> Result<Vec<LocalDate>, Failure> {
+        let plan = |view: &ReadView<'_>| prepare(view, caller, Channel::Api, series, edit);
+        let (command, _) = self.read_own(caller, Consistency::LOCAL, plan).await?.value?;
+        let Command::ChangeSeries { change, .. } = command else {
+            return Err(crate::failure::unexpected());
+        };
+
+        let new_dates = change.dates.as_ref();
+        let is_dropped = |id| new_dates.is_some_and(|dates| dates.dropped.contains(id));
+        let kept = change.moves.iter().filter(|(id, _)| !is_dropped(id));
+        let added = new_dates.into_iter().flat_map(|dates| &dates.added);
+
+        let placements = kept.map(|(_, to)| &to.placement).chain(added);
+        let mut dates = Vec::from_iter(placements.map(|placement| placement.local.date));
+        dates.sort_unstable();
+        Ok(dates)
+    }
+
     /// Cancels the bookings of a series within a range that can still be given up; cancelling twice changes nothing.
     ///
     /// # Errors

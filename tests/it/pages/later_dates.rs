@@ -62,6 +62,23 @@ async fn the_sheet_changes_one_date_of_a_series_or_all_from_it_on() {
 }
 
 #[tokio::test]
+async fn the_sheet_names_the_dates_that_a_change_of_later_ones_leaves() {
+    let club = Club::new(&["anna"]).await;
+    let page = weekly_meeting(&club).await;
+    let mut anna = browser(&club, "anna").await;
+    let form = anna.series_sheet(&page).await.fill("apply", "yes");
+
+    // The last Tuesday becomes a Wednesday, which lies after the end that the field still has.
+    let shown = anna.submit(&form.clone().fill("date", "2026-03-04")).await;
+    for text in ["Wed, 4\u{a0}Mar – Wed, 18\u{a0}Mar", "Save 3 dates"] {
+        assert!(shown.text.contains(text), "{text}: {}", shown.text);
+    }
+
+    let refused = anna.submit(&form.fill("date", "2026-03-12")).await;
+    assert!(refused.text.contains("id=\"about-date\""), "{}", refused.text);
+}
+
+#[tokio::test]
 async fn the_former_form_of_a_series_still_changes_it() {
     let club = Club::new(&["anna"]).await;
     let page = weekly_meeting(&club).await;

@@ -73,7 +73,9 @@ impl Sheet<'_> {
     ) -> (String, Option<String>) {
         let locale = &self.ctx.locale;
         if self.changed_series().is_some() {
-            return (locale.t("series-change-confirm"), None);
+            let count = shown.preview.dates.len();
+            let exact = locale.t_with("sheet-save-dates", &[("count", count.into())]);
+            return (locale.t("series-change-confirm"), (count > 0).then_some(exact));
         }
         let (plain, single) = match (is_request, &self.old) {
             (true, _) => ("sheet-request", "sheet-request-when"),

@@ -16,6 +16,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     bookings::{
+        booking::NewBooking,
         my_bookings::BookingWithPlace,
         series_change::{Bound, SeriesEdit},
     },
@@ -140,7 +141,7 @@ impl Sheet<'_> {
     /// The edit of the dates and the times that the form asks for.
     fn edit_of_times(
         &self,
-        order: &Order<'_>,
+        wanted: Option<NewBooking>,
         old: &BookingWithPlace,
         series: &Series,
     ) -> Result<SeriesEdit, Failure> {
@@ -149,8 +150,8 @@ impl Sheet<'_> {
         let local = |at| LocalTime::of(at, &details.time_zone);
         let start = local(interval.starts());
         let end = local(interval.ends());
-        let new_start = order.wanted.map_or(start, |wanted| local(wanted.starts_at));
-        let new_end = order.wanted.and_then(|wanted| wanted.ends_at).map_or(end, local);
+        let new_start = wanted.map_or(start, |wanted| local(wanted.starts_at));
+        let new_end = wanted.and_then(|wanted| wanted.ends_at).map_or(end, local);
 
         let request = SeriesChangeRequest {
             weekdays: self.new_weekdays(series, start.date, new_start.date)?,
@@ -171,6 +172,18 @@ impl Sheet<'_> {
         Ok(edit)
     }
 
+    /// The dates that a change of the later dates would leave. The date, the weekdays and the end
+    /// together decide them, so no single field shows them.
+    pub(super) async fn later_dates(&self, wanted: NewBooking) -> Result<Vec<LocalDate>, Failure> {
+        let (Some(series), Some(old)) = (self.changed_series(), &self.old) else {
+            return Ok(Vec::new());
+        };
+        let caller = self.ctx.caller().ok_or(Failure::Unauthenticated)?;
+
+        let edit = self.edit_of_times(Some(wanted), old, series)?;
+        self.ctx.service().dates_after_change(caller, series.id, &edit).await
+    }
+
     /// Returns the edit that the form asks for. Each date keeps the fields that were not edited.
     async fn series_edit(
         &self,
@@ -182,7 +195,7 @@ impl Sheet<'_> {
         let details = &old.shown.details;
         let desk = details.booking.desk;
         let new_desk = order.wanted.map_or(desk, |wanted| wanted.desk);
-        let times = self.edit_of_times(order, old, series)?;
+        let times = self.edit_of_times(order.wanted, old, series)?;
         let edit = self.edit(order, old, new_desk).await?;
 
         // Answers replace those of the other dates only if one that both desks ask for is new.

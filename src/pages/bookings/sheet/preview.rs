@@ -75,6 +75,14 @@ impl Sheet<'_> {
         }
         preview.fingerprint = self.fingerprint(desk.id, time, &preview.dates);
 
+        if self.changed_series().is_some() {
+            match self.later_dates(first).await {
+                Ok(dates) => preview.dates = dates,
+                Err(failure @ Failure::Fields(_)) => preview.refusal = Some(failure.into()),
+                Err(_) => {}
+            }
+        }
+
         // A dry run cannot judge the change of a series, or a booking for nobody.
         let lacks_member = self.whom() == Whom::Member && user.is_none();
         let can_judge = !lacks_member

@@ -155,7 +155,8 @@ impl Sheet<'_> {
         let title_error = parse_title(self.form.optional("title").as_deref()).err();
         let agenda_error = parse_description(self.form.optional("description").as_deref()).err();
         let known = [member_error, title_error, agenda_error].into_iter().flatten();
-        let problems = feedback.problem.clone().into_iter().chain(known.map(Problem::from));
+        let attempted = feedback.problem.clone().or_else(|| preview.refusal.clone());
+        let problems = attempted.into_iter().chain(known.map(Problem::from));
         let errors = Vec::from_iter(problems.flat_map(|problem| problem.errors().to_vec()));
         let field_errors = (!errors.is_empty()).then(|| Problem::fields(errors));
 

@@ -142,3 +142,7 @@ js-not-booked = Ohne Speichern geschlossen.
 js-reopen = Wieder öffnen
 chip-unverified = evtl. keine E-Mail
 sheet-without-details = Bis dahin geht es ohne Titel, Agenda und Personen.
+sheet-save-dates = { $count ->
+    [one] { $count } Termin speichern
+   *[other] { $count } Termine speichern
+}

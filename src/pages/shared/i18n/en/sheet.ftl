@@ -142,3 +142,7 @@ js-not-booked = Closed without saving.
 js-reopen = Reopen
 chip-unverified = may get no email
 sheet-without-details = Until then it works without a title, an agenda and people.
+sheet-save-dates = { $count ->
+    [one] Save { $count } date
+   *[other] Save { $count } dates
+}

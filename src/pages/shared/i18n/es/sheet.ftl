@@ -142,3 +142,7 @@ js-not-booked = Cerrado sin guardar.
 js-reopen = Volver a abrir
 chip-unverified = quizá sin correo
 sheet-without-details = Hasta entonces funciona sin título, orden del día ni personas.
+sheet-save-dates = { $count ->
+    [one] Guardar { $count } fecha
+   *[other] Guardar { $count } fechas
+}

@@ -142,3 +142,7 @@ js-not-booked = Fermé sans enregistrer.
 js-reopen = Rouvrir
 chip-unverified = peut-être sans e-mail
 sheet-without-details = D’ici là, cela fonctionne sans titre, ordre du jour ni personnes.
+sheet-save-dates = { $count ->
+    [one] Enregistrer { $count } date
+   *[other] Enregistrer { $count } dates
+}

@@ -139,3 +139,8 @@ js-not-booked = Закрыто без сохранения.
 js-reopen = Открыть снова
 chip-unverified = возможно, без письма
 sheet-without-details = Пока это возможно только без названия, повестки и участников.
+sheet-save-dates = { $count ->
+    [one] Сохранить { $count } дату
+    [few] Сохранить { $count } даты
+   *[many] Сохранить { $count } дат
+}
