@@ -94,10 +94,13 @@ export function enhance(input) {
   function onKey(event) {
     if (list.hidden || event.isComposing) return;
     const step = { ArrowDown: 1, ArrowUp: people.length - 1 }[event.key];
-    const isOnlyMatch = isList && people.length === 1 && suggestedFor === input.value && !input.value.includes("@");
+    const isCurrent = isList && suggestedFor === input.value && !input.value.includes("@");
+    const isOnlyMatch = isCurrent && people.length === 1;
 
     if (step !== undefined && people.length) activate(active < 0 && event.key === "ArrowUp" ? step : (active + step) % people.length);
     else if (event.key === "Enter" && (active >= 0 || isOnlyMatch)) choose(people[Math.max(active, 0)]);
+    // Of several matches, the first is only marked: it may be the wrong person.
+    else if (event.key === "Enter" && isCurrent && people.length > 1) activate(0);
     else if (event.key === "Escape") open(false);
     else return;
     event.preventDefault();

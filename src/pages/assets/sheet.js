@@ -83,6 +83,7 @@ export function enhance(form, listener) {
   /** Counts the requests. Only the answer to the newest is shown. */
   let round = 0;
   let isSending = false;
+  let isUpdating = false;
 
   const mark = () => form.toggleAttribute("data-current", ![...form.elements].some(isChanged));
   const snapshot = () => new Map([...form.elements].filter(isControl).map((control) => [control, stateOf(control)]));
@@ -97,7 +98,9 @@ export function enhance(form, listener) {
     // Text that did not become chips comes back, in front of what is being typed.
     if (typing && nextTyping) nextTyping.value = [nextTyping.value, typing.value].filter(Boolean).join("\n");
 
+    isUpdating = true;
     morph(form, next, (control) => control !== typing && sent.has(control) && sent.get(control) !== stateOf(control));
+    isUpdating = false;
     mark();
     listener.changed(false);
   }
@@ -174,6 +177,8 @@ export function enhance(form, listener) {
   }
 
   function changed() {
+    // A field that is removed loses the focus, and the form is incomplete at that moment.
+    if (isUpdating) return queueMicrotask(changed);
     mark();
     listener.changed(true);
     refresh();
@@ -192,7 +197,10 @@ export function enhance(form, listener) {
   form.addEventListener("change", ({ target }) => {
     // A date that is being typed passes through years such as 0002.
     const isIncomplete = target instanceof HTMLInputElement && target.type === "date" && !/^[1-9]/.test(target.value);
-    if (target !== typingField(form) && !isIncomplete) changed();
+    if (target === typingField(form) || isIncomplete) return;
+    // The answer may have no field for people, as for a desk.
+    if (target instanceof HTMLSelectElement) commitTyped(form);
+    changed();
   });
   enhanceChips(form, changed);
 
