@@ -59,7 +59,10 @@ pub fn invitation_outlooks(
         if person.email == host_address {
             return InvitationOutlook::IsHost;
         }
+        // A host who may email nobody has not invited those who are listed either.
+        let is_withheld = !is_by_staff && person.is_picked.is_none() && limit.allows_nobody();
         match kept {
+            Some(kept) if kept.is_invited() && is_withheld => return InvitationOutlook::OverLimit,
             Some(kept) if kept.is_invited() => return InvitationOutlook::AlreadyInvited,
             Some(_) => return InvitationOutlook::Declined,
             None => {}
@@ -110,6 +113,10 @@ impl DailyLimit {
         let counts_emails = !gate::COUNTS_RECIPIENTS.is_enabled(format);
         let emails = || keys::guest_emails::get(store, host, now.day()).into();
         Self { recipients: Recipients::of(store, host), emails: counts_emails.then(emails) }
+    }
+
+    fn allows_nobody(&self) -> bool {
+        !self.recipients.has_room_after(0)
     }
 
     /// Whether the address is within the limit. If so, it is counted.

@@ -88,7 +88,10 @@ fn people_in(entry: &str) -> Vec<AttendeeRequest> {
         let names = Vec::from_iter(before.split(',').filter_map(name));
         let ends_with_comma = before.trim_end_matches([' ', '<']).ends_with(',');
         let is_one = names.len() == 2 && own.is_bracketed && !ends_with_comma;
-        if are_whole(&names) && !is_one && !before.contains('"') {
+        // One name and a comma belong to the address only if that looks like the name's.
+        let is_another =
+            ends_with_comma && matches!(&names[..], [only] if !is_named_in(only, own.address));
+        if (are_whole(&names) && !is_one || is_another) && !before.contains('"') {
             let (others, last) = before.rsplit_once(',').unwrap_or_default();
             people.extend(others.split(',').filter_map(without_address));
             before = last;
@@ -123,6 +126,12 @@ fn names_in(text: &str) -> Vec<String> {
     };
     let names = Vec::from_iter(text.split(',').filter_map(name).flat_map(split_at_conjunction));
     if names.len() > 2 || are_whole(&names) { names } else { vec![text.to_owned()] }
+}
+
+/// Whether the first part of an address has a word of this name.
+fn is_named_in(name: &str, address: &str) -> bool {
+    let mailbox = address.split('@').next().unwrap_or_default().to_lowercase();
+    name.to_lowercase().split_whitespace().any(|word| mailbox.contains(word))
 }
 
 /// Whether these are several names of more than one word each.
@@ -237,6 +246,8 @@ mod tests {
             ("Name\tEmail\nAnn\ta@x.org\t+49 30 1234\tAcme", "Ann|a@x.org"),
             ("Ann;a@x.org\nBob;b@x.org", "Ann|a@x.org Bob|b@x.org"),
             ("Ann Lee; a@x.org", "Ann Lee| |a@x.org"),
+            ("Ann Lee, kim@x.org, Sam Hill", "Ann Lee| |kim@x.org Sam Hill|"),
+            ("Ann Lee, a.lee@x.org", "Ann Lee|a.lee@x.org"),
             ("Ann Lee, Bob Ray, c@x.org", "Ann Lee| Bob Ray| |c@x.org"),
             ("To: Ann <a@x.org> and b@x.org", "Ann|a@x.org |b@x.org"),
             ("Ann Lee, Bob Ray", "Ann Lee| Bob Ray|"),
