@@ -418,7 +418,7 @@ pub enum Command {
     Remove { since: Since<7>, removal: Removal },
     /// Restores an archived space, hall or desk; any other stays as it is. Operator and admins.
     Restore { since: Since<7>, target: RemovalTarget },
-    /// Ends a running booking with its running slot. As [`Self::CreateBooking`].
+    /// Ends a running booking, at once or with its running slot. As [`Self::CreateBooking`].
     EndBooking {
         since: Since<7>,
         booking: BookingId,
@@ -426,6 +426,8 @@ pub enum Command {
         ends_at: Instant,
         /// Refused if the booking's version differs.
         expected_version: Option<u32>,
+        /// Set if the desk is free now, and the booking is only charged until `ends_at`.
+        at_once: AddedFlag<10>,
     },
     /// As [`Self::CheckInAtDesk`]; a caller who has no booking there now books the desk and is
     /// checked in.

@@ -237,3 +237,5 @@ pub const HAS_LEGAL_LINKS: Gate = Gate(10);
 pub const REPEATS_EXPIRED_INVITATIONS: Gate = Gate(10);
 /// Whether imported rooms are booked by the hour in a space that is booked by whole days.
 pub const IMPORTS_ROOMS_BY_THE_HOUR: Gate = Gate(10);
+/// Whether a booking can end within a slot, and another can have the rest of that slot.
+pub const ENDS_WITHIN_SLOTS: Gate = Gate(10);

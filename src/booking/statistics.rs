@@ -139,7 +139,9 @@ impl Counts {
 
         // Go through the booking from its local start, to the end of one hour at a time.
         let mut left = self.minutes;
-        let mut minute_of_day = u64::from(booking.local.minute);
+        let into_slot_ms = booking.interval.starts().ms_since(booking.charged().starts());
+        let mut minute_of_day =
+            (u64::from(booking.local.minute) + into_slot_ms / MINUTE_MS).min(1_439);
         let mut weekday = usize::from(booking.local.date.weekday());
         while left > 0 {
             let held = left.min(60 - minute_of_day % 60);

@@ -21,15 +21,15 @@ use mesto_service::{
 };
 
 use super::wire::{
-    booking::{BookingBody, BookingChange, BookingRequest, parse_status, take_address},
+    booking::{BookingBody, BookingChange, BookingRequest, EndRequest, parse_status, take_address},
     dry_run::{CheckBody, CheckRequest},
     info::CancelRequest,
 };
 use crate::{
     App,
     extract::{
-        IfMatch, Json, JsonRead, NoBody, NoParameters, OptionalBody, PageOf, Paging, Parameters,
-        PathText, Query, RawQuery, SignedIn, bad_query, id_in_path,
+        IfMatch, Json, JsonRead, NoParameters, OptionalBody, PageOf, Paging, Parameters, PathText,
+        Query, RawQuery, SignedIn, bad_query, id_in_path,
     },
     problem::Problem,
     response::JsonResponse,
@@ -343,13 +343,15 @@ pub(crate) async fn cancel(
 
 /// Leave early
 ///
-/// A running booking ends with the running slot. Its later slots are free at once, and go to the waitlist in the same step. In its
-/// last slot nothing changes.
+/// With `at_once`, a running booking ends now, and others can book the rest of the running slot. Without it, the booking ends with
+/// that slot, so in its last slot nothing changes. Either way the running slot is charged, and the freed time goes to the waitlist
+/// in the same step.
 #[utoipa::path(
     post,
     path = "/api/v1/bookings/{id}/end",
     tag = "bookings",
     operation_id = "end_booking",
+    request_body = Option<EndRequest>,
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
@@ -362,12 +364,14 @@ pub(crate) async fn end(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     if_match: IfMatch,
-    request: NoBody,
+    OptionalBody(request): OptionalBody<EndRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let expected_version = if_match.version()?;
+    let at_once = request.value.at_once;
 
-    let result = app.service.end_booking(&caller, &request.write, id, expected_version).await?;
+    let result =
+        app.service.end_booking(&caller, &request.write, id, at_once, expected_version).await?;
     Ok(shown(result))
 }
 

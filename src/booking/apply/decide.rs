@@ -29,8 +29,8 @@ impl Applier<'_> {
             Command::CancelBookingWithReason { booking, expected_version, reason, .. } => {
                 self.cancel_booking(booking, expected_version, Some(reason))
             }
-            Command::EndBooking { booking, ends_at, expected_version, .. } => {
-                self.end_booking(booking, ends_at, expected_version)
+            Command::EndBooking { booking, ends_at, expected_version, at_once, .. } => {
+                self.end_booking(booking, ends_at, at_once.is_some(), expected_version)
             }
             Command::RestoreBooking { booking, placement, placed_from, .. } => {
                 self.restore_booking(booking, &placement, placed_from)

@@ -10,19 +10,24 @@ use crate::{
     authorization::own_booking,
     bookings::{
         booking::Booking,
-        judge::{MIN_BOOKING_MS, used_before},
+        judge::{MIN_BOOKING_MS, has_room_for_short_bookings, used_before},
     },
     ids::BookingId,
-    instant::{Instant, Interval},
+    instant::{Instant, Interval, MINUTE_MS},
+    keys,
     reply::{Outcome, Refusal},
 };
 
+const SECOND_MS: u64 = 1_000;
+
 impl Applier<'_> {
-    /// Ends a booking early. No rule is checked, because this takes nothing from other users.
+    /// Ends a booking early. It is charged until `ends_at`, and keeps its desk until then unless it
+    /// ends `at_once`. No rule is checked, because this takes nothing from other users.
     pub(super) fn end_booking(
         &mut self,
         id: BookingId,
         ends_at: Instant,
+        at_once: bool,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         let old = own_booking(self.store, self.actor, id)?;
@@ -33,12 +38,15 @@ impl Applier<'_> {
         if !old.is_running(self.now()) {
             return Err(Refusal::NotRunning);
         }
+        if at_once {
+            return self.end_at_once(&old, ends_at).map(Outcome::Booking);
+        }
         if ends_at <= self.now() {
             // The next slot has begun since the proposer looked.
             return Err(self.stale_schedule(old.space));
         }
 
-        let starts = old.interval.starts();
+        let starts = old.charged().starts();
         let ends_at = ends_at.max(starts.plus_ms(MIN_BOOKING_MS));
         if ends_at >= old.interval.ends() {
             return Ok(Outcome::Booking(old));
@@ -49,12 +57,55 @@ impl Applier<'_> {
         Ok(Outcome::Booking(self.change_running(&old, new)))
     }
 
+    /// Frees the desk of a running booking now.
+    fn end_at_once(&mut self, old: &Booking, charged_until: Instant) -> Result<Booking, Refusal> {
+        let ends = self.end_of_use(old);
+        if ends >= old.interval.ends() {
+            return Ok(old.clone());
+        }
+        if charged_until < round_down(self.now(), MINUTE_MS) {
+            // The next slot has begun since the proposer looked.
+            return Err(self.stale_schedule(old.space));
+        }
+
+        let charged_until = charged_until.clamp(ends, old.interval.ends());
+        let charged = Interval::new(old.charged().starts(), charged_until);
+        let charged = charged.expect("it ends after its start");
+        let used = Interval::new(old.interval.starts(), ends).expect("it ends after its start");
+
+        let mut new = first_part(old, charged);
+        new.set_time(used, charged);
+        // Nobody is expected any more, so it must not be released as a no-show.
+        if new.checked_in_at.is_none() {
+            new.check_in = None;
+        }
+        self.commit(&mut new);
+        Ok(new)
+    }
+
+    /// The end of a booking that gives its desk back now: the last whole minute, or in its first
+    /// minute the last whole second.
+    fn end_of_use(&self, booking: &Booking) -> Instant {
+        let starts = booking.interval.starts();
+        let desk =
+            keys::DESK.get(self.store, booking.desk).expect("a booked desk is never deleted");
+        let has_room = |day| {
+            has_room_for_short_bookings(self.store, &desk, booking.occupant(), booking.kind(), day)
+        };
+        let may_be_short = has_room(starts.day()) && has_room(self.now().day());
+        let earliest = starts.plus_ms(if may_be_short { SECOND_MS } else { MIN_BOOKING_MS });
+
+        let minute = round_down(self.now(), MINUTE_MS);
+        if minute >= earliest { minute } else { earliest.max(round_down(self.now(), SECOND_MS)) }
+    }
+
     /// Replaces a running booking by `new`, whose check-in window says whether its desk asks for a
     /// check-in.
     pub(super) fn change_running(&mut self, old: &Booking, mut new: Booking) -> Booking {
         new.checked_in_at = old.checked_in_at;
         new.check_in = self.check_in_after_change(old, &new);
-        let used = used_before(old, new.interval);
+        let used = used_before(&old.clone().with_whole_first_slot(), new.charged())
+            .filter(|used| used.ends() > old.interval.starts());
         new.waived_minutes = Added(new.waiver_after(used));
         self.commit(&mut new);
 
@@ -94,14 +145,20 @@ impl Applier<'_> {
     }
 }
 
-/// A booking cut down to an interval with the same start.
-fn first_part(booking: &Booking, interval: Interval) -> Booking {
+/// A booking cut down to some of its slots, from the first on.
+pub(super) fn first_part(booking: &Booking, whole_slots: Interval) -> Booking {
     // Rounded, because a change of the clocks may make one slot longer or shorter.
-    let whole_ms = booking.interval.length_ms();
-    let slots = (u64::from(booking.slots) * interval.length_ms() + whole_ms / 2) / whole_ms;
-    Booking {
-        interval,
-        slots: u16::try_from(slots.max(1)).expect("a part has no more slots than the whole"),
-        ..booking.clone()
-    }
+    let whole_ms = booking.charged().length_ms();
+    let slots = (u64::from(booking.slots) * whole_slots.length_ms() + whole_ms / 2) / whole_ms;
+    let slots = u16::try_from(slots.max(1)).expect("a part has no more slots than the whole");
+
+    // The booking may have come within its first slot.
+    let occupied = Interval::new(booking.interval.starts(), whole_slots.ends());
+    let mut part = Booking { slots, ..booking.clone() };
+    part.set_time(occupied.unwrap_or(whole_slots), whole_slots);
+    part
+}
+
+fn round_down(at: Instant, unit_ms: u64) -> Instant {
+    at.minus_ms(at.as_ms() % unit_ms)
 }

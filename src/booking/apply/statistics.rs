@@ -87,7 +87,7 @@ impl Applier<'_> {
             // A booking that has moved since was placed by the new time zone.
             if let Some(old) = keys::BOOKING.get(self.store, id)
                 && !recount::keeps_date(&old, self.view())
-                && (old.space, old.interval.starts()) == (space, starts)
+                && (old.space, old.charged().starts()) == (space, starts)
             {
                 self.commit_local_start(&old, local);
             }

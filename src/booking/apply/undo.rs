@@ -87,7 +87,7 @@ impl Applier<'_> {
         if placed_from != old.version {
             return Err(self.stale_schedule(old.space));
         }
-        if placement.interval != old.interval {
+        if placement.interval != old.charged() {
             return Err(Refusal::BadCommand);
         }
 

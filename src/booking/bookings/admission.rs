@@ -25,7 +25,7 @@ use crate::{
     command::{Actor, Placement},
     gate,
     ids::{DeskId, SpaceId, UserId},
-    instant::Interval,
+    instant::{Instant, Interval},
     keys,
     reply::{RecordKind, Refusal},
     spaces::layout::Desk,
@@ -63,8 +63,10 @@ pub(crate) struct Admission<'a> {
     is_guest: bool,
     /// The user's account, if it has been read.
     account: Option<User>,
-    /// The booking that moves.
+    /// The booking that moves, with its whole first slot.
     moving: Option<Booking>,
+    /// Since when the booking that moves really has its desk.
+    moving_since: Instant,
 }
 
 impl<'a> Admission<'a> {
@@ -78,6 +80,7 @@ impl<'a> Admission<'a> {
             is_guest: false,
             account: None,
             moving: None,
+            moving_since: Instant::EPOCH,
         }
     }
 
@@ -127,11 +130,13 @@ impl<'a> Admission<'a> {
         desk: DeskId,
         interval: Interval,
     ) -> Result<Self, Refusal> {
+        let moving_since = booking.interval.starts();
+        let booking = booking.with_whole_first_slot();
         may_move_to(view, actor, &booking, desk, interval)?;
 
         let authority = authorization::authority(view.store, actor)?;
         let admission = Self::by(view, authority, booking.user).for_guest(booking.is_guest());
-        Ok(Admission { moving: Some(booking), ..admission })
+        Ok(Admission { moving: Some(booking), moving_since, ..admission })
     }
 
     /// Replaces the origin. The caller must be known to have the right to the new one.
@@ -201,6 +206,7 @@ impl<'a> Admission<'a> {
         // rules to the space of its new desk.
         let moving = self.moving.as_ref().map(|booking| Moving {
             booking,
+            since: self.moving_since,
             at_any_time: !self.policy_in(booking.space).has_member_limits,
         });
 

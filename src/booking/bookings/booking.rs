@@ -18,8 +18,9 @@ pub struct Booking {
     pub space: SpaceId,
     pub hall: HallId,
     pub desk: DeskId,
+    /// When it occupies the desk. It is paid for by whole slots: see [`Booking::charged`].
     pub interval: Interval,
-    /// How many slots of the space's grid that was when it was placed.
+    /// How many slots of the space's grid it had when it was placed.
     pub slots: u16,
     pub created_at: Instant,
     /// When it was cancelled, if it was.
@@ -32,7 +33,7 @@ pub struct Booking {
     pub zone: Option<ZoneId>,
     /// See [`Booking::kind()`].
     pub kind: Added<7, DeskKind>,
-    /// The local start time, as the proposer computed it.
+    /// The local time at the start of its first slot, as the proposer computed it.
     pub local: LocalStart,
     /// The group booking that it belongs to.
     pub group: Option<GroupId>,
@@ -64,6 +65,8 @@ pub struct Booking {
     pub approved_as: Added<9, Box<ApprovedAs>>,
     /// See [`Booking::recurring_event`].
     pub is_recurring: AddedFlag<9>,
+    /// Set if it starts or ends within a slot. See [`Booking::charged`].
+    pub whole_slots: Added<10, Interval>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -89,6 +92,31 @@ impl Booking {
     #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.unwrap_or_default()
+    }
+
+    /// The whole slots that it is charged for. They are longer than its interval if it was ended
+    /// within a slot, or took the rest of a slot from a booking that was.
+    #[must_use]
+    pub fn charged(&self) -> Interval {
+        self.whole_slots.unwrap_or(self.interval)
+    }
+
+    /// Gives it its time: it occupies `interval`, and is charged for `whole_slots`.
+    pub(crate) fn set_time(&mut self, interval: Interval, whole_slots: Interval) {
+        self.interval = interval;
+        self.whole_slots = Added((whole_slots != interval).then_some(whole_slots));
+    }
+
+    /// The booking as if it had its first slot from the start. Changes are asked for in whole
+    /// slots, so they are compared with this.
+    #[must_use]
+    pub fn with_whole_first_slot(mut self) -> Booking {
+        if let Some(whole) = self.whole_slots.get()
+            && let Ok(interval) = Interval::new(whole.starts(), self.interval.ends())
+        {
+            self.interval = interval;
+        }
+        self
     }
 
     #[must_use]

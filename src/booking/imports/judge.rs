@@ -16,7 +16,7 @@ use crate::{
     command::{Actor, Grid, ImportRow, Placement},
     gate,
     ids::{SpaceId, UserId},
-    instant::{DAY_MS, Instant},
+    instant::{DAY_MS, Instant, Interval},
     keys,
     memberships::{anonymous, team::MAX_TEAMS},
     reply::{Invalid, RecordKind, Refusal},
@@ -155,7 +155,7 @@ impl Importer {
         row: &BookingRow,
     ) -> Result<RowChange<Admitted, Booking>, Refusal> {
         let store = view.store;
-        if let Some(booking) = stored_booking(store, self.space, &row.booking)
+        if let Some(booking) = stored_booking(store, self.space, row)
             && has_guest_of(store, &booking, row)
         {
             return self.judge_stored(view, booking, row);
@@ -167,7 +167,7 @@ impl Importer {
             && keys::DESK.get(store, row.booking.desk).is_some_and(is_out_of_service);
         let origin = if is_past { Origin::PastImport } else { Origin::Import };
 
-        match self.admit(view, origin, &row.booking, row.is_guest()) {
+        match self.admit(view, origin, &row.booking, row.is_guest(), row.occupied.get()) {
             Ok(admitted) => Ok(RowChange::Create(admitted)),
             // With their reasons, the refusals of a batch would not fit into a stored reply.
             Err(Refusal::DeskBlocked { blocked, .. }) => {
@@ -215,6 +215,7 @@ impl Importer {
         origin: Origin,
         row: &ImportRow,
         is_guest: bool,
+        occupied: Option<Interval>,
     ) -> Result<Admitted, Refusal> {
         self.check_holder(view, row, is_guest)?;
 
@@ -237,6 +238,9 @@ impl Importer {
         }
         if case.is_over_a_week() {
             return Err(Refusal::TooLong);
+        }
+        if let Some(occupied) = occupied {
+            case.occupy_only(occupied)?;
         }
         let admitted = case.admit()?;
 
@@ -268,10 +272,13 @@ fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
 }
 
 /// The booking by which this user has this desk for exactly this time.
-fn stored_booking(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
-    let timetable = keys::desk_timetable::get(store, space, row.interval.starts().day(), row.desk);
-    let taken = timetable.rows().find(|taken| taken.interval == row.interval)?;
-    keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == row.user)
+fn stored_booking(store: &dyn Store, space: SpaceId, row: &BookingRow) -> Option<Booking> {
+    let ImportRow { user, desk, interval, .. } = row.booking;
+    let time = row.occupied.unwrap_or(interval);
+
+    let timetable = keys::desk_timetable::get(store, space, time.starts().day(), desk);
+    let taken = timetable.rows().find(|taken| taken.interval == time)?;
+    keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == user)
 }
 
 /// Whether a stored booking is for the row's guest. Fields that the row omits or that have been

@@ -78,6 +78,8 @@ pub struct BookingRow {
     /// Set for a guest's booking, whose host the row's user is. `Some(None)` is a guest whose name
     /// has been erased.
     pub guest: Added<8, Option<Guest>>,
+    /// Set if the booking starts or ends within the row's slots: when it has the desk.
+    pub occupied: Added<10, crate::Interval>,
 }
 
 impl BookingRow {

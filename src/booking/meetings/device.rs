@@ -4,7 +4,7 @@
 use crate::{
     authorization::require_admin,
     command::{Actor, Placement},
-    format::Since,
+    format::{AddedFlag, Since},
     gate,
     ids::{BookingId, DeskId, DeviceId, SpaceId},
     instant::{HOUR_MS, Instant, MINUTE_MS},
@@ -85,10 +85,11 @@ pub enum DeviceAction {
         placement: Placement,
         placed_from: u32,
     },
-    /// Ends a running booking with its running slot.
+    /// As [`Command::EndBooking`](crate::Command::EndBooking).
     End {
         booking: BookingId,
         ends_at: Instant,
+        at_once: AddedFlag<10>,
     },
     /// At a door: checks in what [`door_rights`](crate::query::door_rights) finds for this address.
     Enter {

@@ -43,6 +43,11 @@ impl CountedBooking {
         Interval::new(self.interval.starts().plus_ms(waived_ms), self.interval.ends()).ok()
     }
 
+    /// Whether it is the member's own, and no no-show.
+    fn is_members_stay(&self) -> bool {
+        !self.is_guest && self.released_index.is_none()
+    }
+
     /// Whether it takes the place of this no-show, so that their common time is charged once.
     fn replaces(&self, no_show: &CountedBooking) -> bool {
         let is_later = match (no_show.is_guest, self.released_index) {
@@ -68,6 +73,7 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
     let mut parts = Vec::with_capacity(bookings.len());
     let mut used_guests = BTreeSet::new();
     let mut charged = Vec::new();
+    let mut previous: Vec<&CountedBooking> = Vec::new();
     for booking in &bookings {
         charged.clear();
         charged.extend(booking.unwaived());
@@ -79,9 +85,20 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
             let others = others.filter(|other| !other.is_guest || used_guests.insert(other.id));
             let max_others = if booking.is_guest { 1 } else { usize::MAX };
             for other in others.take(max_others).filter_map(CountedBooking::unwaived) {
-                let rest = charged.iter().flat_map(|interval| interval.without(other));
-                charged = rest.flatten().collect();
+                charged = without(&charged, other);
             }
+        }
+
+        // A member who ends a booking and takes another pays for the slot that they share once.
+        if booking.is_members_stay() && gate::ENDS_WITHIN_SLOTS.is_enabled(format) {
+            previous.retain(|other| other.interval.ends() > booking.interval.starts());
+            let others = previous
+                .iter()
+                .filter(|other| other.kind == booking.kind && other.id != booking.id);
+            for other in others.filter_map(|other| other.unwaived()) {
+                charged = without(&charged, other);
+            }
+            previous.push(booking);
         }
 
         for (date, of_date) in booking.days_in(month) {
@@ -90,6 +107,10 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
         }
     }
     parts
+}
+
+fn without(intervals: &[Interval], other: Interval) -> Vec<Interval> {
+    intervals.iter().flat_map(|interval| interval.without(other)).flatten().collect()
 }
 
 /// A day, with the minutes that it is to be charged for.

@@ -27,6 +27,7 @@ const MAX_LISTED: usize = 4_096;
 pub struct CountedBooking {
     pub id: BookingId,
     pub kind: DeskKind,
+    /// See [`Booking::charged`].
     pub interval: Interval,
     pub local: LocalStart,
     pub is_guest: bool,
@@ -41,7 +42,7 @@ impl From<&Booking> for CountedBooking {
         CountedBooking {
             id: booking.id,
             kind: booking.kind(),
-            interval: booking.interval,
+            interval: booking.charged(),
             local: booking.local,
             is_guest: booking.is_guest(),
             waived_minutes: booking.waived_minutes.unwrap_or(0),
@@ -192,7 +193,8 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
         if utc.covers(stay.interval.widened(DAY_MS)) {
             return Some(stay.interval);
         }
-        part_in(month, stay.interval, booking_of(store, stay).local)
+        let booking = booking_of(store, stay);
+        part_in(month, booking.charged(), booking.local)?.intersection(stay.interval)
     };
 
     let mut stays = all_stays(store, user, first, timetables);

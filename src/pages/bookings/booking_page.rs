@@ -124,7 +124,7 @@ impl BookingView<'_> {
         let is_active = placed.shown.status == BookingStatus::Active;
         let is_upcoming = is_active && booking.interval.starts() > day.now;
         let can_cancel = is_upcoming && !terms::is_past_deadline(ctx, placed);
-        let time = TimeRange::from(booking.interval);
+        let time = TimeRange::from(booking.charged());
 
         html! {
             div.confirm {
@@ -162,6 +162,7 @@ impl BookingView<'_> {
         let locale = &ctx.locale;
         let booking = self.booking();
         let traits = traits(ctx, &placed.desk);
+        let zone = &placed.shown.details.time_zone;
 
         html! {
             dl.facts {
@@ -173,9 +174,16 @@ impl BookingView<'_> {
 
                 dt { (locale.t("when")) }
                 dd {
-                    strong { (ctx.interval(booking.interval, &placed.shown.details.time_zone)) }
+                    strong { (ctx.interval(booking.interval, zone)) }
                     br;
-                    (locale.length(booking.interval.length_ms()))
+                    @if booking.whole_slots.is_some() {
+                        (locale.t_with("charged-time", &[
+                            ("time", locale.span(booking.charged(), zone).into()),
+                            ("length", locale.length(booking.charged().length_ms()).into()),
+                        ]))
+                    } @else {
+                        (locale.length(booking.interval.length_ms()))
+                    }
                 }
 
                 dt { (locale.t("where")) }
@@ -268,7 +276,7 @@ impl BookingView<'_> {
         let Self { ctx, placed, .. } = *self;
         let locale = &ctx.locale;
         let booking = self.booking();
-        let time = TimeRange::from(booking.interval);
+        let time = TimeRange::from(booking.charged());
 
         html! {
             @if !is_anothers(ctx, placed) {

@@ -67,7 +67,7 @@ fn without_message(page: &str, what: &str) -> Response {
 }
 
 /// Links to the desks that the waitlist gave the visitor because this booking of theirs changed.
-fn with_promotions(ctx: &PageContext, mut notice: Notice, changed: &Booking) -> Notice {
+pub(super) fn with_promotions(ctx: &PageContext, mut notice: Notice, changed: &Booking) -> Notice {
     let given = ctx.caller().and_then(|caller| ctx.service().promoted_with(caller, changed).ok());
 
     for placed in given.unwrap_or_default() {

@@ -166,7 +166,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
             Err(PageError::of_form(failure, &ctx, &form))
         }
         (Err(failure), _) => {
-            let from = links::instant(booking.interval.starts());
+            let from = links::instant(booking.charged().starts());
             let to = links::instant(booking.interval.ends());
             let form = form.to("/bookings");
             conflict_page(&ctx, &form, failure, &(booking.desk.to_string(), from, to), None).await
@@ -188,7 +188,7 @@ pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> 
         return Ok(redirect(&format!("/bookings/{id}/edit"), Vec::new()));
     }
 
-    let mut time = TimeRange::from(booking.interval);
+    let mut time = TimeRange::from(booking.charged());
     time.from = placed.running.map_or(time.from, |running| running.rest_from);
     let plan = another_desk(&placed.space, time, Some(booking.hall), Some(id));
     Ok(redirect(&plan, Vec::new()))

@@ -4,14 +4,17 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_booking::{Instant, bookings::booking::Booking, ids::DeskId};
-use mesto_service::bookings::my_bookings::BookingWithPlace;
+use mesto_booking::{
+    Instant, Refusal, bookings::booking::Booking, gate, ids::DeskId, query::BookingDetails,
+};
+use mesto_service::bookings::{my_bookings::BookingWithPlace, running::EarlyEnd};
 
-use super::{done, is_anothers};
+use super::{is_anothers, messages::with_promotions};
 use crate::{
     PageError, PageResult,
     shared::{
         calls::with_timed_retries, context::PageContext, dates, form::Form, layout::icon, links,
+        notice::Notice,
     },
     spaces::booking_id,
 };
@@ -65,7 +68,6 @@ pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
 /// The buttons of a running booking.
 pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
-    let leave = if is_anothers(ctx, placed) { "end-at" } else { "leave-at" };
 
     html! {
         @if let Some(running) = placed.running {
@@ -76,12 +78,8 @@ pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
                     }))
                 }
 
-                @if let Some(at) = running.early_end {
-                    form method="post" action={ "/bookings/" (booking.id) "/end" } data-send {
-                        (ctx.hidden_fields())
-                        input type="hidden" name="version" value=(booking.version);
-                        button.small { (with_time(ctx, placed, leave, at, now)) }
-                    }
+                @if let Some(end) = running.early_end {
+                    (end_form(ctx, &placed.shown.details, end))
                 }
 
                 a.button.small href={ "/bookings/" (booking.id) "/move" } {
@@ -95,6 +93,37 @@ pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
     }
 }
 
+/// The button that ends a running booking. That cannot be undone, so a first press only shows the
+/// charge.
+pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEnd) -> Markup {
+    let locale = &ctx.locale;
+    let booking = &details.booking;
+    let message = if end.is_at_once { "end-frees-now" } else { "end-frees-later" };
+
+    html! {
+        details.end-fold id={ "end-" (booking.id) } {
+            summary.button.small { (locale.t("end-now")) }
+            form method="post" action={ "/bookings/" (booking.id) "/end" } data-send {
+                (ctx.hidden_fields())
+                input type="hidden" name="version" value=(booking.version);
+                p { (with_charge(ctx, message, details, end.charged_until)) }
+                button.main.small { (locale.t("end-confirm")) }
+            }
+        }
+    }
+}
+
+/// A message that says until when a booking is charged, and how long that is.
+fn with_charge(ctx: &PageContext, id: &str, details: &BookingDetails, until: Instant) -> String {
+    let locale = &ctx.locale;
+    let length_ms = until.ms_since(details.booking.charged().starts());
+    let values = [
+        ("time", locale.time(until, &details.time_zone).into()),
+        ("length", locale.length(length_ms).into()),
+    ];
+    locale.t_with(id, &values)
+}
+
 /// A form that gives a running booking this desk and this end.
 pub(super) fn move_form(
     ctx: &PageContext,
@@ -106,7 +135,7 @@ pub(super) fn move_form(
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
             (ctx.hidden_fields())
             input type="hidden" name="desk" value=(desk);
-            input type="hidden" name="starts_at" value=(links::instant(booking.interval.starts()));
+            input type="hidden" name="starts_at" value=(links::instant(booking.charged().starts()));
             input type="hidden" name="ends_at" value=(links::instant(ends));
             input type="hidden" name="version" value=(booking.version);
             (button)
@@ -136,18 +165,40 @@ fn with_time(
 pub(super) fn kept_start(placed: &BookingWithPlace, desk: DeskId, picked: Instant) -> Instant {
     let booking = &placed.shown.details.booking;
     let goes_on = placed.running.is_some_and(|running| running.rest_from == picked);
-    if goes_on && booking.desk == desk { booking.interval.starts() } else { picked }
+    if goes_on && booking.desk == desk { booking.charged().starts() } else { picked }
 }
 
-/// Ends a booking with its running slot.
+/// Ends a running booking at once.
 pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
+    let service = ctx.service();
+
+    // Staff go back to their list, and everybody else to the booking.
+    let is_from_list = ctx.back().starts_with("/admin/");
+    let page = if is_from_list { ctx.back().to_owned() } else { format!("/bookings/{id}") };
+
     let version = form.text("version").parse().ok();
+    let at_once = service.is_enabled(gate::ENDS_WITHIN_SLOTS);
     let write = form.write();
-    let call = || ctx.service().end_booking(&caller, &write, id, version);
-    match with_timed_retries(call).await {
-        (Ok(shown), waited) => Ok(done(&ctx, &shown.value.details.booking, "ended", waited)),
-        (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
+    let call = || service.end_booking(&caller, &write, id, at_once, version);
+    let failure = match with_timed_retries(call).await {
+        (Ok(shown), waited) => {
+            let details = &shown.value.details;
+            let booking = &details.booking;
+            let text = with_charge(&ctx, "done-ended", details, booking.charged().ends());
+            let notice = Notice::new(text).named("ended").about(booking).waited(waited);
+            return Ok(with_promotions(&ctx, notice, booking).at(&ctx, &page, ""));
+        }
+        (Err(failure), _) => failure,
+    };
+
+    // A second press from an old page finds a newer version, or no running booking.
+    if matches!(failure.refusal(), Some(Refusal::NotRunning | Refusal::VersionMismatch { .. })) {
+        let details = service.booking(&caller, Default::default(), id).await?.value.details;
+        if details.booking.interval.ends().as_ms() <= service.now_ms() {
+            return Ok(Notice::refusal(ctx.locale.t("end-over")).at(&ctx, &page, ""));
+        }
     }
+    Err(PageError::of_form(failure, &ctx, &form))
 }

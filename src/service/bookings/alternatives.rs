@@ -85,6 +85,10 @@ impl Service {
             None => DeskFilter::for_anybody(view.judged()),
         };
 
+        // A booking that has ended within the running slot is not in the way.
+        let to_come = Interval::new(interval.starts().max(view.now), interval.ends());
+        let to_come = to_come.unwrap_or(interval);
+
         // The desks of a zone share a schedule, so the interval is placed once for each zone.
         let mut placements = BTreeMap::new();
         let mut is_bookable = |other: &&Desk| {
@@ -95,7 +99,7 @@ impl Service {
         };
 
         let mut find_for = |people: usize| {
-            query::alternatives(store, &desk, surroundings, interval)
+            query::alternatives(store, &desk, surroundings, to_come)
                 .filter(|other| !excluded.contains(&other.id))
                 .filter(|other| other.capacity.is_none_or(|seats| usize::from(seats) >= people))
                 .take(ALTERNATIVES_LOOKED_AT)

@@ -61,13 +61,13 @@ pub(crate) fn for_move(
     }
 
     // A booking from an earlier grid keeps its slots at any desk that is open at its time.
-    let keeps_time = placement.interval == booking.interval && placement.space == booking.space;
+    let keeps_time = placement.interval == booking.charged() && placement.space == booking.space;
     if keeps_time && placement.grid.is_err() {
         let old = space_at(view, booking.desk)?;
         let new = space_at(view, desk)?;
-        let at_old_desk = Schedule::of(&old)?.place(booking.interval);
+        let at_old_desk = Schedule::of(&old)?.place(booking.charged());
         if at_old_desk.is_some_and(|old| old.grid.is_err())
-            && Schedule::of(&new)?.is_open_throughout(booking.interval)
+            && Schedule::of(&new)?.is_open_throughout(booking.charged())
         {
             placement.grid = Ok(Grid { slots: booking.slots });
         }
@@ -80,7 +80,7 @@ pub(crate) fn for_move(
 /// open in the time that it adds. The time that it keeps may lie in a closure, outside the hours or
 /// on an earlier grid.
 fn grid_of_change(schedule: &Schedule<'_>, booking: &Booking, new: Interval) -> Option<Grid> {
-    let old = booking.interval;
+    let old = booking.charged();
 
     // The booking keeps the slot length with which it was made.
     let own_slot_ms = old.length_ms() / u64::from(booking.slots.max(1));

@@ -1,7 +1,11 @@
 //! Running bookings: leaving early, and the interval after an extension or a change of desks.
 
 use mesto_booking::{
-    Command, Instant, Interval, bookings::booking::Booking, format::Since, gate, ids::BookingId,
+    Command, Instant, Interval,
+    bookings::booking::Booking,
+    format::{Added, Since},
+    gate,
+    ids::BookingId,
     instant::MINUTE_MS,
 };
 
@@ -19,10 +23,33 @@ use crate::{
 pub struct Running {
     /// The start of the running slot, from which it would be at another desk.
     pub rest_from: Instant,
-    /// When it would end if its user left now; `None` in its last slot.
-    pub early_end: Option<Instant>,
+    /// What leaving now would do; `None` if it would change nothing.
+    pub early_end: Option<EarlyEnd>,
     /// When it would end with one slot more; `None` if the desk's zone closes, or needs approval.
     pub later_end: Option<Instant>,
+}
+
+/// The result of leaving early.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct EarlyEnd {
+    pub charged_until: Instant,
+    /// Whether the desk is free now. If not, it stays booked for as long as it is charged.
+    pub is_at_once: bool,
+}
+
+impl EarlyEnd {
+    fn of(schedule: &Schedule<'_>, booking: &Booking, now: Instant, is_at_once: bool) -> Self {
+        // If the hours have changed so that no slot is running, the minute takes its place.
+        let minute_starts = now.minus_ms(now.as_ms() % MINUTE_MS);
+        let slot = schedule.slot_at(now);
+        let slot_ends = slot.map_or(minute_starts.plus_ms(MINUTE_MS), Interval::ends);
+
+        // A booking that ends in the first minute of a later slot does not touch that slot.
+        let is_between_slots = slot.is_some_and(|slot| slot.starts() == minute_starts)
+            && booking.interval.starts() < minute_starts;
+        let charged_until = if is_at_once && is_between_slots { minute_starts } else { slot_ends };
+        Self { charged_until, is_at_once }
+    }
 }
 
 impl Running {
@@ -38,9 +65,14 @@ impl Running {
         let ends = booking.interval.ends();
         let needs_approval = space.details.rules.approval.is_some();
 
+        let is_at_once = gate::ENDS_WITHIN_SLOTS.is_enabled(view.format);
+        let mut early_end = EarlyEnd::of(&schedule, booking, view.now, is_at_once);
+        early_end.charged_until = early_end.charged_until.min(ends);
+        let gives_time_back = is_at_once || early_end.charged_until < ends;
+
         Some(Self {
-            rest_from: running_slot.map_or(booking.interval.starts(), Interval::starts),
-            early_end: Some(early_end(&schedule, view.now)).filter(|early| *early < ends),
+            rest_from: running_slot.map_or(booking.charged().starts(), Interval::starts),
+            early_end: gives_time_back.then_some(early_end),
             later_end: if needs_approval {
                 None
             } else {
@@ -53,7 +85,7 @@ impl Running {
     pub(super) fn offered(view: &ReadView<'_>, booking: &Booking) -> Option<Self> {
         let running = Self::of(view, booking)?;
         let is_allowed = |ends: &Instant| {
-            place_on(view, booking.desk, |_| (booking.interval.starts(), *ends))
+            place_on(view, booking.desk, |_| (booking.charged().starts(), *ends))
                 .and_then(|placement| for_move(view, booking, booking.desk, placement))
                 .is_ok_and(|placement| {
                     mesto_booking::query::may_extend(view.judged(), booking, &placement)
@@ -64,8 +96,7 @@ impl Running {
 }
 
 impl Service {
-    /// Ends a running booking with its running slot; doing it again within that slot changes
-    /// nothing.
+    /// Ends a running booking, at once or with its running slot. Either way that slot is charged.
     ///
     /// # Errors
     /// Fails if it is not the caller's or is not running.
@@ -75,15 +106,19 @@ impl Service {
         caller: &Caller,
         write: &Write,
         booking: BookingId,
+        at_once: bool,
         expected_version: Option<u32>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = |view: &ReadView<'_>| -> Result<Command, Failure> {
-            let space = space_at(view, visible_booking(view, booking)?.desk)?;
+            let stored = visible_booking(view, booking)?;
+            let space = space_at(view, stored.desk)?;
+            let end = EarlyEnd::of(&Schedule::of(&space)?, &stored, view.now, at_once);
             Ok(Command::EndBooking {
                 since: Since,
                 booking,
-                ends_at: early_end(&Schedule::of(&space)?, view.now),
+                ends_at: end.charged_until,
                 expected_version,
+                at_once: Added(at_once.then_some(())),
             })
         };
 
@@ -101,13 +136,6 @@ fn can_change(view: &ReadView<'_>, booking: &Booking) -> bool {
     gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format) && booking.is_running(view.now)
 }
 
-/// The end of the running slot, or of the minute if the hours have changed so that there is none.
-fn early_end(schedule: &Schedule<'_>, now: Instant) -> Instant {
-    let minute_ends = now.plus_ms(MINUTE_MS - now.as_ms() % MINUTE_MS);
-    let slot = schedule.slot_at(now);
-    slot.map_or(minute_ends, Interval::ends)
-}
-
 /// The start and end of a moved booking, by its new desk's schedule. Omitted values stay, and a new
 /// start without an end keeps the length. A running booking keeps its end instead, and starts at
 /// another desk with the running slot.
@@ -118,7 +146,11 @@ pub(super) fn moved_span(
     to: &Move,
 ) -> (Instant, Instant) {
     let Move { starts_at, ends_at, .. } = *to;
-    let old = booking.interval;
+    let old = booking.charged();
+
+    // A client may send back a start within the first slot, as it was shown.
+    let is_own_start = |at: &Instant| (old.starts()..=booking.interval.starts()).contains(at);
+    let starts_at = starts_at.map(|at| if is_own_start(&at) { old.starts() } else { at });
     let starts = starts_at.unwrap_or(old.starts());
 
     if can_change(view, booking) && starts <= view.now {

@@ -16,7 +16,10 @@ use mesto_booking::{
     text::Title,
 };
 
-use super::booking_list::ListedBooking;
+use super::{
+    booking_list::ListedBooking,
+    running::{EarlyEnd, Running},
+};
 use crate::spaces::occupancy::{Obstacle, Occupancy};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
@@ -76,6 +79,8 @@ pub struct Today {
     pub halls: Vec<(Hall, Vec<TodayDesk>)>,
     /// The bookings that touch the day and are not cancelled, in order of start.
     pub bookings: Vec<ListedBooking>,
+    /// What ending each of the running ones would do.
+    pub early_ends: BTreeMap<BookingId, EarlyEnd>,
     /// Whether these are all of them.
     pub complete: bool,
     /// The visitors without a desk, in order of time.
@@ -179,6 +184,12 @@ fn today(
 
     let (bookings, complete) = bookings_of_day(view, caller, space.id, day);
 
+    let early_end = |listed: &ListedBooking| {
+        let booking = &listed.shown.details.booking;
+        Some((booking.id, Running::of(view, booking)?.early_end?))
+    };
+    let early_ends = bookings.iter().filter_map(early_end).collect();
+
     let zones = zones(whole, date)?;
     let slots = zones.values().flat_map(|(_, slots)| slots);
     let opens = slots.clone().map(|slot| slot.starts()).min();
@@ -192,6 +203,7 @@ fn today(
         now: view.now,
         halls: halls(view, whole, &zones, day),
         bookings,
+        early_ends,
         visitors: query::visitors_within(view.store, space.id, day)
             .into_iter()
             .filter_map(|visitor| visitors::shown(view, visitor))

@@ -129,7 +129,7 @@ impl Service {
         let prepare = |view: &ReadView<'_>| {
             let stored =
                 query::booking(view.store, booking.id).ok_or(Failure::NotFound("booking"))?;
-            Ok((restore_command(view, caller, &stored)?, stored.interval))
+            Ok((restore_command(view, caller, &stored)?, stored.charged()))
         };
         self.propose_and_explain(caller, write, channel, requested, prepare).await
     }
@@ -164,7 +164,7 @@ fn restore_command(
 ) -> Result<Command, Failure> {
     check_may_restore(view, caller, booking)?;
 
-    let span = (booking.interval.starts(), booking.interval.ends());
+    let span = (booking.charged().starts(), booking.charged().ends());
     Ok(Command::RestoreBooking {
         since: Since,
         booking: booking.id,

@@ -182,7 +182,7 @@ pub(super) fn bookings(
         [EMAIL, NAME, HALL, ("desk", 12), ("start", 22), ("end", 22), ("title", 32), ("guest", 24)];
 
     // The optional columns appear only if a booking fills them, which takes a pass of its own.
-    let mut is_used = [false; 3];
+    let mut is_used = [false; 4];
     for space in spaces {
         let read =
             |view: &ReadView<'_>, booking: &Booking| optional_cells(&view.details(booking, reader));
@@ -194,8 +194,9 @@ pub(super) fn bookings(
         })?;
     }
 
-    let optional =
-        [("guest_email", 32), ("answers", 48), ("attendees", 48)].into_iter().zip(is_used);
+    let optional = [("guest_email", 32), ("answers", 48), ("attendees", 48), ("part_of_slot", 12)]
+        .into_iter()
+        .zip(is_used);
     header(
         writer,
         &headings,
@@ -307,7 +308,7 @@ fn names(
 }
 
 /// A booking's guest address, answers and attendees.
-fn optional_cells(details: &BookingDetails) -> [String; 3] {
+fn optional_cells(details: &BookingDetails) -> [String; 4] {
     let answer = |answer: &Answer| match &answer.value {
         AnswerValue::Text(text) => format!("{}: {text}", answer.label),
         AnswerValue::Number(number) => format!("{}: {number}", answer.label),
@@ -330,6 +331,7 @@ fn optional_cells(details: &BookingDetails) -> [String; 3] {
         text(details.guest.as_ref().and_then(|guest| guest.person.email.as_ref())),
         Vec::from_iter(details.answers.iter().map(answer)).join("; "),
         Vec::from_iter(attendees).join("; "),
+        text(details.booking.whole_slots.map(|_| "yes")),
     ]
 }
 

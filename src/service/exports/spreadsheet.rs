@@ -177,12 +177,18 @@ fn is_repeated(at: &ZonedDateTime) -> bool {
 }
 
 fn time_text(at: &ZonedDateTime) -> String {
-    let format = if is_repeated(at) { "%Y-%m-%d %H:%M%:z" } else { "%Y-%m-%d %H:%M" };
-    at.strftime(format).to_string()
+    // Only a booking that was ended in its first minute has seconds, and the one that follows it.
+    let seconds = if at.second() == 0 { "" } else { ":%S" };
+    let offset = if is_repeated(at) { "%:z" } else { "" };
+    at.strftime(&format!("%Y-%m-%d %H:%M{seconds}{offset}")).to_string()
 }
 
 fn excel_time(at: civil::DateTime) -> Result<ExcelDateTime, XlsxError> {
-    let [month, day, hour, minute] =
-        [at.month(), at.day(), at.hour(), at.minute()].map(i8::unsigned_abs);
-    ExcelDateTime::from_ymd(at.year().unsigned_abs(), month, day)?.and_hms(hour.into(), minute, 0)
+    let [month, day, hour, minute, second] =
+        [at.month(), at.day(), at.hour(), at.minute(), at.second()].map(i8::unsigned_abs);
+    ExcelDateTime::from_ymd(at.year().unsigned_abs(), month, day)?.and_hms(
+        hour.into(),
+        minute,
+        second,
+    )
 }

@@ -55,7 +55,7 @@ impl RowResolver for Bookings {
 
     fn size_in_rows(record: &RowValues) -> usize {
         match record {
-            RowValues::Booking(row) if row.guest.is_some() => ROWS_PER_GUEST,
+            RowValues::Booking(row) if row.guest.is_some() || row.is_part_of_slot => ROWS_PER_GUEST,
             _ => 1,
         }
     }
@@ -102,13 +102,14 @@ impl RowResolver for Bookings {
 
         let (user, title) = self.holder(service, row)?;
         let guest = guest(service, row)?;
-        let booking = self.places.place(user, row)?;
+        let (booking, occupied) = self.places.place(user, row)?;
 
-        let starts = booking.interval.starts();
-        let ends = booking.interval.ends();
-        let key = (user, booking.desk, starts.as_ms(), ends.as_ms());
+        let time = occupied.unwrap_or(booking.interval);
+        let key = (user, booking.desk, time.starts().as_ms(), time.ends().as_ms());
         match *self.first_rows.entry(key).or_insert(number) {
-            first if first == number => Ok(BookingRow { booking, title, guest }),
+            first if first == number => {
+                Ok(BookingRow { booking, title, guest, occupied: Added(occupied) })
+            }
             first => Err(RowError::duplicate(None, "booking", first).into()),
         }
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use jiff::tz::{AmbiguousOffset, TimeZone};
 use mesto_booking::{
-    Instant,
+    Instant, Interval,
     command::ImportRow,
     ids::{DeskId, HallId, SpaceId, UserId, ZoneId},
     query,
@@ -147,12 +147,13 @@ impl Places {
         Ok(Vec::from_iter(stretches.into_iter().map(|(date, ends)| (date, ends.map(exact)))))
     }
 
-    /// Finds a row's desk, and matches its times to the slots of that desk's schedule.
+    /// Finds a row's desk, and matches its times to the slots of that desk's schedule. Also returns
+    /// the row's own time, if it has only a part of those slots.
     pub(super) fn place(
         &self,
         user: UserId,
         row: &file::BookingValues,
-    ) -> Result<ImportRow, Unresolved> {
+    ) -> Result<(ImportRow, Option<Interval>), Unresolved> {
         let place = self.desk(row)?;
         let schedule = self.schedule(place)?;
         let starts = self.instant(Field::Start, row.start)?;
@@ -170,14 +171,18 @@ impl Places {
             return Err(RowError::new(Field::End, "out_of_range", why).into());
         }
 
+        let own_time = if row.is_part_of_slot { Interval::new(starts, ends).ok() } else { None };
+        let (starts, ends) = own_time.map_or((starts, ends), |time| schedule.whole_slots(time));
+
         let (interval, slots, local) = on_grid(&schedule, starts, Some(ends)).map_err(off_grid)?;
-        Ok(ImportRow {
+        let placed = ImportRow {
             user,
             desk: place.desk,
             interval,
             slots,
             local: schedule.with_clock_change(self.format, interval, local),
-        })
+        };
+        Ok((placed, own_time.filter(|time| *time != interval)))
     }
 
     /// Finds a row's desk by its label, or else by reading the cell as a location such as

@@ -3,7 +3,7 @@
 use mesto_booking::{
     Actor, Instant, Interval,
     bookings::{booking::Booking, undo},
-    format::Since,
+    format::{Added, Since},
     ids::{BookingId, DeskId},
     instant::DAY_MS,
     meetings::{
@@ -223,7 +223,7 @@ impl Buttons<'_> {
         let extend = self.extension(booking);
         let end = Running::of(self.view, booking)
             .and_then(|running| running.early_end)
-            .map(|at| DisplayAction::End(booking.id, at));
+            .map(|end| DisplayAction::End(booking.id, end.charged_until));
         let undo = undo::is_open_at_display(self.view.judged(), self.display.id, booking)
             .then_some(DisplayAction::Undo(booking.id));
         [extend, end, undo].into_iter().flatten()
@@ -299,7 +299,7 @@ fn device_action(
         }
         DisplayAction::Extend(booking, ends_at) => {
             let old = own(booking)?;
-            let placement = place_on(view, old.desk, |_| (old.interval.starts(), ends_at))?;
+            let placement = place_on(view, old.desk, |_| (old.charged().starts(), ends_at))?;
             DeviceAction::Extend {
                 booking,
                 placement: for_move(view, &old, old.desk, placement)?,
@@ -308,10 +308,12 @@ fn device_action(
         }
         DisplayAction::End(booking, _) => {
             let old = own(booking)?;
-            let ends_at = Running::of(view, &old)
-                .and_then(|running| running.early_end)
-                .unwrap_or(old.interval.ends());
-            DeviceAction::End { booking, ends_at }
+            let end = Running::of(view, &old).and_then(|running| running.early_end);
+            DeviceAction::End {
+                booking,
+                ends_at: end.map_or(old.interval.ends(), |end| end.charged_until),
+                at_once: Added(end.is_some_and(|end| end.is_at_once).then_some(())),
+            }
         }
     })
 }

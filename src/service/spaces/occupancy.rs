@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Instant, Interval,
+    Instant, Interval, gate,
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::MINUTE_MS,
     query::{self, Blocked, Taken},
@@ -22,6 +22,7 @@ pub(crate) struct Occupancy {
     /// Only the blocks that are in force.
     pub(crate) blocked: BTreeMap<DeskId, Vec<Blocked>>,
     now: Instant,
+    format: u32,
 }
 
 /// The bookings and blocks of one desk.
@@ -32,6 +33,7 @@ pub(crate) struct DeskOccupancy<'a> {
     pub(crate) bookings: &'a [Taken],
     blocks: &'a [Blocked],
     now: Instant,
+    format: u32,
 }
 
 /// A reason why a desk is not free.
@@ -73,7 +75,7 @@ impl Occupancy {
         for timetable in blocked.values_mut() {
             timetable.retain(|block| block.is_in_force(view.now, view.format));
         }
-        Self { taken, blocked, now: view.now }
+        Self { taken, blocked, now: view.now, format: view.format }
     }
 
     pub(crate) fn at<'a>(&'a self, desk: &'a Desk) -> DeskOccupancy<'a> {
@@ -82,12 +84,11 @@ impl Occupancy {
             bookings: self.taken.get(&desk.id).map_or(&[], Vec::as_slice),
             blocks: self.blocked.get(&desk.id).map_or(&[], Vec::as_slice),
             now: self.now,
+            format: self.format,
         }
     }
 }
 
-/// Widens an interval by the longest buffer, so that a read finds every booking whose buffer may
-/// reach into it.
 /// Reads the bookings of some desks within a time, as one range of ids. Other desks in that range
 /// may be included.
 pub(super) fn taken_at(
@@ -102,6 +103,8 @@ pub(super) fn taken_at(
     }
 }
 
+/// Widens an interval by the longest buffer, so that a read finds every booking whose buffer may
+/// reach into it.
 fn with_buffers(within: Interval) -> Interval {
     within.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS)
 }
@@ -119,6 +122,8 @@ impl DeskOccupancy<'_> {
             return Some(Obstacle::Block);
         }
 
+        let time = self.rest_of(time, buffer_minutes);
+
         // Bookings are in order and never overlap, so a binary search finds the first that can be
         // in the way.
         let in_the_way = |buffer_minutes| {
@@ -135,6 +140,21 @@ impl DeskOccupancy<'_> {
         } else {
             self.desk.is_reserved_from(self.now, user, time).then_some(Obstacle::Assignment)
         }
+    }
+
+    /// The part of a running slot that the bookings which have ended leave, if they leave any. The
+    /// rules give that part to whoever books the slot.
+    fn rest_of(&self, slot: Interval, buffer_minutes: u16) -> Interval {
+        if !slot.contains(self.now) || !gate::ENDS_WITHIN_SLOTS.is_enabled(self.format) {
+            return slot;
+        }
+
+        let ended = self.bookings.partition_point(|taken| taken.interval.ends() <= self.now);
+        let Some(last) = self.bookings[..ended].last() else {
+            return slot;
+        };
+        let free_at = last.interval.ends().plus_ms(u64::from(buffer_minutes) * MINUTE_MS);
+        Interval::new(free_at.max(slot.starts()), slot.ends()).unwrap_or(slot)
     }
 
     /// As [`Self::obstacle`], for a moment and a person without an account, without buffers.

@@ -52,9 +52,9 @@ fn next_step(view: &ReadView<'_>, from: RecountProgress) -> Option<RecountStep> 
             .chain([booking.clone()])
             .filter(|place| place.space == space.id && !keeps_date(place, view.judged()));
         let new = Vec::from_iter(places.filter_map(|place| {
-            let at = place.interval.starts();
+            let at = place.charged().starts();
             let local =
-                schedule.with_clock_change(view.format, place.interval, schedule.clock(at)?);
+                schedule.with_clock_change(view.format, place.charged(), schedule.clock(at)?);
             (local != place.local).then_some((place.id, at, local))
         }));
 

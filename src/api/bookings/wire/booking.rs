@@ -151,6 +151,9 @@ pub struct BookingBody {
     pub status: String,
     /// How many slots it covers.
     pub slots: u16,
+    /// The whole slots that it is charged for, if it starts or ends within a slot; else left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub charged: Option<ChargedTimeBody>,
     /// When it was made.
     #[schema(format = DateTime)]
     pub created_at: String,
@@ -203,6 +206,26 @@ pub struct BookingBody {
     pub answers: GivenAnswers,
     /// The people who are invited. An attendee does not see them.
     pub attendees: Vec<AttendeeBody>,
+}
+
+/// The time that a booking is charged for.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ChargedTimeBody {
+    /// The start of its first slot.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// The end of its last slot.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+}
+
+/// How a running booking ends.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct EndRequest {
+    /// Whether the desk is free now, and not only after the running slot.
+    #[serde(default)]
+    pub at_once: bool,
 }
 
 /// The place that a booking returns to if its change is declined, taken back or not decided in time.
@@ -394,6 +417,10 @@ impl BookingBody {
             time_zone: time_zone.to_string(),
             status: status_text(shown.status).to_owned(),
             slots: booking.slots,
+            charged: booking.whole_slots.map(|whole| ChargedTimeBody {
+                starts_at: local(whole.starts()),
+                ends_at: local(whole.ends()),
+            }),
             created_at: local(booking.created_at),
             cancelled_at: booking.cancelled_at.map(local),
             group: booking.group.map(|group| group.to_string()),

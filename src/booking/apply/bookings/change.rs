@@ -240,7 +240,7 @@ impl Applier<'_> {
             return Err(self.stale_schedule(old.space));
         }
         let admitted = admission.admit(desk, &to.placement)?;
-        if (old.desk, old.interval) == (desk, interval) {
+        if (old.desk, old.charged()) == (desk, interval) {
             return Ok(old);
         }
 
@@ -250,7 +250,6 @@ impl Applier<'_> {
             space: admitted.desk.space,
             hall: admitted.desk.hall,
             desk,
-            interval,
             checked_in_at: None,
             hold: None,
             ..admitted.place(&old)
@@ -400,7 +399,7 @@ impl Applier<'_> {
 impl Admitted {
     /// A booking with the fields that follow from this desk's zone and this placement.
     pub(in crate::apply) fn place(&self, booking: &Booking) -> Booking {
-        Booking {
+        let mut placed = Booking {
             slots: self.slots,
             zone: self.desk.zone,
             kind: self.desk.kind,
@@ -408,6 +407,8 @@ impl Admitted {
             check_in: self.check_in,
             unavailable: Added(None),
             ..booking.clone()
-        }
+        };
+        placed.set_time(self.occupied, self.placement.interval);
+        placed
     }
 }

@@ -177,13 +177,14 @@ impl Applier<'_> {
     /// Builds the first version of a booking, with a new id.
     fn new_booking(&mut self, admitted: &Admitted, draft: &Draft) -> Booking {
         let Admitted { desk, placement, .. } = admitted;
+        let whole_slots = Some(placement.interval).filter(|whole| *whole != admitted.occupied);
         Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             user: admitted.user,
             space: desk.space,
             hall: desk.hall,
             desk: desk.id,
-            interval: placement.interval,
+            interval: admitted.occupied,
             slots: admitted.slots,
             created_at: self.now(),
             cancelled_at: None,
@@ -206,6 +207,7 @@ impl Applier<'_> {
             waived_minutes: Added(None),
             approved_as: Added(None),
             is_recurring: Added(draft.is_recurring.then_some(())),
+            whole_slots: Added(whole_slots),
         }
     }
 

@@ -163,7 +163,8 @@ impl Applier<'_> {
         let mut refused = 0;
         let mut first_refusals = Vec::new();
         for (row, number) in rows.iter().zip(0u16..) {
-            match self.importer(space, current).admit(self.view(), Origin::Import, row, false) {
+            match self.importer(space, current).admit(self.view(), Origin::Import, row, false, None)
+            {
                 Ok(admitted) => {
                     self.create(&admitted, Draft::default());
                     accepted += 1;

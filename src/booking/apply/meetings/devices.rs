@@ -211,9 +211,9 @@ impl Applier<'_> {
             DeviceAction::Enter { email } => Ok(self.enter(device, &email)),
             DeviceAction::CheckIn { booking } => self.check_in_at_display(device, booking),
             DeviceAction::Undo { booking, .. } => self.undo_at_display(device, booking),
-            DeviceAction::End { booking, ends_at } => {
+            DeviceAction::End { booking, ends_at, at_once } => {
                 self.booking_at(device, booking)?;
-                self.end_booking(booking, ends_at, None)
+                self.end_booking(booking, ends_at, at_once.is_some(), None)
             }
             DeviceAction::Extend { booking, placement, placed_from } => {
                 let to = MoveTo { desk: None, placement, placed_from };

@@ -57,7 +57,7 @@ impl Applier<'_> {
 
         // A waiver is settled where it is made.
         let place = |booking: &Booking| {
-            (booking.kind(), booking.interval, booking.local, booking.is_active())
+            (booking.kind(), booking.charged(), booking.local, booking.is_active())
         };
         if place(old) == place(new) {
             return;

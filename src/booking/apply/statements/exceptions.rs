@@ -55,7 +55,7 @@ impl Applier<'_> {
 
     pub(super) fn waive(&mut self, id: BookingId, reason: Notice) -> Result<Booking, Refusal> {
         let mut booking = self.booking_to_waive(id)?;
-        let minutes = minutes_of(booking.interval);
+        let minutes = minutes_of(booking.charged());
         if booking.waived_minutes.get() >= Some(minutes) {
             return Ok(booking);
         }

@@ -120,7 +120,7 @@ fn decline_period_ms(booking: &Booking, format: u32) -> u64 {
     }
 
     // Without check-in, nothing shows whether the desk was used, so the period is short.
-    let slot_ms = length_ms / u64::from(booking.slots.max(1));
+    let slot_ms = booking.charged().length_ms() / u64::from(booking.slots.max(1));
     if gate::LETS_LATE_PROMOTIONS_BE_DECLINED.is_enabled(format) {
         slot_ms.min(DECLINE_MS)
     } else {
@@ -178,7 +178,7 @@ impl Case<'_> {
     }
 
     pub(super) fn cancel_deadline(&self) -> Verdict {
-        let Some(Moving { booking, at_any_time }) = self.candidate.moving else {
+        let Some(Moving { booking, at_any_time, .. }) = self.candidate.moving else {
             return Verdict::Satisfied;
         };
         if self.running_booking().is_some() {

@@ -37,7 +37,7 @@ impl Case<'_> {
 
     /// The rule that prevents double bookings.
     pub(super) fn desk_free(&self) -> Verdict {
-        let interval = self.interval();
+        let interval = self.occupied();
         for day in self.days_touched() {
             let timetable =
                 keys::desk_timetable::get(self.store, self.desk.space, day, self.desk.id);
@@ -58,7 +58,7 @@ impl Case<'_> {
         }
 
         // A buffer is at most a day long, so it adds at most one day on each side.
-        let interval = self.interval();
+        let interval = self.occupied();
         let with_buffer = interval.widened(u64::from(minutes) * MINUTE_MS);
         for day in with_buffer.days().take(MAX_DAYS_TOUCHED + 2) {
             let timetable =
@@ -80,7 +80,7 @@ impl Case<'_> {
 
     /// Whether a booking on the desk's timetable is the user's. That timetable names no users, so
     /// this looks for the booking on the user's own.
-    fn is_users_own(&self, taken: &Taken) -> bool {
+    pub(super) fn is_users_own(&self, taken: &Taken) -> bool {
         let day = taken.interval.starts().day();
         let timetable =
             keys::user_timetable::get(self.store, self.candidate.user, self.desk.kind(), day);
@@ -89,7 +89,7 @@ impl Case<'_> {
 
     /// A user has a timetable for each kind, so a desk and a room at the same time do not conflict.
     pub(super) fn user_free(&self) -> Verdict {
-        let interval = self.interval();
+        let interval = self.occupied();
         for day in self.days_touched() {
             let timetable =
                 keys::user_timetable::get(self.store, self.candidate.user, self.desk.kind(), day);

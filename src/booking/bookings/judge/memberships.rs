@@ -152,6 +152,9 @@ impl Case<'_> {
         if let Some(old) = self.moving_booking() {
             let used_ms = self.used_time().map_or(0, |used| ms_in_month(used, old.local));
             added_ms = (added_ms + used_ms).saturating_sub(ms_in_month(old.interval, old.local));
+        } else {
+            let passed_ms = self.occupied().starts().ms_since(self.interval().starts());
+            added_ms = added_ms.saturating_sub(passed_ms);
         }
 
         // A change that adds no time passes, even if the user is over a limit that was lowered.

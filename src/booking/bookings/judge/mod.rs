@@ -23,6 +23,9 @@
 //! | 6 | the desk is not blocked, assigned or taken, and the buffer is kept | `conflicts.rs` |
 //! | 7 | the user has no other booking of that kind | `conflicts.rs` |
 //!
+//! A candidate is made of whole slots. Steps 6 and 7 look at the time that it would occupy, which
+//! begins later if a booking has ended within the running slot (`occupied.rs`).
+//!
 //! A change of a booking is excused from the rules that it breaks no further (`changes.rs`).
 //!
 //! Limits are those of the desk's zone where it has rules of its own ([`ZoneRules`]), and else the
@@ -37,6 +40,7 @@ mod changes;
 mod conflicts;
 pub(crate) mod guests;
 mod memberships;
+mod occupied;
 mod quotas;
 mod rule;
 mod running;
@@ -45,6 +49,7 @@ mod time;
 pub use cancellation::{cancel_notice_minutes, may_decline};
 pub(crate) use cancellation::{may_change, may_give_up, may_move};
 pub(crate) use changes::only_shrinks;
+pub(crate) use occupied::has_room_for_short_bookings;
 pub use rule::{Rule, Verdict};
 pub(crate) use running::used_before;
 pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, MIN_BOOKING_MS, check_coherent};
@@ -84,7 +89,10 @@ pub(crate) struct Candidate<'a> {
 /// A booking that moves, as it is before the move.
 #[derive(Clone, Copy)]
 pub(crate) struct Moving<'a> {
+    /// The booking, with its whole first slot.
     pub(crate) booking: &'a Booking,
+    /// Since when it really has its desk.
+    pub(crate) since: Instant,
     /// Whether the caller is exempt from the cancellation deadline, as staff are.
     pub(crate) at_any_time: bool,
 }
@@ -98,6 +106,8 @@ pub(crate) struct Admitted {
     pub(crate) policy: Policy,
     pub(crate) desk: Desk,
     pub(crate) placement: Placement,
+    /// The part of the placement's interval in which it has the desk.
+    pub(crate) occupied: Interval,
     /// How many slots the interval covers.
     pub(crate) slots: u16,
     /// The check-in window, if check-in is required.
@@ -148,6 +158,8 @@ pub(crate) struct Case<'a> {
     limits: Rules,
     /// The plan and team of the user or host, read on first use; `None` without either.
     membership: OnceCell<Option<Box<memberships::Membership>>>,
+    /// See [`Case::occupied`].
+    occupied: OnceCell<Interval>,
     /// Set when the allowances were judged, and one is charged.
     is_charged: Cell<bool>,
 }
@@ -201,6 +213,7 @@ impl<'a> Case<'a> {
             desk,
             context,
             membership: OnceCell::new(),
+            occupied: OnceCell::new(),
             is_charged: Cell::new(false),
         }
     }
@@ -226,6 +239,7 @@ impl<'a> Case<'a> {
             policy,
             desk: self.desk.clone(),
             placement: *placement,
+            occupied: self.occupied(),
             // A booking that stays where it is passes, even if it is no longer on the grid.
             slots: self.slots().unwrap_or_default(),
             check_in: self.check_in_window(),

@@ -112,7 +112,7 @@ impl Case<'_> {
         };
         self.counted_stays(&stays, sets_hours_per_week)
             .map(|stay| stay.interval)
-            .chain([self.interval()])
+            .chain([self.occupied()])
             .filter_map(part_in_week)
             .map(Interval::length_ms)
             .sum()

@@ -8,7 +8,7 @@ use super::{Case, MIN_BOOKING_MS, Verdict, require};
 use crate::{
     bookings::{booking::Booking, origin::Applies},
     gate,
-    instant::{Interval, MINUTE_MS},
+    instant::{Instant, Interval, MINUTE_MS},
     reply::Refusal,
 };
 
@@ -77,11 +77,15 @@ impl<'a> Case<'a> {
 
     /// Whether the candidate's first slot has not ended yet.
     fn is_in_first_slot(&self) -> bool {
+        self.now < self.first_slot_ends()
+    }
+
+    pub(super) fn first_slot_ends(&self) -> Instant {
         // A placement does not say where its slots end, so they are taken to be equally long. They
         // are, unless the clocks change by a part of a slot within the interval.
         let interval = self.interval();
         let slot_ms = interval.length_ms() / u64::from(self.slots().unwrap_or(1));
-        self.now.ms_since(interval.starts()) < slot_ms
+        interval.starts().plus_ms(slot_ms)
     }
 
     /// The booking that moves, if it is running.
@@ -141,7 +145,7 @@ impl<'a> Case<'a> {
         }
 
         // It has started, so the time to check in counts from now.
-        let left = Interval::new(self.now, interval.ends()).ok()?;
+        let left = Interval::new(self.now.max(self.occupied().starts()), interval.ends()).ok()?;
         if left.length_ms() < MIN_LEFT_TO_CHECK_IN_MS || self.candidate.policy.is_history {
             return None;
         }

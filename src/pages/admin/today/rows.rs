@@ -10,7 +10,7 @@ use mesto_service::{accounts::directory::SuggestedPerson, bookings::booking_list
 use super::{TodayView, groups::Group, visitors::Visit};
 use crate::{
     admin::{bookings::occupant_name, cancel, layout::sees_members, people},
-    bookings::unavailable_tag,
+    bookings::{running, unavailable_tag},
     meetings::questions,
     shared::icons::initials,
 };
@@ -108,6 +108,9 @@ fn fold(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup 
             @if !booking.is_pending() && booking.interval.starts() > screen.today.now {
                 (cancel::link(ctx, listed, ctx.back()))
             }
+        }
+        @if let Some(end) = screen.today.early_ends.get(&booking.id) {
+            (running::end_form(ctx, details, *end))
         }
     }
 }

@@ -80,7 +80,7 @@ impl Sheet<'_> {
         let version = form.text("version").parse().ok();
         let stays = |wanted: &NewBooking| {
             wanted.desk == booking.desk
-                && wanted.starts_at == booking.interval.starts()
+                && wanted.starts_at == booking.charged().starts()
                 && wanted.ends_at == Some(booking.interval.ends())
                 && version.is_none_or(|version| version == booking.version)
         };

@@ -28,7 +28,7 @@ impl Sheet<'_> {
 
         let old = self.old_booking();
         let only_shrinks = old.is_some_and(|old| {
-            let present = TimeRange::from(old.interval);
+            let present = TimeRange::from(old.charged());
             old.desk == desk.id && present.from <= time.from && time.to <= present.to
         });
         let has_terms = old.is_none_or(|old| old.interval.starts() > day.now) && !only_shrinks;

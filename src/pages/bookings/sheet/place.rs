@@ -202,7 +202,7 @@ impl Sheet<'_> {
     /// Whether this is the desk and the time that the changed booking already has.
     pub(super) fn stays(&self, desk: DeskId, time: TimeRange) -> bool {
         self.old_booking()
-            .is_some_and(|old| old.desk == desk && TimeRange::from(old.interval) == time)
+            .is_some_and(|old| old.desk == desk && TimeRange::from(old.charged()) == time)
     }
 }
 

@@ -31,7 +31,7 @@ impl Sheet<'_> {
     /// The changed booking as the sheet's fields would hold it.
     async fn stored_fields(&self, old: &BookingDetails) -> Fields {
         let zone = &old.time_zone;
-        let time = old.booking.interval;
+        let time = old.booking.charged();
         let date = dates::local_date(time.starts(), zone);
         let single = [
             ("title", old.title.clone().map(String::from).unwrap_or_default()),

@@ -163,9 +163,9 @@ impl Sheet<'_> {
         // Where the clocks change, a time on the clock names no moment, or two.
         let clock = |at| (dates::local_date(at, zone), LocalTime::of(at, zone).minute);
         let stays = clock(start) == clock(old.interval.starts());
-        let start = if stays { old.interval.starts() } else { start };
+        let start = if stays { old.charged().starts() } else { start };
 
-        let length_ms = old.interval.length_ms();
+        let length_ms = old.charged().length_ms();
         let keeps_length = self.form.text(DRAGGED) == "move" && (stays || length_ms < LONG_MS);
         let end = if keeps_length { Some(start.plus_ms(length_ms)) } else { end };
         Some(NamedTime { start: Some(start), end })

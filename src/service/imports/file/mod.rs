@@ -76,8 +76,8 @@ impl FileKind {
             ],
             Self::Bookings => &[
                 Email, Name, FirstName, LastName, Desk, Hall, Start, End, Date, StartTime, EndDate,
-                EndTime, Time, TimeZone, AllDay, Title, Guest, GuestEmail, Status, Active,
-                Inactive, Space,
+                EndTime, Time, TimeZone, AllDay, Title, Guest, GuestEmail, PartOfSlot, Status,
+                Active, Inactive, Space,
             ],
         }
     }
@@ -119,6 +119,8 @@ pub enum Field {
     /// The name of the member's guest, or yes or no.
     Guest,
     GuestEmail,
+    /// Yes if the booking starts or ends within a slot.
+    PartOfSlot,
     /// Marks cancelled bookings, inactive members and desks that are out of service.
     Status,
     /// The status as yes or no.
@@ -163,6 +165,7 @@ impl Field {
             Self::Title => "title",
             Self::Guest => "guest",
             Self::GuestEmail => "guest_email",
+            Self::PartOfSlot => "part_of_slot",
             Self::Active => "active",
             Self::Inactive => "inactive",
             Self::Status => "status",
@@ -305,6 +308,8 @@ pub struct BookingValues {
     pub title: Option<String>,
     /// Set if the desk is for a guest of the member.
     pub guest: Option<GuestCells>,
+    /// The file says that it starts or ends within a slot.
+    pub is_part_of_slot: bool,
     /// The file marks it as cancelled: it must not be booked.
     pub cancelled: bool,
     /// As in [`DeskRow::space`].

@@ -348,6 +348,8 @@ impl Values<'_> {
             lone_offset,
             title: self.text(Field::Title),
             guest: self.guest()?,
+            is_part_of_slot: self.get(Field::PartOfSlot).and_then(statuses::yes_or_no)
+                == Some(true),
             cancelled: self.is_active()? == Some(false),
             space: self.text(Field::Space),
         })

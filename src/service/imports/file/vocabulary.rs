@@ -122,6 +122,7 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "guestemail guestemailaddress почтагостя emaildesgastes correodelinvitado emaildelinvite",
             "visitoremail",
         ),
+        Field::PartOfSlot => ("partofslot", ""),
         Field::Status => (
             "status статус statut estado",
             match kind {

@@ -96,6 +96,14 @@ impl Schedule<'_> {
         slot.map_or(starts_at.plus_ms(self.slot_ms()), Interval::ends)
     }
 
+    /// Returns the start of an interval's first slot, and the end of its last. An edge that lies in
+    /// no slot stays where it is.
+    pub(crate) fn whole_slots(&self, interval: Interval) -> (Instant, Instant) {
+        let first = self.slot_at(interval.starts()).unwrap_or(interval);
+        let last = self.slot_at(interval.ends().minus_ms(1)).unwrap_or(interval);
+        (first.starts(), last.ends())
+    }
+
     /// Whether a slot starts or ends at an instant, closures aside.
     pub(crate) fn is_slot_edge(&self, at: Instant) -> bool {
         // A slot that ends at midnight belongs to the date before.

@@ -148,8 +148,6 @@ see-that-booking = Buchung ansehen
 move = Buchung ändern
 move-here = Hierher umbuchen
 extend-to = Bis { $time } verlängern
-leave-at = Um { $time } gehen
-end-at = Um { $time } beenden
 change-desk = { $kind ->
         [room] Raum oder Ende ändern
        *[other] Platz oder Ende ändern
@@ -169,7 +167,7 @@ done-walked-in = Gebucht und eingecheckt. Willkommen!
 done-booked = Buchung bestätigt
 done-booked-of-guest = Buchung des Mitglieds bestätigt
 done-moved = Buchung geändert
-done-ended = Buchung verkürzt. Die restliche Zeit ist für andere frei.
+done-ended = Buchung beendet. Sie zählt bis { $time }: insgesamt { $length }.
 done-cancelled = Buchung storniert
 done-cancelled-of-guest = Buchung des Mitglieds storniert
 done-back = Buchung wiederhergestellt
@@ -349,3 +347,9 @@ input-kept-as = Ihre Eingaben sind erhalten. Sie sind jetzt als { $name } angeme
 input-kept-sign-in = Ihre Eingaben sind erhalten. Melden Sie sich in einem neuen Tab an, kehren Sie hierher zurück und senden Sie sie erneut.
 input-send = Erneut senden
 scan-refused = Sie haben hier keine Buchung und können diesen Platz jetzt nicht nehmen.
+end-now = Jetzt beenden
+end-confirm = Buchung beenden
+end-frees-now = Der Platz ist sofort für andere frei. Die Buchung zählt bis { $time }: insgesamt { $length }.
+end-frees-later = Der Platz ist ab { $time } für andere frei. Die Buchung zählt bis dahin: insgesamt { $length }.
+end-over = Diese Buchung ist bereits beendet.
+charged-time = Zählt als { $time } ({ $length })

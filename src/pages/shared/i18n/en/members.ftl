@@ -148,8 +148,6 @@ see-that-booking = View booking
 move = Change booking
 move-here = Move here
 extend-to = Extend to { $time }
-leave-at = Leave at { $time }
-end-at = End at { $time }
 change-desk = { $kind ->
         [room] Change room or end time
        *[other] Change desk or end time
@@ -169,7 +167,7 @@ done-walked-in = Booked, and you're checked in. Welcome!
 done-booked = Booking confirmed
 done-booked-of-guest = Member's booking confirmed
 done-moved = Booking changed
-done-ended = Booking shortened. The remaining time is available to others.
+done-ended = Booking ended. It counts until { $time }: { $length } in all.
 done-cancelled = Booking cancelled
 done-cancelled-of-guest = Member's booking cancelled
 done-back = Booking restored
@@ -349,3 +347,9 @@ input-kept-as = Your input is kept. You are now signed in as { $name }, and can 
 input-kept-sign-in = Your input is kept. Sign in in a new tab, come back here, and send it again.
 input-send = Send again
 scan-refused = You have no booking here, and cannot take this place now.
+end-now = End now
+end-confirm = End booking
+end-frees-now = The place is free for others at once. The booking counts until { $time }: { $length } in all.
+end-frees-later = The place is free for others from { $time }. The booking counts until then: { $length } in all.
+end-over = This booking has already ended.
+charged-time = Counts as { $time } ({ $length })

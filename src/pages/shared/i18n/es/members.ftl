@@ -148,8 +148,6 @@ see-that-booking = Ver reserva
 move = Cambiar reserva
 move-here = Cambiar aquí
 extend-to = Ampliar hasta las { $time }
-leave-at = Salir a las { $time }
-end-at = Terminar a las { $time }
 change-desk = { $kind ->
         [room] Cambiar sala u hora de fin
        *[other] Cambiar puesto u hora de fin
@@ -169,7 +167,7 @@ done-walked-in = Reserva hecha y llegada registrada. ¡Le damos la bienvenida!
 done-booked = Reserva confirmada
 done-booked-of-guest = Reserva del miembro confirmada
 done-moved = Reserva modificada
-done-ended = Reserva acortada. El tiempo restante queda libre para otros.
+done-ended = Reserva terminada. Cuenta hasta las { $time }: { $length } en total.
 done-cancelled = Reserva cancelada
 done-cancelled-of-guest = Reserva del miembro cancelada
 done-back = Reserva restablecida
@@ -346,3 +344,9 @@ input-kept-as = Lo que escribió se conserva. Ahora ha iniciado sesión como { $
 input-kept-sign-in = Lo que escribió se conserva. Inicie sesión en otra pestaña, vuelva aquí y envíelo de nuevo.
 input-send = Enviar de nuevo
 scan-refused = No tiene una reserva aquí y ahora no puede ocupar este puesto.
+end-now = Terminar ahora
+end-confirm = Terminar la reserva
+end-frees-now = El lugar queda libre de inmediato. La reserva cuenta hasta las { $time }: { $length } en total.
+end-frees-later = El lugar queda libre a partir de las { $time }. La reserva cuenta hasta entonces: { $length } en total.
+end-over = Esta reserva ya ha terminado.
+charged-time = Cuenta como { $time } ({ $length })

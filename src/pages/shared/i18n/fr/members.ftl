@@ -148,8 +148,6 @@ see-that-booking = Voir la réservation
 move = Modifier la réservation
 move-here = Déplacer ici
 extend-to = Prolonger jusqu’à { $time }
-leave-at = Partir à { $time }
-end-at = Terminer à { $time }
 change-desk = { $kind ->
         [room] Changer de salle ou d’heure de fin
        *[other] Changer de poste ou d’heure de fin
@@ -169,7 +167,7 @@ done-walked-in = C’est réservé, et votre arrivée est enregistrée. Bienvenu
 done-booked = Réservation confirmée
 done-booked-of-guest = Réservation du membre confirmée
 done-moved = Réservation modifiée
-done-ended = Réservation écourtée. Le temps restant est libre pour d’autres.
+done-ended = Réservation terminée. Elle compte jusqu’à { $time } : { $length } en tout.
 done-cancelled = Réservation annulée
 done-cancelled-of-guest = Réservation du membre annulée
 done-back = Réservation rétablie
@@ -349,3 +347,9 @@ input-kept-as = Votre saisie est conservée. Votre session est maintenant celle 
 input-kept-sign-in = Votre saisie est conservée. Connectez-vous dans un nouvel onglet, revenez ici et renvoyez-la.
 input-send = Renvoyer
 scan-refused = Vous n’avez pas de réservation ici et ne pouvez pas prendre cette place maintenant.
+end-now = Terminer maintenant
+end-confirm = Terminer la réservation
+end-frees-now = La place se libère tout de suite. La réservation compte jusqu’à { $time } : { $length } en tout.
+end-frees-later = La place se libère à { $time }. La réservation compte jusque-là : { $length } en tout.
+end-over = Cette réservation est déjà terminée.
+charged-time = Compte comme { $time } ({ $length })
