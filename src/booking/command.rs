@@ -527,6 +527,16 @@ pub enum Command {
     UndoOwnBooking { since: Since<9>, booking: BookingId },
     /// Changes a room's description, photo or own rules. Operator and admins.
     ChangeRoom { since: Since<9>, desk: DeskId, change: crate::spaces::room::RoomChange },
+    /// Gives a booking that was released as a no-show its desk back, and checks it in. Any other
+    /// booking is only checked in. As [`Self::CreateBooking`].
+    CheckInLate {
+        since: Since<10>,
+        booking: BookingId,
+        /// From the start of the running slot to the booking's end.
+        placement: Placement,
+        /// The version that was placed. Refused as stale if the booking has another.
+        placed_from: u32,
+    },
 }
 
 impl Command {

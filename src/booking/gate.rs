@@ -239,3 +239,7 @@ pub const REPEATS_EXPIRED_INVITATIONS: Gate = Gate(10);
 pub const IMPORTS_ROOMS_BY_THE_HOUR: Gate = Gate(10);
 /// Whether a booking can end within a slot, and another can have the rest of that slot.
 pub const ENDS_WITHIN_SLOTS: Gate = Gate(10);
+/// Whether a check-in also counts for the same person's adjoining booking of that desk.
+pub const CARRIES_CHECK_INS_OVER: Gate = Gate(10);
+/// Whether a no-show who comes after all can have their booking back.
+pub const CHECKS_IN_LATE: Gate = Gate(10);

@@ -274,6 +274,12 @@ impl Applier<'_> {
             .expect("a timer names a booking that exists");
         let rules = self.rules_of(&booking);
 
+        if self.is_enabled(gate::CARRIES_CHECK_INS_OVER)
+            && query::is_present_beside(self.store, &booking)
+        {
+            self.mark_checked_in(booking);
+            return;
+        }
         if booking.unavailable.is_some() {
             self.cancel(booking);
             return;

@@ -32,6 +32,9 @@ impl Applier<'_> {
             Command::EndBooking { booking, ends_at, expected_version, at_once, .. } => {
                 self.end_booking(booking, ends_at, at_once.is_some(), expected_version)
             }
+            Command::CheckInLate { booking, placement, placed_from, .. } => {
+                self.check_in_late(booking, &placement, placed_from)
+            }
             Command::RestoreBooking { booking, placement, placed_from, .. } => {
                 self.restore_booking(booking, &placement, placed_from)
             }

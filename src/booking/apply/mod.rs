@@ -44,6 +44,7 @@ mod former_layouts;
 mod group_and_series;
 mod guests;
 mod imports;
+mod late_check_in;
 mod layout;
 mod ledger;
 mod mail;

@@ -111,20 +111,27 @@ impl Applier<'_> {
 
         // The time that was used at the old desk becomes a booking of its own.
         if let Some(interval) = used {
-            let past = Booking {
-                id: BookingId::assigned(self.stamp.index, self.ordinal()),
-                version: 1,
-                index: self.stamp.index,
-                group: None,
-                series: None,
-                check_in: if old.checked_in_at.is_some() { old.check_in } else { None },
-                ..first_part(old, interval)
-            };
-            self.commit_new(&past, true);
-            self.copy_booking_info(&new, &past);
-            self.record_customer(&past);
+            let check_in = if old.checked_in_at.is_some() { old.check_in } else { None };
+            self.split_off(&new, Booking { check_in, ..first_part(old, interval) });
         }
         new
+    }
+
+    /// Stores the first part of a booking, which is over, as a booking of its own.
+    pub(super) fn split_off(&mut self, rest: &Booking, first_part: Booking) -> Booking {
+        let past = Booking {
+            id: BookingId::assigned(self.stamp.index, self.ordinal()),
+            version: 1,
+            index: self.stamp.index,
+            group: None,
+            series: None,
+            hold: None,
+            ..first_part
+        };
+        self.commit_new(&past, true);
+        self.copy_booking_info(rest, &past);
+        self.record_customer(&past);
+        past
     }
 
     /// The check-in window of a running booking after a change.

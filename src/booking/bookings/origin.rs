@@ -18,6 +18,8 @@ pub enum Origin {
     Waitlist {
         by_staff: bool,
     },
+    /// A no-show who comes after all.
+    Latecomer,
     Import,
     /// An imported booking that has ended, at a desk that is out of service now.
     PastImport,
@@ -85,6 +87,7 @@ impl Origin {
         let imports = Rule::OF_IMPORTS;
         let past = Rule::OF_PAST_IMPORTS;
         let visits = Rule::OF_VISITS;
+        let late = Rule::OF_LATECOMERS;
 
         let (
             rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer,
@@ -98,6 +101,7 @@ impl Origin {
             Self::Visit                        => (visits,  Always,  Never,   Never,   false, false,  false),
             Self::Waitlist { by_staff: false } => (all,     Never,   ByRules, Never,   true,  false,  false),
             Self::Waitlist { by_staff: true }  => (all,     Never,   Never,   Never,   true,  false,  false),
+            Self::Latecomer                    => (late,    Always,  Never,   Never,   false, false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
             Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),
             Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),

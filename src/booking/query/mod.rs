@@ -18,6 +18,7 @@ mod mail;
 pub(crate) mod meetings;
 mod memberships;
 mod people;
+mod presence;
 mod public;
 mod spaces;
 mod sso;
@@ -70,6 +71,7 @@ pub use memberships::{
     team, team_invitation, team_invitations_to, teams,
 };
 pub use people::{Presence, people};
+pub use presence::is_present_beside;
 pub use public::PublicStore;
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,

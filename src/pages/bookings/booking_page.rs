@@ -13,8 +13,8 @@ use mesto_service::{
 };
 
 use super::{
-    actions, is_anothers, picture, running, series_page, sheet, status_label, terms, title,
-    unavailable_id, undo, waitlist, whose,
+    actions, is_anothers, late_check_in, picture, running, series_page, sheet, status_label, terms,
+    title, unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -236,6 +236,9 @@ impl BookingView<'_> {
             }
             @if booking.released_at.is_some() {
                 p.fine { (locale.t_of("released", placed.desk.kind(), &[])) }
+            }
+            @if let Some(caller) = ctx.caller() && ctx.service().may_check_in_late(caller, booking) {
+                (late_check_in::form(ctx, placed))
             }
 
             @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }

@@ -22,7 +22,7 @@ use mesto_booking::{
 use mesto_service::{Caller, Failure, bookings::my_bookings::BookingWithPlace};
 
 use super::{
-    done,
+    done, late_check_in,
     running::{check_in_due, move_form},
     undo, upcoming,
 };
@@ -45,7 +45,7 @@ use crate::{
 /// For how long a free desk is offered at first.
 const OFFERED_MS: u64 = 4 * HOUR_MS;
 
-/// Checks in to a booking.
+/// Checks in to a booking. One that has been released gets its desk back, if that is still free.
 pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
@@ -53,7 +53,13 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
     let call = || ctx.service().check_in(&caller, &write, id);
     match with_retries(call).await {
         Ok(shown) => Ok(done(&ctx, &shown.value.details.booking, "here", false)),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+        Err(failure) => {
+            let booking = late_check_in::after(&ctx, &caller, &form, id, failure).await;
+            match booking? {
+                Ok(shown) => Ok(done(&ctx, &shown.details.booking, "here", false)),
+                Err(notice) => Ok(notice.at(&ctx, &format!("/bookings/{id}"), "")),
+            }
+        }
     }
 }
 
@@ -61,6 +67,8 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
 enum ScanOffer<'a> {
     /// The member cannot use this desk now.
     Refused,
+    /// The member has missed the check-in of this booking, and can have it back.
+    Late(Box<BookingWithPlace>),
     /// The member can move this running booking here.
     Move(&'a BookingWithPlace),
     /// The member can check in. With `ends`, that also books the free desk until one of them.
@@ -110,6 +118,7 @@ async fn desk_page(
                         }
                     }
                 },
+                ScanOffer::Late(placed) => (late_check_in::form(ctx, &placed)),
                 ScanOffer::Move(placed) => (move_here(ctx, placed, desk.id)),
                 ScanOffer::CheckIn { ends } => {
                     form.stack method="post" action={ "/desks/" (desk.id) "/check-in" } data-send {
@@ -150,6 +159,11 @@ async fn scan_offer<'a>(
     // A member who is not expected here may take the desk, or move here from another one.
     let mut ends = Vec::new();
     if !is_expected && !is_attendee {
+        let missed = late_check_in::possible(ctx, caller).await?;
+        if let Some(placed) = missed.into_iter().find(|placed| placed.desk.id == desk.id) {
+            return Ok(ScanOffer::Late(Box::new(placed)));
+        }
+
         ends = ctx.service().walk_in_ends(caller, desk.id).await?;
         let elsewhere = own.iter().find(|placed| {
             placed.running.is_some()

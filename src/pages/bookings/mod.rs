@@ -7,6 +7,7 @@ mod booking_page;
 pub(crate) mod check_in;
 pub(crate) mod group_page;
 pub(crate) mod groups;
+pub(crate) mod late_check_in;
 mod list;
 mod messages;
 mod picture;

@@ -34,7 +34,9 @@ pub(crate) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
-        @if let Some(deadline) = check_in_due(booking, now) {
+        @if let Some(deadline) = check_in_due(booking, now)
+            && !ctx.service().is_check_in_carried_over(booking)
+        {
             form.check-in-due method="post" action={ "/bookings/" (booking.id) "/check-in" }
                 data-send
             {
@@ -56,6 +58,7 @@ pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
         @if awaits_check_in(booking)
             && let Some(window) = booking.check_in
             && now < window.starts()
+            && !ctx.service().is_check_in_carried_over(booking)
         {
             p {
                 (with_time(ctx, placed, "check-in-opens", window.starts(), now)) " "

@@ -49,6 +49,8 @@ pub(super) struct Home<'a> {
     pub(super) now: Instant,
     /// The running and upcoming bookings, soonest first.
     pub(super) active: Vec<BookingWithPlace>,
+    /// The bookings whose check-in was missed, and whose desks are still free.
+    pub(super) missed: Vec<BookingWithPlace>,
     pub(super) assigned: Vec<AssignedDesk>,
     /// The next day of each space that is offered, the usual space first.
     pub(super) days: Vec<Day>,
@@ -79,6 +81,7 @@ impl<'a> Home<'a> {
             member,
             now: Instant::from_ms(service.now_ms()),
             active: bookings::upcoming(ctx, caller).await?.indexed.value,
+            missed: bookings::late_check_in::possible(ctx, caller).await?,
             assigned: service.own_desks(caller, Consistency::LOCAL).await?.value,
             days: Vec::new(),
             recent,

@@ -14,7 +14,7 @@ use super::{
     seats::{NoSeat, Seats},
 };
 use crate::{
-    bookings::{self, running, waitlist},
+    bookings::{self, late_check_in, running, waitlist},
     memberships,
     shared::{context::PageContext, dates, links},
     spaces::{DayParams, TimeRange},
@@ -33,7 +33,8 @@ pub(super) fn has_card(placed: &BookingWithPlace, now: Instant) -> bool {
 }
 
 pub(super) async fn cards(home: &Home<'_>, seats: Option<&Seats<'_>>) -> Result<Markup, Failure> {
-    let booked = Vec::from_iter(home.active.iter().filter(|placed| has_card(placed, home.now)));
+    let active = home.active.iter().filter(|placed| has_card(placed, home.now));
+    let booked = Vec::from_iter(home.missed.iter().chain(active));
     let is_today = |placed: &&BookingWithPlace| {
         let details = &placed.shown.details;
         details.booking.local.date <= dates::local_date(home.now, &details.time_zone)
@@ -89,6 +90,8 @@ fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
                     p { (waitlist::held_until(ctx, placed, hold.until)) }
                     (waitlist::confirm_form(ctx, hold.wait))
                     (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
+                } @else if booking.released_at.is_some() {
+                    (late_check_in::form(ctx, placed))
                 } @else {
                     (running::check_in_ahead(ctx, placed, now))
                     (running::check_in(ctx, placed, now))

@@ -15,6 +15,7 @@ pub mod groups;
 pub mod history;
 pub mod ical;
 pub mod import;
+mod late_check_in;
 mod local;
 pub mod my_bookings;
 pub mod outside_hours;

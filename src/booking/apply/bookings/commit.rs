@@ -26,6 +26,8 @@ enum Transition {
     IsReleased,
     /// Its cancellation is undone.
     IsRestored,
+    /// It was a no-show, and gets its desk back.
+    IsTakenBack,
 }
 
 impl Transition {
@@ -33,6 +35,7 @@ impl Transition {
         match (old.cancelled_at, new.cancelled_at) {
             (None, Some(_)) => Self::IsCancelled,
             (Some(_), None) => Self::IsRestored,
+            _ if old.released_at.is_some() && new.released_at.is_none() => Self::IsTakenBack,
             _ if old.released_at != new.released_at => Self::IsReleased,
             _ if (old.desk, old.interval) != (new.desk, new.interval) => Self::Moves,
             _ => Self::Stays,
@@ -48,7 +51,10 @@ impl Applier<'_> {
             keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
         }
 
-        self.occupy(booking);
+        // Only the time that a latecomer has missed is new, and has no desk.
+        if booking.is_active() {
+            self.occupy(booking);
+        }
         self.update_history(None, Some(booking));
 
         self.count(booking);
@@ -86,7 +92,7 @@ impl Applier<'_> {
                 self.occupy(new);
             }
             Transition::IsCancelled | Transition::IsReleased => self.vacate(old),
-            Transition::IsRestored => self.occupy(new),
+            Transition::IsRestored | Transition::IsTakenBack => self.occupy(new),
         }
 
         // A request is announced when it becomes pending, and again to the staff of another space.
@@ -114,7 +120,8 @@ impl Applier<'_> {
             booking.approved_as.as_ref().map_or(booking.interval, |approved| approved.interval)
         };
         let has_new_time = approved_time(old) != approved_time(new);
-        if has_new_time && new.is_active() && !old.is_running(self.now()) {
+        let has_begun = old.is_running(self.now()) || transition == Transition::IsTakenBack;
+        if has_new_time && new.is_active() && !has_begun {
             self.ask_again(new);
         }
 
@@ -233,6 +240,10 @@ impl Applier<'_> {
             Transition::IsRestored => {
                 self.totals().bookings += 1;
                 self.totals().bookings_cancelled -= 1;
+                self.record_booked(new);
+                Topic::Booked
+            }
+            Transition::IsTakenBack => {
                 self.record_booked(new);
                 Topic::Booked
             }

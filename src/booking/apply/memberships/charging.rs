@@ -205,6 +205,14 @@ impl Applier<'_> {
         }
     }
 
+    /// Undoes [`Self::charge_no_show`]. Returns whether the no-show was charged.
+    pub(in crate::apply) fn stop_charging_no_show(&mut self, booking: &Booking) -> bool {
+        let key = (booking.user, (booking.interval.ends(), booking.id));
+        let was_charged = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
+        keys::CHARGED_NO_SHOW.delete(self.store, key);
+        was_charged
+    }
+
     /// Call this for a booking that becomes anonymous, once it is off its user's timetables.
     /// Nothing is given back.
     pub(in crate::apply) fn keep_anonymous(&mut self, booking: &Booking) {
@@ -214,10 +222,7 @@ impl Applier<'_> {
 
         let user = booking.user;
         let is_charged = if booking.released_at.is_some() {
-            let key = (user, (booking.interval.ends(), booking.id));
-            let is_charged_no_show = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
-            keys::CHARGED_NO_SHOW.delete(self.store, key);
-            is_charged_no_show
+            self.stop_charging_no_show(booking)
         } else {
             booking.is_active()
         };

@@ -113,6 +113,27 @@ impl Rule {
         Rule::UserFree,
     ];
 
+    /// The rules for a no-show who takes their booking back. Its notice and length were judged when
+    /// it was made, but others may have taken the desk since, and its user another.
+    pub(crate) const OF_LATECOMERS: &'static [Rule] = &[
+        Rule::SpaceOpen,
+        Rule::DeskActive,
+        Rule::Schedule,
+        Rule::Grid,
+        Rule::OpeningHours,
+        Rule::Closures,
+        Rule::NotStarted,
+        Rule::InPlan,
+        Rule::OpenBookings,
+        Rule::HoursPerWeek,
+        Rule::HoursPerMonth,
+        Rule::NotBlocked,
+        Rule::NotAssigned,
+        Rule::DeskFree,
+        Rule::Buffer,
+        Rule::UserFree,
+    ];
+
     /// The rules for joining a waitlist. At least one matching desk must pass them.
     pub(crate) const OF_WAITING: &'static [Rule] = &[
         Rule::SpaceOpen,

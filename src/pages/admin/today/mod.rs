@@ -43,7 +43,8 @@ use super::{
     undo::{self, StaffAction},
 };
 use crate::{
-    PageError, PageResult,
+    PageResult,
+    bookings::late_check_in,
     shared::{
         calls::{Read, read, with_retries},
         context::PageContext,
@@ -239,10 +240,14 @@ pub(super) async fn record_arrival(
     let id = booking_id(&id)?;
     let write = form.write();
 
-    let arrived = with_retries(|| ctx.service().record_arrival(caller, &write, id))
-        .await
-        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived.value)?.back(ctx, PATH))
+    let arrived = match with_retries(|| ctx.service().record_arrival(caller, &write, id)).await {
+        Ok(arrived) => arrived.value,
+        Err(failure) => match late_check_in::after(ctx, caller, &form, id, failure).await? {
+            Ok(arrived) => arrived,
+            Err(notice) => return Ok(notice.back(ctx, PATH)),
+        },
+    };
+    Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived)?.back(ctx, PATH))
 }
 
 impl TodayView<'_> {

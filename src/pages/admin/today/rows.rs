@@ -21,6 +21,8 @@ pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Gro
     let booking = &listed.shown.details.booking;
 
     let name = occupant_name(ctx, listed);
+    let may_come_late =
+        ctx.caller().is_some_and(|caller| ctx.service().may_check_in_late(caller, booking));
     let tags = html! {
         @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
         (unavailable_tag(ctx, booking))
@@ -33,7 +35,7 @@ pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Gro
                 (fold(screen, listed, group))
             }
 
-            @if group.is_due() {
+            @if group.is_due() || may_come_late {
                 (check_in(screen, &format!("/admin/bookings/{}/arrival", booking.id), &name))
             } @else if booking.is_pending() {
                 @let decide = locale.t("request-decide");

@@ -353,3 +353,7 @@ end-frees-now = Der Platz ist sofort für andere frei. Die Buchung zählt bis { 
 end-frees-later = Der Platz ist ab { $time } für andere frei. Die Buchung zählt bis dahin: insgesamt { $length }.
 end-over = Diese Buchung ist bereits beendet.
 charged-time = Zählt als { $time } ({ $length })
+late-check-in = Erneut buchen und einchecken
+late-still-free = Der Check-in wurde verpasst, aber der Platz ist noch frei.
+late-taken = Der Check-in wurde verpasst, und jemand anderes hat jetzt den Platz.
+late-refused = Der Check-in wurde verpasst, und der Platz lässt sich nicht erneut buchen: { $why }

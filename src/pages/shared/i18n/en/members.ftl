@@ -353,3 +353,7 @@ end-frees-now = The place is free for others at once. The booking counts until {
 end-frees-later = The place is free for others from { $time }. The booking counts until then: { $length } in all.
 end-over = This booking has already ended.
 charged-time = Counts as { $time } ({ $length })
+late-check-in = Book again and check in
+late-still-free = The check-in was missed, but the place is still free.
+late-taken = The check-in was missed, and somebody else has the place now.
+late-refused = The check-in was missed, and the place cannot be booked again: { $why }

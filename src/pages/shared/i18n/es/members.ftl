@@ -350,3 +350,7 @@ end-frees-now = El lugar queda libre de inmediato. La reserva cuenta hasta las {
 end-frees-later = El lugar queda libre a partir de las { $time }. La reserva cuenta hasta entonces: { $length } en total.
 end-over = Esta reserva ya ha terminado.
 charged-time = Cuenta como { $time } ({ $length })
+late-check-in = Reservar de nuevo y registrar la llegada
+late-still-free = No se registró la llegada a tiempo, pero el lugar sigue libre.
+late-taken = No se registró la llegada a tiempo y ahora el lugar es de otra persona.
+late-refused = No se registró la llegada a tiempo y no se puede volver a reservar el lugar: { $why }

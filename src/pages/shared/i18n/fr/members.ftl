@@ -353,3 +353,7 @@ end-frees-now = La place se libère tout de suite. La réservation compte jusqu�
 end-frees-later = La place se libère à { $time }. La réservation compte jusque-là : { $length } en tout.
 end-over = Cette réservation est déjà terminée.
 charged-time = Compte comme { $time } ({ $length })
+late-check-in = Réserver à nouveau et confirmer l’arrivée
+late-still-free = L’arrivée n’a pas été confirmée à temps, mais la place est encore libre.
+late-taken = L’arrivée n’a pas été confirmée à temps, et quelqu’un d’autre a pris la place.
+late-refused = L’arrivée n’a pas été confirmée à temps, et la place ne peut pas être réservée à nouveau : { $why }

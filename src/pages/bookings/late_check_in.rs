@@ -1,0 +1,98 @@
+//! Checking in after the deadline: one press gives a latecomer their booking back.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use maud::{Markup, html};
+use mesto_booking::{Instant, Refusal, bookings::booking::BookingStatus, gate, ids::BookingId};
+use mesto_service::{
+    Caller, Consistency, Failure,
+    bookings::{
+        booking_list::ListOrder, history::Listing, my_bookings::BookingWithPlace,
+        shown::ShownBooking,
+    },
+};
+
+use crate::{
+    PageError,
+    shared::{
+        calls::with_retries, context::PageContext, errors, form::Form, layout::icon, notice::Notice,
+    },
+};
+
+/// The most released bookings that are offered at once: a member's own, and those of their guests.
+const OFFERED_MAX: usize = 20;
+
+/// The member's bookings that were released, and that they can have back now.
+pub(crate) async fn possible(
+    ctx: &PageContext,
+    caller: &Caller,
+) -> Result<Vec<BookingWithPlace>, Failure> {
+    let service = ctx.service();
+    let now = Instant::from_ms(service.now_ms());
+
+    // A booking that is past before its end is a no-show.
+    let listing = Listing {
+        status: Some(BookingStatus::Past),
+        from: Some(now),
+        to: Some(now.plus_ms(1)),
+        order: ListOrder::LatestStart(None),
+        limit: OFFERED_MAX,
+    };
+    let (mut released, _) =
+        service.bookings_with_places(caller, Consistency::LOCAL, listing).await?.value;
+    released.retain(|placed| service.may_check_in_late(caller, &placed.shown.details.booking));
+    Ok(released)
+}
+
+/// The button for a booking that [`possible`] lists.
+pub(crate) fn form(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+    let locale = &ctx.locale;
+    let id = placed.shown.details.booking.id;
+    html! {
+        form.check-in-due method="post" action={ "/bookings/" (id) "/check-in" } data-send {
+            (ctx.hidden_fields())
+            button.main { (icon("check")) span { (locale.t("late-check-in")) } }
+            p { (locale.t("late-still-free")) }
+        }
+    }
+}
+
+/// Goes on from a check-in that has failed: if it was only too late, this takes the booking back.
+/// Returns that booking, or the message that says why it is lost.
+pub(crate) async fn after(
+    ctx: &PageContext,
+    caller: &Caller,
+    form: &Form,
+    id: BookingId,
+    failure: Failure,
+) -> Result<Result<ShownBooking, Notice>, PageError> {
+    let service = ctx.service();
+    let is_late = matches!(failure.refusal(), Some(Refusal::CheckInTooLate { .. }));
+    if !is_late || !service.is_enabled(gate::CHECKS_IN_LATE) {
+        return Err(PageError::of_form(failure, ctx, form));
+    }
+
+    // The form's own key has the refusal as its reply.
+    let write = form.to("/late-check-in").write();
+    let call = || service.check_in_late(caller, &write, form.channel(), id);
+    match with_retries(call).await {
+        Ok(shown) => Ok(Ok(shown.value)),
+        // An attendee can check in, but only the organiser can book the room again.
+        Err(Failure::NotFound(_)) => Err(PageError::of_form(failure, ctx, form)),
+        Err(refused @ Failure::Refused(_)) => {
+            let locale = &ctx.locale;
+            let text = match refused.refusal() {
+                Some(Refusal::SlotTaken { .. } | Refusal::BufferRequired { .. }) => {
+                    locale.t("late-taken")
+                }
+                Some(Refusal::CheckInTooLate { .. }) => locale.t("end-over"),
+                _ => {
+                    let why = errors::title(locale, &refused.into());
+                    locale.t_with("late-refused", &[("why", why.into())])
+                }
+            };
+            Ok(Err(Notice::refusal(text).link(locale.t("nav-find"), "/find".to_owned())))
+        }
+        Err(other) => Err(PageError::of_form(other, ctx, form)),
+    }
+}

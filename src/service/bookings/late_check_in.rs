@@ -1,0 +1,82 @@
+//! Checking in after the deadline, which gives a released booking its desk back.
+
+use mesto_booking::{
+    Actor, Command, Interval, Refusal, bookings::booking::Booking, format::Since, gate,
+    ids::BookingId, query,
+};
+
+use super::{booking::visible_booking, channel::Channel, placement::place_on, shown::ShownBooking};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Write, spaces::schedule::Schedule,
+};
+
+impl Service {
+    /// Gives a booking that was released as a no-show the rest of its time, and checks it in.
+    ///
+    /// # Errors
+    /// Fails if the booking is over, or a new booking of that desk and time would be refused.
+    #[crate::boxed]
+    pub async fn check_in_late(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        channel: Channel,
+        booking: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let command = |view: &ReadView<'_>| late_command(view, &visible_booking(view, booking)?);
+        let prepare = || async {
+            let command = self.read_own(caller, Consistency::Linearizable, &command).await?.value?;
+            Ok((command, ()))
+        };
+
+        let proposed = self.propose_booking(caller, write, channel, prepare).await.decided?;
+        self.show(caller.actor(), proposed).await
+    }
+
+    /// Whether [`Self::check_in_late`] would give this booking its desk back, as this node knows.
+    #[must_use]
+    pub fn may_check_in_late(&self, caller: &Caller, booking: &Booking) -> bool {
+        booking.released_at.is_some()
+            && self
+                .read_local(|view| would_succeed(view, caller.actor(), booking))
+                .is_ok_and(|read| read.value)
+    }
+
+    /// Whether a booking needs no check-in of its own, because its person has checked in to the
+    /// adjoining one.
+    #[must_use]
+    pub fn is_check_in_carried_over(&self, booking: &Booking) -> bool {
+        let read = self.read_local(|view| {
+            gate::CARRIES_CHECK_INS_OVER.is_enabled(view.format)
+                && query::is_present_beside(view.store, booking)
+        });
+        read.is_ok_and(|read| read.value)
+    }
+}
+
+fn would_succeed(view: &ReadView<'_>, actor: Actor, booking: &Booking) -> bool {
+    let is_accepted = |command| {
+        mesto_booking::read_after(view.judged(), view.index, actor, command, |_| ()).is_some()
+    };
+    gate::CHECKS_IN_LATE.is_enabled(view.format)
+        && late_command(view, booking).is_ok_and(is_accepted)
+}
+
+fn late_command(view: &ReadView<'_>, booking: &Booking) -> Result<Command, Failure> {
+    let booked = booking.charged();
+    if view.now >= booked.ends() {
+        let closed_at = booking.released_at.unwrap_or(booked.ends());
+        return Err(Failure::refused(Refusal::CheckInTooLate { closed_at }, view.index));
+    }
+
+    let rest = |schedule: &Schedule<'_>| {
+        let slot_starts = schedule.slot_at(view.now).map_or(booked.starts(), Interval::starts);
+        (slot_starts.max(booked.starts()), booked.ends())
+    };
+    Ok(Command::CheckInLate {
+        since: Since,
+        booking: booking.id,
+        placement: place_on(view, booking.desk, rest)?,
+        placed_from: booking.version,
+    })
+}
