@@ -356,6 +356,8 @@ pub enum Command {
         /// For the booking, as far as its desk asks the questions.
         answers: Added<9, Vec<Answer>>,
         details: Added<10, Box<WaitDetails>>,
+        /// See [`Wait::moves_booking`](crate::bookings::waitlist::Wait::moves_booking).
+        moves_booking: AddedFlag<10>,
     },
     /// Leaves the waitlist, and frees any held desk. As [`Self::JoinWaitlist`].
     LeaveWaitlist { wait: WaitId },

@@ -243,3 +243,8 @@ pub const ENDS_WITHIN_SLOTS: Gate = Gate(10);
 pub const CARRIES_CHECK_INS_OVER: Gate = Gate(10);
 /// Whether a no-show who comes after all can have their booking back.
 pub const CHECKS_IN_LATE: Gate = Gate(10);
+/// Whether a waitlist entry outlives its start, and is offered the rest of its time.
+pub const WAITS_FOR_THE_REST: Gate = Gate(10);
+/// Whether the waitlist moves a user's other booking to the desk that they wait for, or tells them
+/// that it is free.
+pub const KNOWS_FALLBACKS: Gate = Gate(10);

@@ -94,9 +94,9 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::SpaceChanged | EventKind::FeedOpened { .. } | EventKind::FeedClosed { .. } => {
             json!({})
         }
-        EventKind::WaitJoined { wait, .. } | EventKind::WaitLeft { wait, .. } => {
-            wait_json(wait, None)
-        }
+        EventKind::WaitJoined { wait, .. }
+        | EventKind::WaitLeft { wait, .. }
+        | EventKind::WaitEmailDue { wait, .. } => wait_json(wait, None),
         EventKind::WaitEnded { wait, why, .. } => {
             let mut ended = wait_json(wait, None);
             ended["reason"] = why.name().into();

@@ -274,6 +274,10 @@ impl Applier<'_> {
             .expect("a timer names a booking that exists");
         let rules = self.rules_of(&booking);
 
+        // An offer that lasts until the booking's end expires by its own timer.
+        if booking.hold.is_some() && self.is_enabled(gate::WAITS_FOR_THE_REST) {
+            return;
+        }
         if self.is_enabled(gate::CARRIES_CHECK_INS_OVER)
             && query::is_present_beside(self.store, &booking)
         {

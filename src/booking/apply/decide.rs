@@ -3,6 +3,7 @@
 //! Old formats stop here. A superseded command is converted to the arguments of the handler that
 //! its successor has, so handlers need not know which of the two was sent.
 
+use super::waitlist::WaitOptions;
 use super::{
     Applier,
     accounts::Opening,
@@ -68,10 +69,22 @@ impl Applier<'_> {
             Command::Import { batch, .. } => self.import_batch(batch),
 
             // The waitlist.
-            Command::JoinWaitlist { for_user, wanted, placements, hold, answers, details } => {
-                let answers = answers.into_inner();
-                let details = details.into_inner().map(|details| *details);
-                self.join_waitlist(for_user, wanted, placements, hold, answers, details)
+            Command::JoinWaitlist {
+                for_user,
+                wanted,
+                placements,
+                hold,
+                answers,
+                details,
+                moves_booking,
+            } => {
+                let options = WaitOptions {
+                    hold,
+                    moves_booking: moves_booking.is_some(),
+                    answers: answers.into_inner(),
+                    details: details.into_inner().map(|details| *details),
+                };
+                self.join_waitlist(for_user, wanted, placements, options)
             }
             Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
             Command::ConfirmHold { wait } => self.confirm_hold(wait),

@@ -62,7 +62,9 @@ mod timers;
 mod undo;
 mod waitlist;
 mod waitlist_details;
+mod waitlist_fallback;
 mod waitlist_promotion;
+mod waitlist_timers;
 mod webhooks;
 
 use crate::{

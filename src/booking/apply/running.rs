@@ -38,6 +38,10 @@ impl Applier<'_> {
         if !old.is_running(self.now()) {
             return Err(Refusal::NotRunning);
         }
+        if old.hold.is_some() {
+            // Nobody pays for time that they have not confirmed.
+            return Ok(Outcome::Booking(self.cancel(old)));
+        }
         if at_once {
             return self.end_at_once(&old, ends_at).map(Outcome::Booking);
         }

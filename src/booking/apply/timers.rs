@@ -10,8 +10,7 @@
 //! Nothing happens while nobody writes, so the leader proposes an empty command when a timer is
 //! due. A timer that fires long after that was therefore due during an outage. Users could not act
 //! then, so nobody loses a desk by such a timer: a user who had to check in counts as present, and
-//! a hold is extended, or confirmed if its booking has begun. Everything else happens late, as it
-//! would have happened in time.
+//! a hold is extended. Everything else happens late, as it would have happened in time.
 
 use super::Applier;
 use crate::command::Actor;
@@ -69,7 +68,7 @@ impl Applier<'_> {
         match timer.kind {
             TimerKind::NoShow => self.release_no_show(timer),
             TimerKind::HoldExpires => self.expire_hold(timer),
-            TimerKind::WaitEnds => self.end_wait(timer.id),
+            TimerKind::WaitEnds => self.retry_or_end_wait(timer.id),
             TimerKind::PendingWork => self.resume_promotion(timer),
             TimerKind::Reminder => self.remind(timer),
             TimerKind::Reminded => {}

@@ -1,5 +1,5 @@
 //! Joining and leaving a waitlist, and confirming holds. `waitlist_promotion.rs` hands out the
-//! desks.
+//! desks, and `waitlist_timers.rs` ends holds and entries.
 //!
 //! An entry depends on the schedule by which it was placed. When that changes, the leader
 //! re-resolves the list ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then
@@ -8,34 +8,43 @@
 use super::{
     Applier, full,
     waitlist_details::{DueInvitations, keep_desks_for},
-    waitlist_promotion::{DeskSearchResult, PromotionCache},
+    waitlist_promotion::{DeskSearchResult, PromotionCache, Seeker},
+    waitlist_timers::{ends, expires},
 };
 use crate::{
     authorization::{authority, user_booked_for},
     bookings::{
         booking::{Booking, Hold},
         judge::{check_coherent, guests::Party},
+        origin::Origin,
         waitlist::{
-            Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WaitDetails,
-            WantedDesks, ZonePlacements, is_within_bounds,
+            MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WaitDetails, WantedDesks,
+            ZonePlacements, is_within_bounds,
         },
     },
     command::Actor,
     format::Added,
     gate,
     ids::{BookingId, SpaceId, UserId, WaitId, ZoneId},
-    keys::{
-        self,
-        timer::{Timer, TimerKind},
-    },
+    instant::Interval,
+    keys,
     ledger::{EndOfWait, EventKind},
     meetings::{
         attendee::check_people,
         question::{Answer, check_shared_answers},
     },
+    query::fallback::{fallback_of, fulfils},
     reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, Hall},
 };
+
+/// How a new entry wants its desk, and what its booking is to have.
+pub(super) struct WaitOptions {
+    pub(super) hold: bool,
+    pub(super) moves_booking: bool,
+    pub(super) answers: Option<Vec<Answer>>,
+    pub(super) details: Option<WaitDetails>,
+}
 
 impl Applier<'_> {
     /// Adds an entry to a waitlist, if a wanted desk is taken and nothing else forbids booking it.
@@ -44,10 +53,9 @@ impl Applier<'_> {
         for_user: Option<UserId>,
         wanted: WantedDesks,
         placements: ZonePlacements,
-        hold: bool,
-        answers: Option<Vec<Answer>>,
-        details: Option<WaitDetails>,
+        options: WaitOptions,
     ) -> Result<Outcome, Refusal> {
+        let WaitOptions { hold, moves_booking, answers, details } = options;
         let people = details.as_ref().map_or(&[][..], |details| &details.attendees);
         check_people(people)?;
         check_shared_answers(answers.as_deref())?;
@@ -64,23 +72,12 @@ impl Applier<'_> {
         let user = user_booked_for(self.store, self.actor, for_user, any_desk.id)?;
         keep_desks_for(Party::of(self.view(), user, people), &mut desks)?;
 
-        // Waiting makes sense only if no desk is free, and some desk could be booked if it were.
-        let DeskSearchResult { free, may_wait, passed_over, refusal, .. } =
-            self.search(user, &placements, &desks, &mut PromotionCache::default());
-        if let Some(desk) = free {
-            return Err(Refusal::SlotFree { desk });
-        }
-        if !may_wait && let Some(refusal) = refusal {
-            return Err(refusal);
-        }
-        self.check_waits_once(user, &wanted, &placements)?;
-        self.check_waitlist_limits(user, hall.space)?;
-
         let by_staff =
             self.is_enabled(gate::TRUSTS_WAITS_BY_STAFF) && self.actor != Actor::Member(user);
-        let wait = Wait {
+        let mut wait = Wait {
             by_staff: Added(by_staff.then_some(())),
-            id: WaitId::assigned(self.stamp.index, self.ordinal()),
+            // A refused entry must take no id.
+            id: WaitId::from_number(0),
             user,
             space: hall.space,
             wanted,
@@ -89,7 +86,20 @@ impl Applier<'_> {
             created_at: self.now(),
             held: None,
             has_details: Added(details.is_some().then_some(())),
+            moves_booking: Added(moves_booking.then_some(())),
+            knows_of_free_desk: Added(None),
+            retry_at: Added(None),
         };
+
+        let passed_over = self.check_must_wait(&wait, &desks)?;
+        self.check_waits_once(user, &wait.wanted, &wait.placements)?;
+        self.check_waitlist_limits(user, hall.space)?;
+
+        wait.id = WaitId::assigned(self.stamp.index, self.ordinal());
+        if wait.placements.interval().starts() <= self.now() {
+            let retry_at = self.next_retry(&wait).ok_or(Refusal::InThePast)?;
+            wait.retry_at = Added(Some(retry_at));
+        }
 
         self.save_wait(&wait);
         if let Some(answers) = answers {
@@ -111,6 +121,40 @@ impl Applier<'_> {
             },
         );
         Ok(Outcome::Waiting(wait))
+    }
+
+    /// Checks that waiting makes sense: no desk is free, and some desk could be booked if it were.
+    /// Returns whether only the user's own bookings keep them from one.
+    fn check_must_wait(&self, wait: &Wait, desks: &[Desk]) -> Result<bool, Refusal> {
+        // Only a user who could book the running slot can begin to wait for it.
+        let has_begun = wait.placements.interval().starts() <= self.now();
+        let origin = if has_begun && self.is_enabled(gate::WAITS_FOR_THE_REST) {
+            Origin::Member
+        } else {
+            self.origin_of_wait(false)
+        };
+
+        // The entry is worth having for a booking that cannot be moved too: its user is told.
+        let moving = match desks.first() {
+            Some(desk) if wait.moves_booking.is_some() => {
+                fallback_of(self.view(), wait, desk.kind())
+            }
+            _ => None,
+        };
+        let moving = moving.filter(|booking| {
+            !has_begun
+                && booking.interval.starts() > self.now()
+                && !fulfils(self.view(), booking, wait)
+        });
+        let seeker = Seeker { user: wait.user, origin, moving };
+
+        let DeskSearchResult { free, may_wait, passed_over, refusal, .. } =
+            self.search(&seeker, &wait.placements, desks, &mut PromotionCache::default());
+        match (free, refusal) {
+            (Some(desk), _) => Err(Refusal::SlotFree { desk }),
+            (None, Some(refusal)) if !may_wait => Err(refusal),
+            (None, _) => Ok(passed_over),
+        }
     }
 
     /// The hall that is wanted. Refuses if it, or the wanted zone, does not exist.
@@ -186,21 +230,21 @@ impl Applier<'_> {
     }
 
     /// Removes an entry from its waitlist, and frees any desk held for it.
-    fn leave(&mut self, wait: &Wait) {
+    pub(super) fn leave(&mut self, wait: &Wait) {
         self.forget_wait(wait);
         self.record(wait.space, EventKind::WaitLeft { wait: wait.id, user: wait.user });
         self.cancel_held_booking(wait);
     }
 
     /// Frees the desk that was held for an entry which has been removed, if there was one.
-    fn cancel_held_booking(&mut self, wait: &Wait) {
+    pub(super) fn cancel_held_booking(&mut self, wait: &Wait) {
         if let Some(held) = wait.held {
             let mut booking = self.held_booking(held.booking);
-            booking.hold = None;
             if booking.is_active() {
                 self.cancel(booking);
             } else {
                 // It was released in the very entry that ends the hold: its desk is free already.
+                booking.hold = None;
                 self.commit(&mut booking);
             }
         }
@@ -228,7 +272,7 @@ impl Applier<'_> {
         invitations
     }
 
-    fn held_booking(&self, id: BookingId) -> Booking {
+    pub(super) fn held_booking(&self, id: BookingId) -> Booking {
         keys::BOOKING.get(self.store, id).expect("what is held is a booking that exists")
     }
 
@@ -257,54 +301,13 @@ impl Applier<'_> {
         Ok(Outcome::Booking(self.take_hold(&wait, booking)))
     }
 
-    /// Handles the timer of a hold that nobody has confirmed.
-    pub(super) fn expire_hold(&mut self, timer: Timer) {
-        let wait = keys::WAIT
-            .get(self.store, WaitId::from_number(timer.id))
-            .expect("a timer names an entry that exists");
-        let held = wait.held.expect("a timer names an entry that something is held for");
-        if self.was_down_at(timer.due) {
-            return self.extend_hold_after_outage(wait, held.booking);
-        }
-
-        self.forget_wait(&wait);
-        self.record(
-            wait.space,
-            EventKind::HoldExpired { wait: wait.id, booking: held.booking, user: wait.user },
-        );
-        self.cancel_held_booking(&wait);
-    }
-
-    /// The user could not confirm during an outage. The hold is extended; if the booking has begun,
-    /// it is confirmed, since they may be sitting there.
-    fn extend_hold_after_outage(&mut self, wait: Wait, booking: BookingId) {
-        let mut held = self.held_booking(booking);
-        if held.interval.starts() <= self.now() {
-            self.take_hold(&wait, held);
-            return;
-        }
-
-        let until = self.hold_until(held.interval);
-        held.hold = Some(Hold { wait: wait.id, until });
-        self.commit(&mut held);
-        self.hold_for(wait, Held { booking, until });
-    }
-
     /// Turns a hold into an ordinary booking.
-    fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
+    pub(super) fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
         held.hold = None;
         self.commit(&mut held);
         let invitations = self.end_wait_as_confirmed(wait, held.id);
         self.send_invitations(&held, invitations);
         held
-    }
-
-    /// Handles the timer of an entry whose interval has started.
-    pub(super) fn end_wait(&mut self, id: u64) {
-        let wait = keys::WAIT
-            .get(self.store, WaitId::from_number(id))
-            .expect("a timer names an entry that exists");
-        self.end_wait_because(&wait, EndOfWait::Started);
     }
 
     /// Ends an entry that can no longer get a desk, and frees any desk held for it.
@@ -402,19 +405,33 @@ impl Applier<'_> {
                 continue;
             };
 
+            // A whole day follows the opening hours, so its interval may be another now.
+            let old_time = wait.placements.interval();
+            let is_same_time = |time: Interval| {
+                time == old_time
+                    || (time.overlaps(old_time) && self.is_enabled(gate::WAITS_FOR_THE_REST))
+            };
+            // A held booking stays valid like any other, regardless of the current schedule.
             let has_place = |placements: &ZonePlacements| {
-                // A held booking stays valid like any other, regardless of the current schedule.
-                placements.interval() == wait.placements.interval()
+                is_same_time(placements.interval())
                     && (wait.held.is_some() || self.is_available(&wait.wanted, placements))
             };
-            match placements.filter(has_place) {
-                Some(placements) => {
-                    wait.placements = placements;
-                    self.save_wait(&wait);
-                    self.promotion.resolved.push(id);
-                }
-                None => self.end_wait_because(&wait, EndOfWait::NoPlace),
+            let Some(placements) = placements.filter(has_place) else {
+                self.end_wait_because(&wait, EndOfWait::NoPlace);
+                continue;
+            };
+
+            let old_timer = ends(&wait);
+            wait.placements = placements;
+            if wait.placements.interval() != old_time {
+                // A timer that is due at once finds the entry's next retry.
+                let has_begun = wait.placements.interval().starts() <= self.now();
+                wait.retry_at = Added(has_begun.then(|| self.now()));
+                self.disarm(old_timer);
+                self.arm(ends(&wait));
             }
+            self.save_wait(&wait);
+            self.promotion.resolved.push(id);
         }
 
         // A long list takes several commands, and stays marked until all of it is current.
@@ -424,18 +441,4 @@ impl Applier<'_> {
         }
         Ok(Outcome::Done)
     }
-}
-
-/// The timer that ends an entry when its interval starts.
-fn ends(wait: &Wait) -> Timer {
-    Timer {
-        due: wait.placements.interval().starts(),
-        kind: TimerKind::WaitEnds,
-        id: wait.id.number(),
-    }
-}
-
-/// The timer that ends a hold which nobody has confirmed.
-pub(super) fn expires(wait: WaitId, held: Held) -> Timer {
-    Timer { due: held.until, kind: TimerKind::HoldExpires, id: wait.number() }
 }

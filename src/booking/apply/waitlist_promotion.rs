@@ -21,24 +21,29 @@
 //! timer that is due at once. No command is decided while a timer is due, so nobody can jump the
 //! queue.
 
-use super::{Applier, bookings::Draft, waitlist::expires, waitlist_details::DueInvitations};
+use super::{
+    Applier,
+    bookings::Draft,
+    waitlist_details::DueInvitations,
+    waitlist_timers::{check_in_after_hold, expires, gives_begun_time},
+};
 use crate::{
     View,
     accounts::{account::User, unproven::is_stranger},
     authorization::Authority,
     bookings::{
         admission::Admission,
-        booking::Hold,
+        booking::{Booking, Hold},
         info::NewInfo,
-        judge::{Rule, ZoneContext},
+        judge::{Admitted, Rule, ZoneContext},
         origin::Origin,
-        waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
+        waitlist::{Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
     command::Actor,
     format::Added,
     gate,
     ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, ZoneId},
-    instant::{Instant, Interval, MINUTE_MS},
+    instant::{Interval, MINUTE_MS},
     keys::{
         self,
         pending_work::PendingWork,
@@ -46,9 +51,10 @@ use crate::{
     },
     ledger::EventKind,
     memberships::terms::default_plan,
+    query::fallback::fallback_to_move,
     read_cache::ReadCache,
     reply::Refusal,
-    spaces::layout::Desk,
+    spaces::layout::{Desk, Rules},
     store::Store,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,6 +84,8 @@ pub(super) struct Promotion {
     /// Entries to retry: they were re-resolved after resting on an old schedule, or their user has
     /// another plan.
     pub(super) resolved: Vec<WaitId>,
+    /// Entries that were passed over for a desk, which may still be free when all have been tried.
+    pub(super) free_for_others: Vec<(WaitId, DeskId)>,
     /// The timer of the work that is being resumed. Any remainder keeps its place before all later
     /// work.
     resumed: Option<Timer>,
@@ -91,6 +99,7 @@ impl Default for Promotion {
             freed: Vec::new(),
             given_up: BTreeSet::new(),
             resolved: Vec::new(),
+            free_for_others: Vec::new(),
             resumed: None,
             checks_left: MAX_CHECKS_PER_ENTRY,
         }
@@ -98,6 +107,11 @@ impl Default for Promotion {
 }
 
 impl Promotion {
+    /// Whether a desk or an entry waits to be tried.
+    fn has_offers(&self) -> bool {
+        !self.freed.is_empty() || !self.given_up.is_empty() || !self.resolved.is_empty()
+    }
+
     pub(super) fn is_exhausted(&self) -> bool {
         self.checks_left == 0
     }
@@ -115,6 +129,33 @@ impl Promotion {
 pub(super) struct PromotionCache {
     contexts: BTreeMap<(SpaceId, Option<ZoneId>), Rc<ZoneContext>>,
     halls: BTreeMap<HallId, Rc<[Desk]>>,
+}
+
+impl PromotionCache {
+    /// The space and zone rules of a desk.
+    pub(super) fn context(&mut self, store: &dyn Store, desk: &Desk) -> Rc<ZoneContext> {
+        let read = || Rc::new(ZoneContext::of_desk(store, desk));
+        let context = self.contexts.entry((desk.space, desk.zone));
+        Rc::clone(context.or_insert_with(read))
+    }
+
+    pub(super) fn limits(&mut self, store: &dyn Store, desk: &Desk) -> Rules {
+        self.context(store, desk).limits()
+    }
+}
+
+/// The user for whom desks are judged.
+pub(super) struct Seeker {
+    pub(super) user: UserId,
+    pub(super) origin: Origin,
+    /// Their booking that would move to the desk.
+    pub(super) moving: Option<Booking>,
+}
+
+impl Seeker {
+    pub(super) fn admission<'a>(&self, view: View<'a>) -> Admission<'a> {
+        Admission::new(view, self.origin, self.user).with_moving(self.moving.clone())
+    }
 }
 
 /// The result of a search through all matching desks.
@@ -150,13 +191,6 @@ enum Offer {
 }
 
 impl Applier<'_> {
-    /// The space and zone rules of a desk, read once.
-    fn context(&self, layout: &mut PromotionCache, desk: &Desk) -> Rc<ZoneContext> {
-        let read = || Rc::new(ZoneContext::of_desk(self.store, desk));
-        let context = layout.contexts.entry((desk.space, desk.zone));
-        Rc::clone(context.or_insert_with(read))
-    }
-
     fn desks_of_hall(
         &self,
         layout: &mut PromotionCache,
@@ -188,12 +222,12 @@ impl Applier<'_> {
     /// Looks for a desk that a user could book now.
     pub(super) fn search(
         &self,
-        user: UserId,
+        seeker: &Seeker,
         placements: &ZonePlacements,
         desks: &[Desk],
         layout: &mut PromotionCache,
     ) -> DeskSearchResult {
-        self.search_cached(&ReadCache::default(), user, placements, desks, layout)
+        self.search_cached(&ReadCache::default(), seeker, placements, desks, layout)
     }
 
     /// As [`Self::search`], with a read cache. Rules about the user and the interval are judged
@@ -201,13 +235,13 @@ impl Applier<'_> {
     fn search_cached(
         &self,
         reads: &ReadCache,
-        user: UserId,
+        seeker: &Seeker,
         placements: &ZonePlacements,
         desks: &[Desk],
         layout: &mut PromotionCache,
     ) -> DeskSearchResult {
         let store = reads.reader(self.store);
-        let admission = self.admission_of_wait(&store, user, false);
+        let admission = seeker.admission(View { store: &store, ..self.view() });
         let mut search = DeskSearchResult {
             free: None,
             may_wait: false,
@@ -221,10 +255,10 @@ impl Applier<'_> {
         let mut verdicts: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
         let mut refused_for_user = Vec::new();
         for desk in desks {
-            let context = self.context(layout, desk);
+            let context = layout.context(self.store, desk);
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
             let broken = verdicts
-                .entry((desk.zone, desk.kind(), desk.owner() == Some(user)))
+                .entry((desk.zone, desk.kind(), desk.owner() == Some(seeker.user)))
                 .or_insert_with(|| case.broken(Rule::OF_WAITING));
             if let Some(refusal) = broken {
                 search.refusal.get_or_insert_with(|| refusal.clone());
@@ -252,7 +286,7 @@ impl Applier<'_> {
                 break;
             }
 
-            let context = self.context(layout, desk);
+            let context = layout.context(self.store, desk);
             search.checks += 1;
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
             if case.broken(Rule::WAITED_FOR).is_none() {
@@ -263,29 +297,44 @@ impl Applier<'_> {
         search
     }
 
-    fn admission_of_wait<'a>(
-        &self,
-        store: &'a dyn Store,
-        user: UserId,
-        by_staff: bool,
-    ) -> Admission<'a> {
-        let now = self.now();
-        let format = self.stamp.format;
-        Admission::new(View { store, now, format }, Origin::Waitlist { by_staff }, user)
+    pub(super) fn origin_of_wait(&self, by_staff: bool) -> Origin {
+        if self.is_enabled(gate::WAITS_FOR_THE_REST) {
+            Origin::Promotion { by_staff }
+        } else {
+            Origin::Waitlist { by_staff }
+        }
+    }
+
+    pub(super) fn seeker_of(&self, wait: &Wait, by_staff: bool, moving: Option<Booking>) -> Seeker {
+        Seeker { user: wait.user, origin: self.origin_of_wait(by_staff), moving }
     }
 
     /// Offers the desks that this log entry has freed to the waitlists.
     pub(super) fn promote_waitlist(&mut self) {
-        let freed = std::mem::take(&mut self.promotion.freed);
-        let given_up = std::mem::take(&mut self.promotion.given_up);
-        let mut retries = std::mem::take(&mut self.promotion.resolved);
-        if freed.is_empty() && given_up.is_empty() && retries.is_empty() {
+        if !self.promotion.has_offers() && self.promotion.free_for_others.is_empty() {
             return;
         }
 
         // The bookings that follow are the system's doing, not the caller's.
         let caller = std::mem::replace(&mut self.actor, Actor::System);
         let mut layout = PromotionCache::default();
+
+        // A fallback that moves frees its own desk in turn. Each such move ends an entry.
+        self.make_offers(&mut layout);
+        while self.promotion.has_offers() && self.is_enabled(gate::KNOWS_FALLBACKS) {
+            self.make_offers(&mut layout);
+        }
+
+        for (wait, desk) in std::mem::take(&mut self.promotion.free_for_others) {
+            self.tell_of_free_desk(wait, desk, &mut layout);
+        }
+        self.actor = caller;
+    }
+
+    fn make_offers(&mut self, layout: &mut PromotionCache) {
+        let freed = std::mem::take(&mut self.promotion.freed);
+        let given_up = std::mem::take(&mut self.promotion.given_up);
+        let mut retries = std::mem::take(&mut self.promotion.resolved);
 
         // Offer the freed desks, in chunks that fit one record if they must be deferred.
         let mut spaces: BTreeMap<SpaceId, Vec<(DeskId, Interval)>> = BTreeMap::new();
@@ -294,7 +343,7 @@ impl Applier<'_> {
         }
         for (space, freed) in spaces {
             for chunk in freed.chunks(FREED_PER_RECORD) {
-                self.give(space, chunk.to_vec(), None, &mut layout);
+                self.give(space, chunk.to_vec(), None, layout);
             }
         }
 
@@ -303,10 +352,8 @@ impl Applier<'_> {
         retries.sort_unstable();
         retries.dedup();
         for wait in retries {
-            self.retry(wait, &mut layout);
+            self.retry(wait, layout);
         }
-
-        self.actor = caller;
     }
 
     /// Collects the skipped entries that may have conflicted with the bookings that their users
@@ -475,7 +522,10 @@ impl Applier<'_> {
                         is_passed_over = false;
                         break;
                     }
-                    Offer::PassedOver => is_passed_over = true,
+                    Offer::PassedOver => {
+                        is_passed_over = true;
+                        self.promotion.free_for_others.push((id, desk.id));
+                    }
                     Offer::Unavailable => {}
                 }
             }
@@ -500,7 +550,7 @@ impl Applier<'_> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
             // A block that has ended may name a deleted desk.
             let desk = keys::DESK.get(self.store, *desk)?;
-            let context = self.context(layout, &desk);
+            let context = layout.context(self.store, &desk);
             let buffer_ms = u64::from(context.limits().buffer_minutes) * MINUTE_MS;
             Some(FreedDesk { desk, reach: interval.widened(buffer_ms), context })
         };
@@ -520,7 +570,7 @@ impl Applier<'_> {
         let Some(any_desk) = desks.first() else {
             return;
         };
-        let current = self.context(layout, any_desk).space().schedule_revision;
+        let current = layout.context(self.store, any_desk).space().schedule_revision;
         if wait.placements.revision() != current {
             // The entry is retried when it is re-resolved.
             return self.promotion.spend_checks(1, 0);
@@ -530,19 +580,32 @@ impl Applier<'_> {
         let party = self.party_of(&reads.reader(self.store), &wait);
         desks.retain(|desk| party.check(desk).is_ok());
 
-        let search = self.search_cached(&reads, wait.user, &wait.placements, &desks, layout);
+        let mut placements = wait.placements.clone();
+        let has_begun = placements.interval().starts() <= self.now();
+        if has_begun && self.is_enabled(gate::WAITS_FOR_THE_REST) {
+            placements = placements.rest(self.now());
+            desks.retain(|desk| gives_begun_time(&layout.limits(self.store, desk), &wait));
+        }
+
+        let moving =
+            desks.first().and_then(|desk| fallback_to_move(self.view(), &wait, desk.kind()));
+        let seeker = self.seeker_of(&wait, has_begun && wait.by_staff.is_some(), moving);
+        let search = self.search_cached(&reads, &seeker, &placements, &desks, layout);
         self.promotion.spend_checks(search.checks, reads.keys());
 
         if let Some(free) = search.free
             && let Some(desk) = desks.iter().find(|desk| desk.id == free)
         {
-            let context = self.context(layout, desk);
+            let context = layout.context(self.store, desk);
             if self.seat(&wait, desk, &context, &reads) == Offer::Done {
                 return;
             }
         }
 
-        self.note_whether_passed_over(&wait, search.passed_over);
+        // A desk that a fallback could not move to is the entry's once the fallback is gone.
+        let is_left_for_fallback = search.free.is_some() && seeker.moving.is_some();
+        self.note_whether_passed_over(&wait, search.passed_over || is_left_for_fallback);
+        self.note_free_desk(&wait, &desks, layout);
     }
 
     fn note_whether_passed_over(&mut self, wait: &Wait, passed_over: bool) {
@@ -574,9 +637,20 @@ impl Applier<'_> {
             return Offer::Unavailable;
         }
 
+        let mut placement = *wait.placements.of(desk.zone);
+        let has_begun = placement.interval.starts() <= self.now();
+        if has_begun && self.is_enabled(gate::WAITS_FOR_THE_REST) {
+            if !gives_begun_time(&context.limits(), wait) {
+                return Offer::Unavailable;
+            }
+            placement = placement.rest(self.now());
+        }
+
         let by_staff = wait.by_staff.is_some() || Authority::of(&user).manages(desk.space);
-        let admission = self.admission_of_wait(&store, wait.user, by_staff);
-        let case = admission.case_at(desk, context, wait.placements.of(desk.zone));
+        let seeker =
+            self.seeker_of(wait, by_staff, fallback_to_move(self.view(), wait, desk.kind()));
+        let admission = seeker.admission(View { store: &store, ..self.view() });
+        let case = admission.case_at(desk, context, &placement);
         let admitted = match case.admit() {
             Ok(admitted) => admitted,
             Err(refusal)
@@ -587,9 +661,36 @@ impl Applier<'_> {
             Err(_) => return Offer::Unavailable,
         };
 
+        let Some(fallback) = &seeker.moving else {
+            self.book_for_wait(wait, admitted, &context.limits());
+            return Offer::Done;
+        };
+
+        // A certain booking does not become a request, and its attendees must fit.
+        if admitted.needs_approval || admission.check_people(desk.id, &placement).is_err() {
+            return Offer::PassedOver;
+        }
+        if self.move_admitted(fallback, &admitted).is_err() {
+            return Offer::Unavailable;
+        }
+        self.settle_marked();
+        self.forget_wait(wait);
+        let promoted = EventKind::Promoted { wait: wait.id, booking: fallback.id, user: wait.user };
+        self.record(desk.space, promoted);
+        Offer::Done
+    }
+
+    /// Makes the booking of an entry, or its hold.
+    fn book_for_wait(&mut self, wait: &Wait, mut admitted: Admitted, limits: &Rules) {
         // A request can be withdrawn at any time, and a hold would expire even after its approval.
-        let is_hold = wait.hold && !admitted.needs_approval;
-        let until = self.hold_until(admitted.placement.interval);
+        let has_begun = admitted.placement.interval.starts() <= self.now();
+        let is_hold = (wait.hold || has_begun) && !admitted.needs_approval;
+        let until = self.hold_until(admitted.occupied);
+        if is_hold && self.is_enabled(gate::WAITS_FOR_THE_REST) {
+            admitted.check_in =
+                check_in_after_hold(limits, admitted.check_in, admitted.occupied, until);
+        }
+
         let draft = Draft {
             hold: is_hold.then_some(Hold { wait: wait.id, until }),
             info: self.texts_of(wait),
@@ -605,14 +706,13 @@ impl Applier<'_> {
             self.forget_wait(wait);
             let promoted =
                 EventKind::Promoted { wait: wait.id, booking: booking.id, user: wait.user };
-            self.record(desk.space, promoted);
+            self.record(wait.space, promoted);
 
             if invitations.count() > 0 {
                 self.promotion.spend_checks(invitations.count(), 0);
             }
             self.send_invitations(&booking, invitations);
         }
-        Offer::Done
     }
 
     /// The title and description of an entry's booking. Writing them counts as work.
@@ -623,11 +723,6 @@ impl Applier<'_> {
 
         let description = Added(text.description);
         Some(NewInfo { title: text.title, description, ..NewInfo::default() })
-    }
-
-    /// When a hold that begins now expires.
-    pub(super) fn hold_until(&self, interval: Interval) -> Instant {
-        self.now().plus_ms(HOLD_MS).min(interval.starts())
     }
 
     /// Stores a hold and records its event.

@@ -144,6 +144,13 @@ impl<'a> Admission<'a> {
         Admission { source: OriginSource::Known(origin), ..self }
     }
 
+    /// Makes it the admission of a move, of a booking that has not started. The right to that must
+    /// be settled already.
+    pub(crate) fn with_moving(self, moving: Option<Booking>) -> Self {
+        let moving_since = moving.as_ref().map_or(Instant::EPOCH, |old| old.interval.starts());
+        Admission { moving, moving_since, ..self }
+    }
+
     /// Sets whether the booking is for a guest. If so, the admission's user is the host.
     pub(crate) fn for_guest(self, is_guest: bool) -> Self {
         Admission { is_guest, ..self }

@@ -14,8 +14,13 @@ pub enum Origin {
     StaffWithOverage,
     /// A visit that staff record after it has begun.
     Visit,
-    /// A waitlist entry that gets a desk.
+    /// A waitlist entry that gets a desk, before format 10.
     Waitlist {
+        by_staff: bool,
+    },
+    /// A waitlist entry that gets a desk. It may get the running slot, and may move its user's
+    /// other booking past the cancellation deadline.
+    Promotion {
         by_staff: bool,
     },
     /// A no-show who comes after all.
@@ -101,6 +106,8 @@ impl Origin {
             Self::Visit                        => (visits,  Always,  Never,   Never,   false, false,  false),
             Self::Waitlist { by_staff: false } => (all,     Never,   ByRules, Never,   true,  false,  false),
             Self::Waitlist { by_staff: true }  => (all,     Never,   Never,   Never,   true,  false,  false),
+            Self::Promotion { by_staff: false } => (all,    Always,  ByRules, Never,   false, false,  false),
+            Self::Promotion { by_staff: true } => (all,     Always,  Never,   Never,   false, false,  false),
             Self::Latecomer                    => (late,    Always,  Never,   Never,   false, false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
             Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),

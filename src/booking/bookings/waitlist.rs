@@ -4,15 +4,22 @@
 //! zone, or any desk of a hall. It waits until a desk is free and all rules allow the booking; the
 //! log entry that frees the desk then books it. An entry may ask for a hold instead, which goes to
 //! the next entry unless it is confirmed in time.
+//!
+//! An entry outlives its start, within that local date. It then waits for the rest of its time,
+//! which is always offered as a hold, so that nobody pays for time that they did not know they had.
 
 use crate::{
-    command::Placement,
+    bookings::judge::MIN_BOOKING_MS,
+    command::{Grid, Placement},
     format::{Added, AddedFlag},
     ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     meetings::attendee::Person,
     reply::Refusal,
-    spaces::layout::{Desk, DeskKind, MAX_FEATURES, MAX_ZONES},
+    spaces::{
+        calendar::{DAY_MINUTES, LocalStart},
+        layout::{Desk, DeskKind, MAX_FEATURES, MAX_ZONES},
+    },
     text::{Amenity, Description, Title},
 };
 use serde::{Deserialize, Serialize};
@@ -25,8 +32,8 @@ pub const MAX_WAITS_PER_SPACE: usize = 1_000;
 /// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)
 /// re-resolves.
 pub const MAX_RESOLVED: usize = 16;
-/// How long a desk is held for a user to confirm it, in milliseconds. A hold ends at the interval's
-/// start at the latest.
+/// How long a desk is held for a user to confirm it, in milliseconds. A hold ends with its
+/// booking at the latest.
 pub const HOLD_MS: u64 = 15 * MINUTE_MS;
 
 /// A waitlist entry.
@@ -48,6 +55,12 @@ pub struct Wait {
     pub by_staff: AddedFlag<9>,
     /// Set if it has [`WaitDetails`].
     pub has_details: AddedFlag<10>,
+    /// Set if another booking that its user has at that time is to move to the desk.
+    pub moves_booking: AddedFlag<10>,
+    /// Set while its user knows that a desk is free, which their other booking keeps them from.
+    pub knows_of_free_desk: AddedFlag<10>,
+    /// When its timer is next due, once its time has begun.
+    pub retry_at: Added<10, Instant>,
 }
 
 /// The texts and people of the booking that an entry waits for.
@@ -182,6 +195,30 @@ impl ZonePlacements {
         std::iter::once(&self.space).chain(zones)
     }
 
+    /// The placements of the time that is left, each from its own running slot on.
+    #[must_use]
+    pub fn rest(&self, now: Instant) -> ZonePlacements {
+        let zones = self.zones.iter().map(|(zone, placement)| (*zone, placement.rest(now)));
+        ZonePlacements { space: self.space.rest(now), zones: zones.collect() }
+    }
+
+    /// When an entry stops waiting: when too little of its time is left, or its first date is over.
+    #[must_use]
+    pub fn last_chance(&self) -> Instant {
+        let interval = self.interval();
+        let midnight = self.space.local.midnight(interval.starts(), 1);
+        midnight.min(interval.ends().minus_ms(MIN_BOOKING_MS))
+    }
+
+    /// When the next slot begins, in any zone.
+    #[must_use]
+    pub fn next_slot_starts(&self, now: Instant) -> Option<Instant> {
+        let next = |placement: &Placement| {
+            Some(placement.rest(now).interval.starts().plus_ms(placement.slot_ms()?))
+        };
+        self.all().filter_map(next).filter(|at| *at > now).min()
+    }
+
     /// Checks that all placements have the same interval, space and schedule, and that the zones
     /// are sorted. A correct proposer makes no others.
     pub fn check(&self) -> Result<(), Refusal> {
@@ -197,6 +234,36 @@ impl ZonePlacements {
         } else {
             Err(Refusal::BadCommand)
         }
+    }
+}
+
+impl Placement {
+    /// The length of its slots, if it is on the grid and they can all have the same.
+    fn slot_ms(&self) -> Option<u64> {
+        let slots = u64::from(self.grid.ok()?.slots);
+        let length_ms = self.interval.length_ms();
+        (slots > 0 && length_ms.is_multiple_of(slots * MINUTE_MS)).then(|| length_ms / slots)
+    }
+
+    /// The placement without its slots that are over. It stays as it is if the running slot is its
+    /// first, or lies on a later date.
+    #[must_use]
+    pub fn rest(&self, now: Instant) -> Placement {
+        let later = || {
+            let slot_ms = self.slot_ms()?;
+            let starts = self.interval.starts();
+            let passed_slots = now.ms_since(starts) / slot_ms;
+            let passed_ms = passed_slots * slot_ms;
+
+            let interval = Interval::new(starts.plus_ms(passed_ms), self.interval.ends()).ok()?;
+            let slots = u16::try_from(interval.length_ms() / slot_ms).ok()?;
+            let minute =
+                u16::try_from(u64::from(self.local.minute) + passed_ms / MINUTE_MS).ok()?;
+            let local = LocalStart { minute, ..self.local };
+            let rest = Placement { interval, grid: Ok(Grid { slots }), local, ..*self };
+            (minute < DAY_MINUTES && self.week.contains(interval.starts())).then_some(rest)
+        };
+        later().unwrap_or(*self)
     }
 }
 

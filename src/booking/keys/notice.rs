@@ -35,6 +35,11 @@ pub(crate) fn get(store: &dyn Store, index: u64, booking: BookingId) -> Option<N
     is_meant.then_some(stored.notice)
 }
 
+/// The notice of the entry at this index, whichever bookings it is about.
+pub(crate) fn of_entry(store: &dyn Store, index: u64) -> Option<Notice> {
+    super::get(store, &key(index)).map(|stored: StoredNotice| stored.notice)
+}
+
 /// Stores the notice of the entry at this index.
 pub(crate) fn put(
     store: &mut dyn StoreMut,

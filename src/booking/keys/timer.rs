@@ -17,7 +17,7 @@ pub(crate) enum TimerKind {
     NoShow = 1,
     /// Passes a hold on to the next waitlist entry. The id is the waitlist entry's.
     HoldExpires = 2,
-    /// Ends a waitlist entry whose interval starts. The id is the waitlist entry's.
+    /// Retries or ends a waitlist entry whose time has begun. The id is the waitlist entry's.
     WaitEnds = 3,
     /// Resumes waitlist promotion. The id names the pending work.
     PendingWork = 4,

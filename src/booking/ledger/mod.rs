@@ -377,6 +377,22 @@ pub enum EventKind {
         booking: BookingId,
         number: u16,
     },
+    /// The user of a waitlist entry is to be sent an email. The entry stays.
+    WaitEmailDue {
+        since: Since<10>,
+        wait: WaitId,
+        user: UserId,
+        news: WaitNews,
+    },
+}
+
+/// The reason for an email about a waitlist entry that goes on waiting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WaitNews {
+    /// A desk is free, but the user has another booking at that time.
+    DeskIsFree { desk: DeskId, fallback: BookingId },
+    /// Every desk that it waits for is blocked.
+    Blocked { block: BlockId },
 }
 
 named! { EventKind:
@@ -425,6 +441,7 @@ named! { EventKind:
     EventKind::OrganiserEmailDue { .. } => "organiser_email_due",
     EventKind::SeriesEmailDue { .. } => "series_email_due",
     EventKind::AttendeeDeclined { .. } => "attendee_declined",
+    EventKind::WaitEmailDue { .. } => "wait_email_due",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(event) => event.what.name(),
@@ -468,6 +485,7 @@ impl EventKind {
                 | EventKind::OrganiserEmailDue { .. }
                 | EventKind::SeriesEmailDue { .. }
                 | EventKind::AttendeeDeclined { .. }
+                | EventKind::WaitEmailDue { .. }
                 | EventKind::Exception { .. }
         )
     }
@@ -482,6 +500,7 @@ impl EventKind {
             | EventKind::WaitJoined { user, .. }
             | EventKind::WaitLeft { user, .. }
             | EventKind::WaitEnded { user, .. }
+            | EventKind::WaitEmailDue { user, .. }
             | EventKind::Promoted { user, .. }
             | EventKind::HeldFor { user, .. }
             | EventKind::HoldConfirmed { user, .. }
@@ -559,6 +578,7 @@ impl EventKind {
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }
             | EventKind::WaitEnded { .. }
+            | EventKind::WaitEmailDue { .. }
             | EventKind::Imported { .. }
             | EventKind::DeskChanged { .. }
             | EventKind::HallChanged { .. }

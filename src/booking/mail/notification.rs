@@ -4,10 +4,11 @@ use super::{MAX_AGE_MS, Topic};
 use crate::{
     accounts::{account::User, identity::AccountEvent},
     bookings::booking::Booking,
+    command::Actor,
     ids::{BookingId, EmailId, UserId, WaitId},
     instant::Instant,
     keys,
-    ledger::{Event, EventKind},
+    ledger::{Event, EventKind, WaitNews},
     meetings::{attendee::Attendee, invitation::Meeting},
     query,
     store::Store,
@@ -18,7 +19,7 @@ use crate::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     Booking(BookingId),
-    /// A waitlist entry that has ended.
+    /// A waitlist entry that has got no desk.
     Wait(WaitId),
 }
 
@@ -134,10 +135,13 @@ impl Recipient {
     }
 }
 
-/// The recipient of the email about a waitlist entry that has ended, if it is to be sent.
+/// The recipient of an email about a waitlist entry, if it is to be sent.
 fn recipient_about_wait(store: &dyn Store, event: &Event, topic: Topic) -> Option<Recipient> {
-    let EventKind::WaitEnded { user, .. } = event.kind else {
-        return None;
+    let user = match event.kind {
+        EventKind::WaitEnded { user, .. } => user,
+        // This is no news once the entry has got a desk, or has ended.
+        EventKind::WaitEmailDue { wait, .. } => keys::WAIT.get(store, wait)?.user,
+        _ => return None,
     };
     let account = keys::USER.get(store, user).filter(User::is_active)?;
     Some(Recipient::member(user, address_for(store, account, topic)?))
@@ -289,6 +293,11 @@ fn is_news_for_user(
         EventKind::Cancelled { .. } if booking.cancelled_at.is_none() => false,
         // A desk change leaves the past part at the old desk, as a booking that has already ended.
         EventKind::Booked { interval, .. } if interval.ends() <= event.at => false,
+        // A move by the waitlist has the email of the promotion.
+        EventKind::Moved { .. } if event.actor == Actor::System => {
+            let is_promotion = |other: Event| matches!(other.kind, EventKind::Promoted { booking: id, .. } if id == booking.id);
+            !query::events_of_entry(store, event.index).any(is_promotion)
+        }
         EventKind::ReminderDue { interval, .. } => {
             booking.cancelled_at.is_none()
                 && booking.interval == interval
@@ -363,6 +372,13 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
         | EventKind::SeriesEmailDue { booking, topic, .. } => of(*topic, booking),
         EventKind::AttendeeDeclined { booking, .. } => of(Topic::Changed, booking),
         EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
+        EventKind::WaitEmailDue { wait, news, .. } => {
+            let topic = match news {
+                WaitNews::DeskIsFree { .. } => Topic::Promoted,
+                WaitNews::Blocked { .. } => Topic::WaitEnded,
+            };
+            Some((topic, Subject::Wait(*wait)))
+        }
         _ => None,
     }
 }

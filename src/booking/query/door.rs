@@ -78,6 +78,8 @@ pub fn door_rights(store: &dyn Store, now: Instant, door: &Device, email: &Email
         booking.space == space
             && door.covers(booking.desk)
             && !booking.is_pending()
+            // Entering would confirm it, and its user may have come for something else.
+            && (booking.hold.is_none() || booking.interval.starts() > now)
             && booking.interval.overlaps(soon)
     };
     let is_own_invitation = |attendee: &Attendee| {

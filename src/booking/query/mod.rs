@@ -9,6 +9,7 @@ mod bookings;
 mod details;
 mod door;
 mod events;
+pub(crate) mod fallback;
 mod feeds;
 mod history;
 mod invitation_outlook;
@@ -44,6 +45,7 @@ pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry,
     head, is_used_after, ledger, ledger_before,
 };
+pub use fallback::{Fallback, fallback};
 pub use feeds::{
     blocks_of_desk, bookings_within, changed_at, feed, feed_by_token, may_follow_room,
     room_feed_by_token, room_feeds,
@@ -77,8 +79,9 @@ pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, former_layouts,
     free_desks_changed_at, hall, halls, is_renamed_since, layouts_changed_at, names_digest,
-    number_of_desks, occupied, occupied_among, questions_at, review, reviews, space, space_at_desk,
-    space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules, zone_rules_of_space,
+    number_of_desks, occupied, occupied_among, questions_at, reason_of_block, review, reviews,
+    space, space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules,
+    zone_rules_of_space,
 };
 pub(crate) use sso::vouched_address;
 pub use sso::{

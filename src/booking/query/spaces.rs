@@ -223,6 +223,13 @@ pub fn block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<Block> {
     keys::BLOCK.get(store, (space, id))
 }
 
+/// The explanation of a block for those whose plans it ends: its notice, or else its reason.
+#[must_use]
+pub fn reason_of_block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<String> {
+    let notice = keys::notice::of_entry(store, crate::ids::index_of(id.number()));
+    notice.map(String::from).or_else(|| block(store, space, id)?.reason.map(String::from))
+}
+
 /// The blocks of a space, oldest first, including those that ended recently; `after` is the last
 /// one of the page before.
 #[must_use]

@@ -122,7 +122,9 @@ impl BookingView<'_> {
         let Self { ctx, placed, day, .. } = *self;
         let booking = self.booking();
         let is_active = placed.shown.status == BookingStatus::Active;
-        let is_upcoming = is_active && booking.interval.starts() > day.now;
+        // An offer from the waitlist has its buttons even once its time has begun.
+        let is_upcoming =
+            is_active && (booking.interval.starts() > day.now || booking.hold.is_some());
         let can_cancel = is_upcoming && !terms::is_past_deadline(ctx, placed);
         let time = TimeRange::from(booking.charged());
 

@@ -307,7 +307,8 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let date = dates::local_date(booking.interval.starts(), zone);
-    let open = placed.shown.status == BookingStatus::Active && booking.interval.starts() > now;
+    let open = placed.shown.status == BookingStatus::Active
+        && (booking.interval.starts() > now || booking.hold.is_some());
     let started = placed.shown.status == BookingStatus::Active && !open;
     let is_waiting = booking.is_active() && (booking.is_pending() || booking.hold.is_some());
 

@@ -125,7 +125,7 @@ pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Markup {
 
 pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> String {
     let booking = &placed.shown.details.booking;
-    let is_now = booking.is_running(now) && !booking.is_pending();
+    let is_now = booking.is_running(now) && !booking.is_pending() && booking.hold.is_none();
     ctx.locale.t(if is_now {
         "status-now"
     } else if booking.released_at.is_some() {

@@ -20,7 +20,10 @@ use crate::{
 };
 
 fn awaits_check_in(booking: &Booking) -> bool {
-    booking.is_active() && booking.checked_in_at.is_none() && !booking.is_pending()
+    booking.is_active()
+        && booking.checked_in_at.is_none()
+        && !booking.is_pending()
+        && booking.hold.is_none()
 }
 
 /// The deadline of a check-in that is possible now.

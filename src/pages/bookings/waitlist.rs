@@ -13,8 +13,10 @@ use mesto_api::{
 use mesto_booking::{
     Instant, Interval, Refusal,
     bookings::info::NewInfo,
+    gate,
     ids::{DeskId, WaitId},
     meetings::attendee::Person,
+    query::Fallback,
     spaces::layout::{Desk, DeskKind, Hall},
     text::{Amenity, Slug},
 };
@@ -44,6 +46,8 @@ use crate::{
 /// The page of a member's entries.
 pub(super) const PATH: &str = "/waitlist";
 
+const MOVE_BOOKING: &str = "move_booking";
+
 /// The URL of the page that joins the list, for one desk and a time.
 pub(crate) fn wait_link(slug: &Slug, desk: &str, from: &str, to: &str) -> String {
     let pairs = [("desk", desk), ("starts_at", from), ("ends_at", to)];
@@ -60,7 +64,9 @@ pub(crate) async fn join_form(
     ctx.member()?;
     let query = query.unwrap_or_default();
     let mut when = when(&ctx, &space, &query).await?;
-    when.time = when.time.not_started(&when.day);
+    if !when.day.books_running || !ctx.service().is_enabled(gate::WAITS_FOR_THE_REST) {
+        when.time = when.time.not_started(&when.day);
+    }
 
     let desk_id: Option<DeskId> = links::parameter(&query, "desk").and_then(|id| id.parse().ok());
     let desk = when.day.desks.iter().map(|(desk, _)| desk).find(|desk| Some(desk.id) == desk_id);
@@ -149,6 +155,10 @@ pub(super) fn choices(
     let which = Field::select("where", locale.t("wait-which"), places, &chosen.unwrap_or_default());
     let holds = form.text("how") == "hold";
 
+    // Only a form that was sent has `how`, and then the box is as it was left.
+    let moves = !form.has("how") || form.has(MOVE_BOOKING);
+    let moves = Field::checkbox(MOVE_BOOKING, locale.t("wait-move"), moves);
+
     html! {
         (which.show(ctx, None))
         @if desk.is_none() { (amenity_choice(ctx, day, kind, form.all("feature"))) }
@@ -164,6 +174,7 @@ pub(super) fn choices(
                 span { (locale.t("wait-hold")) }
             }
         }
+        @if ctx.service().is_enabled(gate::KNOWS_FALLBACKS) { (moves.show(ctx, None)) }
     }
 }
 
@@ -256,6 +267,7 @@ pub(super) async fn enter(
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
         hold: form.text("how") == "hold",
+        move_booking: form.has(MOVE_BOOKING),
         answers: form.answers(),
         ..WaitRequest::default()
     };
@@ -299,6 +311,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     let wanted: Vec<Amenity> = wait.wanted.features.iter().cloned().collect();
     let details = &placed.waiting.details;
     let people = Vec::from_iter(details.attendees.iter().map(Person::label));
+    let will_hold = wait.hold || interval.starts().as_ms() <= ctx.service().now_ms();
 
     html! {
         li.booking.now[placed.held.is_some()] {
@@ -321,7 +334,12 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                     _ => p.fine {
                         (locale.t_with("wait-place", &[("count", placed.waiting.position.into())]))
                         " · "
-                        (locale.t(if wait.hold { "wait-will-hold" } else { "wait-will-book" }))
+                        @match placed.fallback {
+                            Some(Fallback::Moves) => (locale.t("wait-will-move")),
+                            Some(Fallback::Stays) => (locale.t("wait-will-tell")),
+                            None if will_hold => (locale.t("wait-will-hold")),
+                            None => (locale.t("wait-will-book")),
+                        }
                     },
                 }
             }
@@ -390,6 +408,9 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
     let call = || service.leave_waitlist(&caller, &write, id);
     match with_retries(call).await {
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-left")).named("left").at(&ctx, PATH, "")),
+        Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
+            Ok(Notice::refusal(ctx.locale.t("wait-over")).at(&ctx, PATH, ""))
+        }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
@@ -405,7 +426,7 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
     match with_retries(call).await {
         Ok(indexed) => Ok(super::done(&ctx, &indexed.value.details.booking, "booked", false)),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
-            Ok(Notice::new(ctx.locale.t("hold-over")).at(&ctx, PATH, ""))
+            Ok(Notice::refusal(ctx.locale.t("hold-over")).at(&ctx, PATH, ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -49,6 +49,8 @@ pub struct WaitWithPlace {
     pub desk: Option<Desk>,
     /// The booking that is held for the entry.
     pub held: Option<BookingWithPlace>,
+    /// Set if the user has another booking at that time.
+    pub fallback: Option<query::Fallback>,
 }
 
 impl BookingWithPlace {
@@ -244,7 +246,8 @@ impl PlaceCache {
             .held
             .and_then(|held| query::booking(view.store, held.booking))
             .and_then(|booking| self.place(view, view.show(&booking, Actor::Member(wait.user))));
-        Some(WaitWithPlace { space, hall, desk, held, waiting })
+        let fallback = query::fallback(view.judged(), wait);
+        Some(WaitWithPlace { space, hall, desk, held, fallback, waiting })
     }
 }
 

@@ -55,7 +55,8 @@ impl EarlyEnd {
 impl Running {
     /// `None` if the booking is not running, or the cluster cannot change it yet.
     pub(crate) fn of(view: &ReadView<'_>, booking: &Booking) -> Option<Self> {
-        if !can_change(view, booking) {
+        // An offer from the waitlist is confirmed or declined first.
+        if !can_change(view, booking) || booking.hold.is_some() {
             return None;
         }
 

@@ -13,9 +13,13 @@ use mesto_booking::{
         waitlist::{Wait, WaitDetails, WantedDesks, ZonePlacements},
     },
     format::Added,
+    gate,
     ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     query::{self, WaitlistPosition},
-    spaces::layout::{Desk, DeskKind, Space},
+    spaces::{
+        calendar::DAY_MINUTES,
+        layout::{Desk, DeskKind, Space},
+    },
     text::Amenity,
 };
 
@@ -51,6 +55,8 @@ pub struct NewWait {
     pub ends_at: Option<Instant>,
     /// Whether the desk is only to be held until it is confirmed.
     pub hold: bool,
+    /// Whether the user's other booking at that time is to move to the desk.
+    pub moves_booking: bool,
     /// The answers of the booking, as far as its desk asks the questions.
     pub answers: GivenAnswers,
     /// The title, description and attendees of the booking. Its own `answers` are ignored, and a
@@ -274,7 +280,8 @@ fn next_resolution_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
     let has_outdated = !outdated.is_empty();
 
     let resolve = |wait: Wait| {
-        let placed = place(view, &space, wait.wanted.hall, wait.placements.interval());
+        let interval = whole_day_of(view, &space, &wait).unwrap_or(wait.placements.interval());
+        let placed = place(view, &space, wait.wanted.hall, interval);
         Some((wait.id, settled(placed)?))
     };
     let waits: Vec<_> = outdated.into_iter().filter_map(resolve).collect();
@@ -284,6 +291,27 @@ fn next_resolution_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
     }
 
     Some(Command::ResolveWaitlist { space: space.id, waits })
+}
+
+/// The present opening hours of an entry for desks that are booked by the whole day, if its own time
+/// no longer matches them.
+fn whole_day_of(view: &ReadView<'_>, space: &Space, wait: &Wait) -> Option<Interval> {
+    if !gate::WAITS_FOR_THE_REST.is_enabled(view.format) || wait.held.is_some() {
+        return None;
+    }
+
+    let hall = query::hall(view.store, wait.wanted.hall)?;
+    let desks = query::desks_of_hall(view.store, &hall);
+    let desk = desks.iter().find(|desk| wait.wanted.takes(desk))?;
+    let space = space.clone().for_zone(query::zone_rules(view.store, desk).as_ref());
+    let schedule = Schedule::of(&space).ok()?;
+
+    let old = wait.placements.interval();
+    if space.details.slot_minutes != DAY_MINUTES || schedule.place(old)?.grid.is_ok() {
+        return None;
+    }
+    let slots = schedule.slots(schedule.date_of(old.starts())?);
+    slots.iter().map(|slot| slot.interval).find(|slot| slot.overlaps(old))
 }
 
 /// The result of re-resolving an entry: its placements, or that it definitely has none. `None` if
@@ -372,6 +400,7 @@ fn join_command(
         wanted,
         placements: place(view, space, hall, interval)?,
         hold: new.hold,
+        moves_booking: Added(new.moves_booking.then_some(())),
     })
 }
 

@@ -6,7 +6,7 @@ use mesto_booking::{
     bookings::{booking::Booking, review::Unavailable},
     gate,
     ids::WaitId,
-    ledger::{EndOfWait, Event, EventKind},
+    ledger::{EndOfWait, Event, EventKind, WaitNews},
     mail::{Addressee, Notification, Subject, Topic, notification_of_any_age},
     meetings::{approval::Approval, attendee::Attendee},
     query,
@@ -78,6 +78,10 @@ pub(super) enum Wording {
     ToAttendee,
     /// A waitlist entry ended because the schedule no longer offers its desk or time.
     Displaced,
+    /// A waitlist entry's desk is free, but its user has another booking.
+    DeskIsFree,
+    /// The desks of a waitlist entry are blocked.
+    Blocked,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -177,7 +181,9 @@ impl BookingEmail {
                 language = date.details.language.unwrap_or(language);
                 (about_booking(&viewer, event, &notification, &date)?, link, reply_to)
             }
-            Subject::Wait(wait) => (about_wait(view, event, wait)?, None, None),
+            Subject::Wait(wait) => {
+                (about_wait(view, event, wait)?, link_to_fallback(origin, event), None)
+            }
         };
 
         // A person who registers another's address must not be able to send them text through the
@@ -218,6 +224,15 @@ fn link_to(
         }
         _ => None,
     }
+}
+
+/// The page on which a user moves their other booking to a desk that has become free.
+fn link_to_fallback(origin: &StatedOrigin, event: &Event) -> Option<String> {
+    let EventKind::WaitEmailDue { news: WaitNews::DeskIsFree { fallback, .. }, .. } = event.kind
+    else {
+        return None;
+    };
+    Some(format!("{}/bookings/{fallback}/move", origin.public_url.trim_end_matches('/')))
 }
 
 fn verified_address_of_host(view: &ReadView<'_>, booking: &Booking) -> Option<String> {
@@ -334,7 +349,7 @@ fn place(
     })
 }
 
-/// The subject of an ended waitlist entry: a desk, a zone or a hall.
+/// The subject of a waitlist entry: a desk, a zone or a hall.
 fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About> {
     let joined = query::event_of_wait(view.store, wait)?;
     let EventKind::WaitJoined { interval, wanted, .. } = joined.kind else {
@@ -343,7 +358,15 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
 
     let hall = query::hall(view.store, wanted.hall)?;
     let zone = hall.zones.iter().find(|zone| Some(zone.id) == wanted.zone);
-    let desk = wanted.desk.and_then(|id| query::desk(view.store, id));
+    let news = match event.kind {
+        EventKind::WaitEmailDue { news, .. } => Some(news),
+        _ => None,
+    };
+    let desk = match news {
+        Some(WaitNews::DeskIsFree { desk, .. }) => Some(desk),
+        _ => wanted.desk,
+    };
+    let desk = desk.and_then(|id| query::desk(view.store, id));
     let name = match (desk, zone) {
         (Some(desk), _) => desk.label.to_string(),
         (None, Some(zone)) => zone.name.to_string(),
@@ -351,12 +374,24 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
     };
 
     let is_displaced = matches!(event.kind, EventKind::WaitEnded { why: EndOfWait::NoPlace, .. });
+    let mut rows = vec![EmailDetail::Desk, EmailDetail::Hall, EmailDetail::Time];
+    let wording = match news {
+        Some(WaitNews::DeskIsFree { .. }) => Wording::DeskIsFree,
+        Some(WaitNews::Blocked { block }) => {
+            let reason = query::reason_of_block(view.store, hall.space, block);
+            rows.extend(reason.map(|text| EmailDetail::Reason(Quoted::trusted(text))));
+            Wording::Blocked
+        }
+        None if is_displaced => Wording::Displaced,
+        None => Wording::Own,
+    };
+
     Some(About {
-        wording: if is_displaced { Wording::Displaced } else { Wording::Own },
+        wording,
         approval: None,
         cause: None,
         place: place(view, &hall, name, wanted.kind(), interval)?,
-        rows: vec![EmailDetail::Desk, EmailDetail::Hall, EmailDetail::Time],
+        rows,
         events: Vec::new(),
     })
 }

@@ -43,10 +43,10 @@ impl BookingEmail {
             let (label_id, value) = self.row(texts, row, &desk, &when);
             (of_kind(label_id), value)
         }));
-        let open = texts.get(if *wording == Wording::ToAttendee {
-            "open-invitation"
-        } else {
-            "open-booking"
+        let open = texts.get(match wording {
+            Wording::ToAttendee => "open-invitation",
+            Wording::DeskIsFree => "open-move",
+            _ => "open-booking",
         });
 
         // The plain text.
@@ -187,6 +187,8 @@ impl BookingEmail {
             Wording::ToHost => "-to-host",
             Wording::ByAnother => "-by-another",
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
+            Wording::DeskIsFree => return ("wait-free", ""),
+            Wording::Blocked => return ("wait-blocked", ""),
         };
         let is_request = approval.is_some_and(|state| state != Approval::Approved);
         let is_unavailable =

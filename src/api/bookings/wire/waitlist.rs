@@ -59,9 +59,12 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
     pub ends_at: Option<String>,
-    /// Whether the desk is only to be held, for 15 minutes, until it is confirmed.
+    /// Whether the desk is only to be held, for 15 minutes, until it is confirmed. Time that has begun is always held.
     #[serde(default)]
     pub hold: bool,
+    /// Whether another booking that the user has at that time is to move to the desk. Without this, or if that booking cannot move, the user is emailed that the desk is free.
+    #[serde(default)]
+    pub move_booking: bool,
     /// The user to act for, by id or email address; defaults to the caller. Only for administrators and the space's front desk.
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
@@ -116,6 +119,8 @@ pub struct WaitBody {
     pub time_zone: String,
     /// Whether the desk is only held until it is confirmed.
     pub hold: bool,
+    /// Whether another booking that the user has at that time is to move to the desk.
+    pub move_booking: bool,
     /// The position, from 1, among the entries that may want the same desk at an overlapping time.
     pub position: usize,
     /// `waiting`, or `held` where something waits to be confirmed.
@@ -184,6 +189,7 @@ impl WaitRequest {
                 starts_at: starts_at?,
                 ends_at: ends_at?,
                 hold: self.hold,
+                moves_booking: self.move_booking,
                 answers: self.answers.clone(),
                 info: NewInfo::default(),
             })
@@ -229,6 +235,7 @@ impl WaitBody {
             ends_at: show_instant(interval.ends(), time_zone),
             time_zone: time_zone.to_string(),
             hold: wait.hold,
+            move_booking: wait.moves_booking.is_some(),
             position: *position,
             status: status.to_owned(),
             booking: wait.held.map(|held| held.booking.to_string()),

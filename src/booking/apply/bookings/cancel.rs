@@ -51,6 +51,10 @@ impl Applier<'_> {
         authority: Authority,
         booking: &Booking,
     ) -> Result<(), Refusal> {
+        // An offer can be declined for as long as it stands.
+        if booking.hold.is_some() {
+            return Ok(());
+        }
         may_change(booking, self.now())?;
 
         let origin =

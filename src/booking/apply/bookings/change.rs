@@ -243,27 +243,36 @@ impl Applier<'_> {
         if (old.desk, old.charged()) == (desk, interval) {
             return Ok(old);
         }
+        self.move_admitted(&old, &admitted)
+    }
 
+    /// Moves a booking to a place that it has been admitted to.
+    pub(in crate::apply) fn move_admitted(
+        &mut self,
+        old: &Booking,
+        admitted: &Admitted,
+    ) -> Result<Booking, Refusal> {
         // Build the next version, as if it were a new booking there, and then give it what it
         // keeps.
         let mut new = Booking {
             space: admitted.desk.space,
             hall: admitted.desk.hall,
-            desk,
+            desk: admitted.desk.id,
             checked_in_at: None,
             hold: None,
-            ..admitted.place(&old)
+            ..admitted.place(old)
         };
-        self.carry_over(&old, &mut new);
-        self.keep_unavailable_mark(&old, &mut new);
-        self.follow_approval(&old, &mut new, &admitted)?;
+        self.carry_over(old, &mut new);
+        self.keep_unavailable_mark(old, &mut new);
+        self.follow_approval(old, &mut new, admitted)?;
 
-        if old.is_running(self.now()) {
-            return Ok(self.change_running(&old, new));
-        }
         // To move an offer from the waitlist is to accept it.
-        let invitations = old.hold.map(|hold| self.confirm_hold_implicitly(hold, id));
-        self.commit(&mut new);
+        let invitations = old.hold.map(|hold| self.confirm_hold_implicitly(hold, old.id));
+        if old.is_running(self.now()) {
+            new = self.change_running(old, new);
+        } else {
+            self.commit(&mut new);
+        }
         if let Some(invitations) = invitations {
             self.send_invitations(&new, invitations);
         }

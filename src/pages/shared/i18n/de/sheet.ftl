@@ -146,3 +146,7 @@ sheet-save-dates = { $count ->
     [one] { $count } Termin speichern
    *[other] { $count } Termine speichern
 }
+wait-move = Falls ich bis dahin einen anderen Platz gebucht habe, diese Buchung hierher verschieben
+wait-will-move = Ihre andere Buchung wird hierher verschoben
+wait-will-tell = Sie haben dann eine andere Buchung und bekommen daher nur eine E-Mail
+wait-over = Sie stehen nicht mehr auf dieser Warteliste.

@@ -146,3 +146,7 @@ sheet-save-dates = { $count ->
     [one] Save { $count } date
    *[other] Save { $count } dates
 }
+wait-move = If I have booked another place by then, move that booking here
+wait-will-move = your other booking will be moved here
+wait-will-tell = you have another booking then, so you will only get an email
+wait-over = You are no longer on this waitlist.

@@ -146,3 +146,7 @@ sheet-save-dates = { $count ->
     [one] Guardar { $count } fecha
    *[other] Guardar { $count } fechas
 }
+wait-move = Si para entonces he reservado otro lugar, cambiar esa reserva aquí
+wait-will-move = su otra reserva se cambiará aquí
+wait-will-tell = tiene otra reserva a esa hora, así que solo recibirá un correo
+wait-over = Ya no está en esta lista de espera.

@@ -146,3 +146,7 @@ sheet-save-dates = { $count ->
     [one] Enregistrer { $count } date
    *[other] Enregistrer { $count } dates
 }
+wait-move = Si j’ai réservé une autre place entre-temps, déplacer cette réservation ici
+wait-will-move = votre autre réservation sera déplacée ici
+wait-will-tell = vous avez alors une autre réservation et recevrez donc seulement un e-mail
+wait-over = Vous n’êtes plus sur cette liste d’attente.

@@ -93,11 +93,7 @@ wait-ended-displaced = { $kind ->
     [parking] Öffnungszeiten oder Grundriss haben sich geändert, daher wird der gewünschte Parkplatz oder Zeitraum nicht mehr angeboten. Sie wurden von der Warteliste genommen.
    *[desk] Öffnungszeiten oder Grundriss haben sich geändert, daher wird der gewünschte Arbeitsplatz oder Zeitraum nicht mehr angeboten. Sie wurden von der Warteliste genommen.
 }
-wait-ended = { $kind ->
-    [room] Bis zum gewünschten Beginn ist kein Besprechungsraum frei geworden. Sie wurden von der Warteliste genommen.
-    [parking] Bis zum gewünschten Beginn ist kein Parkplatz frei geworden. Sie wurden von der Warteliste genommen.
-   *[desk] Bis zum gewünschten Beginn ist kein Arbeitsplatz frei geworden. Sie wurden von der Warteliste genommen.
-}
+wait-ended = Es ist nicht rechtzeitig ein Platz frei geworden. Sie stehen nicht mehr auf der Warteliste.
 
 date = { $day }. { $month ->
     [1] Januar
@@ -202,3 +198,8 @@ suspended =
 
     { $link }
 suspended-action = Website öffnen
+wait-free-subject = Jetzt frei
+wait-free = Der Platz, auf den Sie warten, ist frei, aber Sie haben zu dieser Zeit eine andere Buchung. Verschieben Sie diese, wenn Sie den Platz möchten. Er ist nicht für Sie reserviert.
+open-move = Buchung verschieben
+wait-blocked-subject = Zu dieser Zeit geschlossen
+wait-blocked = Das Team hat den Platz, auf den Sie warten, für diese Zeit ganz oder teilweise gesperrt. Sie bleiben auf der Warteliste, falls er wieder öffnet.

@@ -93,11 +93,7 @@ wait-ended-displaced = { $kind ->
     [parking] The opening hours or floor plan changed, so the parking space or time you requested is no longer offered. You have been removed from the waitlist.
    *[desk] The opening hours or floor plan changed, so the desk or time you requested is no longer offered. You have been removed from the waitlist.
 }
-wait-ended = { $kind ->
-    [room] No room became available before your requested start time. You have been removed from the waitlist.
-    [parking] No parking space became available before your requested start time. You have been removed from the waitlist.
-   *[desk] No desk became available before your requested start time. You have been removed from the waitlist.
-}
+wait-ended = No place became available in time. You have been removed from the waitlist.
 
 date = { $day } { $month ->
     [1] January
@@ -202,3 +198,8 @@ suspended =
 
     { $link }
 suspended-action = Open the site
+wait-free-subject = Free now
+wait-free = The place that you are waiting for is free, but you have another booking at that time. Move that booking if you want this place. It is not held for you.
+open-move = Move my booking
+wait-blocked-subject = Closed at that time
+wait-blocked = Staff have closed the place that you are waiting for, for all or part of that time. You stay on the waitlist in case it opens again.

@@ -93,11 +93,7 @@ wait-ended-displaced = { $kind ->
     [parking] El horario o el plano han cambiado y ya no se ofrece la plaza de aparcamiento o la hora que solicitó. Ya no está en la lista de espera.
    *[desk] El horario o el plano han cambiado y ya no se ofrece el puesto o la hora que solicitó. Ya no está en la lista de espera.
 }
-wait-ended = { $kind ->
-    [room] No quedó libre ninguna sala de reuniones antes de la hora que solicitó. Ya no está en la lista de espera.
-    [parking] No quedó libre ninguna plaza de aparcamiento antes de la hora que solicitó. Ya no está en la lista de espera.
-   *[desk] No quedó libre ningún puesto antes de la hora que solicitó. Ya no está en la lista de espera.
-}
+wait-ended = No ha quedado libre ningún lugar a tiempo. Ya no está en la lista de espera.
 
 date = { $day } de { $month ->
     [1] enero
@@ -202,3 +198,8 @@ suspended =
 
     { $link }
 suspended-action = Abrir el sitio
+wait-free-subject = Ya está libre
+wait-free = El lugar que espera está libre, pero tiene otra reserva a esa hora. Cambie esa reserva si quiere este lugar. No está retenido para usted.
+open-move = Cambiar mi reserva
+wait-blocked-subject = Cerrado a esa hora
+wait-blocked = El personal ha cerrado el lugar que espera durante todo ese tiempo o una parte. Sigue en la lista de espera por si vuelve a abrir.

@@ -93,11 +93,7 @@ wait-ended-displaced = { $kind ->
     [parking] Les horaires ou le plan ont changé : la place de parking ou le créneau demandé n’est plus proposé. Vous n’êtes plus sur la liste d’attente.
    *[desk] Les horaires ou le plan ont changé : le poste ou le créneau demandé n’est plus proposé. Vous n’êtes plus sur la liste d’attente.
 }
-wait-ended = { $kind ->
-    [room] Aucune salle de réunion ne s’est libérée avant l’heure demandée. Vous n’êtes plus sur la liste d’attente.
-    [parking] Aucune place de parking ne s’est libérée avant l’heure demandée. Vous n’êtes plus sur la liste d’attente.
-   *[desk] Aucun poste ne s’est libéré avant l’heure demandée. Vous n’êtes plus sur la liste d’attente.
-}
+wait-ended = Aucune place ne s’est libérée à temps. Vous n’êtes plus sur la liste d’attente.
 
 date = { $day ->
     [1] 1er
@@ -205,3 +201,8 @@ suspended =
 
     { $link }
 suspended-action = Ouvrir le site
+wait-free-subject = Place libre
+wait-free = La place que vous attendez est libre, mais vous avez une autre réservation à ce moment-là. Déplacez-la si vous voulez cette place. Elle ne vous est pas réservée.
+open-move = Déplacer ma réservation
+wait-blocked-subject = Fermé à ce moment-là
+wait-blocked = L’équipe a fermé la place que vous attendez pour tout ou partie de cette période. Vous restez sur la liste d’attente au cas où elle rouvrirait.
