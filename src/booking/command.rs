@@ -296,6 +296,8 @@ pub enum Command {
         notice: Added<9, Notice>,
         /// Set if bookings that have started stay under the block, and are no reason to refuse.
         spares_started: AddedFlag<9>,
+        /// See [`Block::closes`](crate::spaces::block::Block::closes).
+        closes: Added<10, crate::spaces::block::ClosedArea>,
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },

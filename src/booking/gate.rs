@@ -248,3 +248,6 @@ pub const WAITS_FOR_THE_REST: Gate = Gate(10);
 /// Whether the waitlist moves a user's other booking to the desk that they wait for, or tells them
 /// that it is free.
 pub const KNOWS_FALLBACKS: Gate = Gate(10);
+/// Whether a bulk cancel tells those whose bookings are running, a block tells those who wait, and
+/// a closing covers desks that are added later.
+pub const CLOSING_REACHES_EVERYBODY: Gate = Gate(10);

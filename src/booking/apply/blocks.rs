@@ -10,13 +10,14 @@
 use super::{Applier, full};
 use crate::{
     bookings::booking::Booking,
+    format::Added,
     gate,
     ids::{BlockId, SpaceId},
     instant::{DAY_MS, Interval},
     keys::{self, block_timetable::Blocked},
     ledger::EventKind,
     reply::{Outcome, RecordKind, Refusal},
-    spaces::block::{Block, BlockDraft, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
+    spaces::block::{Block, BlockDraft, ClosedArea, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
     text::Notice,
 };
 
@@ -25,15 +26,22 @@ const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
 /// How many old blocks of a space are removed for each new one: two, so that sweeping catches up.
 const SWEPT_BLOCKS: usize = 2;
 
+/// The effects of a new block. See [`Command::CreateBlock`](crate::Command::CreateBlock).
+pub(super) struct BlockOptions {
+    pub(super) cancel_bookings: bool,
+    pub(super) notice: Option<Notice>,
+    pub(super) spares_started: bool,
+    pub(super) closes: Option<ClosedArea>,
+}
+
 impl Applier<'_> {
     pub(super) fn create_block(
         &mut self,
         space: SpaceId,
         draft: BlockDraft,
-        cancel_bookings: bool,
-        notice: Option<Notice>,
-        spares_started: bool,
+        options: BlockOptions,
     ) -> Result<Outcome, Refusal> {
+        let BlockOptions { cancel_bookings, notice, spares_started, closes } = options;
         self.require_staff_of(space)?;
         keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         draft.validate().map_err(Refusal::Invalid)?;
@@ -59,14 +67,21 @@ impl Applier<'_> {
 
         // Without a notice of its own, users who lose a booking are told the block's reason.
         let notice = notice.or_else(|| draft.reason.as_ref()?.as_str().parse().ok());
+        let reaches_everybody = self.is_enabled(gate::CLOSING_REACHES_EVERYBODY);
+        if reaches_everybody {
+            for booking in self.running_at(space, &draft.desks) {
+                self.close_running(booking, interval, notice.as_ref());
+            }
+        }
+
+        let block = self.store_block(space, draft, interval, closes);
+        let tells_waiting = reaches_everybody && self.tell_waiting_of(&block);
         if let Some(notice) = notice
-            && !ids.is_empty()
+            && (!ids.is_empty() || tells_waiting)
             && self.is_enabled(gate::EXPLAINS_BLOCKS)
         {
             keys::notice::put(self.store, self.stamp.index, &notice, ids);
         }
-
-        let block = self.store_block(space, draft, interval);
         Ok(Outcome::Blocked { block, bookings_cancelled })
     }
 
@@ -120,7 +135,13 @@ impl Applier<'_> {
         found
     }
 
-    fn store_block(&mut self, space: SpaceId, draft: BlockDraft, interval: Interval) -> Block {
+    pub(super) fn store_block(
+        &mut self,
+        space: SpaceId,
+        draft: BlockDraft,
+        interval: Interval,
+        closes: Option<ClosedArea>,
+    ) -> Block {
         self.sweep_blocks(space);
 
         let block = Block {
@@ -130,6 +151,7 @@ impl Applier<'_> {
             interval,
             reason: draft.reason,
             created_at: self.now(),
+            closes: Added(closes),
         };
 
         let blocked = Blocked { interval, block: block.id };
@@ -138,6 +160,9 @@ impl Applier<'_> {
         }
         keys::BLOCK.save(self.store, &block);
         keys::block_by_end::put(self.store, &block);
+        if closes.is_some() {
+            keys::CLOSING.put(self.store, (space, block.id), &interval.ends());
+        }
 
         self.record(
             space,
@@ -156,6 +181,9 @@ impl Applier<'_> {
         for desk in &block.desks {
             self.promotion.freed.push((space, *desk, block.interval));
         }
+        if self.is_enabled(gate::CLOSING_REACHES_EVERYBODY) {
+            self.reopen_running(&block);
+        }
 
         let desks = block.desks;
         let interval = block.interval;
@@ -166,6 +194,9 @@ impl Applier<'_> {
     pub(super) fn forget_block(&mut self, block: &Block) {
         for desk in &block.desks {
             keys::block_timetable::remove(self.store, block.space, *desk, block.id);
+        }
+        if block.closes.is_some() {
+            keys::CLOSING.delete(self.store, (block.space, block.id));
         }
         keys::block_by_end::delete(self.store, block);
         keys::BLOCK.delete(self.store, (block.space, block.id));

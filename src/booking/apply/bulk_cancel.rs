@@ -1,9 +1,9 @@
 //! Bulk cancel: cancels many bookings of a space at once.
 //!
 //! The work of an entry is bounded, so a bulk cancel may take several. Each goes through whole UTC
-//! days in order, stops when it has cancelled or read enough, and returns where to resume. Bookings
-//! that have started are left alone, as everywhere. Cancellation deadlines do not apply, since it
-//! is not the users who cancel.
+//! days in order, stops when it has cancelled or read enough, and returns where to resume. A
+//! booking that has started keeps its desk, and its people are told. Cancellation deadlines do not
+//! apply, since it is not the users who cancel.
 
 use super::Applier;
 use crate::{
@@ -11,6 +11,7 @@ use crate::{
         booking::Booking,
         bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_TIMETABLES_READ},
     },
+    gate,
     ids::{BookingId, DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
     keys::{self, desk_timetable::Taken},
@@ -39,7 +40,14 @@ impl Applier<'_> {
                 && booking.interval.overlaps(interval)
                 && desks.as_ref().is_none_or(|all| all.contains(&booking.desk))
         };
-        found.retain(|id| self.clear_away(*id, is_selected));
+        found.retain(|id| {
+            let booking = self.stored_booking(*id);
+            if booking.interval.starts() > self.now() {
+                return self.clear_away(*id, is_selected);
+            }
+            self.close_running(booking, interval, bulk_cancel.notice.as_ref());
+            false
+        });
         let cancelled = u32::try_from(found.len()).expect("a bounded number");
 
         if let Some(notice) = &bulk_cancel.notice
@@ -114,7 +122,8 @@ impl Applier<'_> {
             timetables_read += read;
             for timetable in timetables {
                 let may_cancel = |taken: &&Taken| {
-                    taken.interval.overlaps(interval) && taken.interval.starts() > self.now()
+                    taken.interval.overlaps(interval)
+                        && (taken.interval.starts() > self.now() || self.is_still_to_tell(taken))
                 };
                 for taken in timetable.iter().filter(may_cancel) {
                     // A booking across midnight is on two timetables.
@@ -129,6 +138,12 @@ impl Applier<'_> {
             }
         }
         (found, None)
+    }
+
+    /// Whether the people of a running booking are still to be told that its desk is closed.
+    fn is_still_to_tell(&self, running: &Taken) -> bool {
+        self.is_enabled(gate::CLOSING_REACHES_EVERYBODY)
+            && self.stored_booking(running.booking).unavailable.is_none()
     }
 
     /// Reads a day's timetables of these desks, or of all. Also returns how many it had to read:

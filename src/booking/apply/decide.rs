@@ -3,12 +3,12 @@
 //! Old formats stop here. A superseded command is converted to the arguments of the handler that
 //! its successor has, so handlers need not know which of the two was sent.
 
-use super::waitlist::WaitOptions;
 use super::{
     Applier,
     accounts::Opening,
     bookings::{Destination, Patch},
 };
+use super::{blocks::BlockOptions, waitlist::WaitOptions};
 use crate::{
     accounts::account::ProfileChange,
     command::Command,
@@ -153,9 +153,21 @@ impl Applier<'_> {
             Command::ChangeRoom { desk, change, .. } => self.change_room(desk, change),
             Command::Remove { removal, .. } => self.remove(&removal),
             Command::Restore { target, .. } => self.restore(target),
-            Command::CreateBlock { space, block, cancel_bookings, notice, spares_started } => {
-                let notice = notice.into_inner();
-                self.create_block(space, block, cancel_bookings, notice, spares_started.is_some())
+            Command::CreateBlock {
+                space,
+                block,
+                cancel_bookings,
+                notice,
+                spares_started,
+                closes,
+            } => {
+                let options = BlockOptions {
+                    cancel_bookings,
+                    notice: notice.into_inner(),
+                    spares_started: spares_started.is_some(),
+                    closes: closes.get(),
+                };
+                self.create_block(space, block, options)
             }
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
 

@@ -402,5 +402,8 @@ impl Applier<'_> {
         }
 
         self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
+        if old.is_none() {
+            self.join_closings(desk);
+        }
     }
 }

@@ -36,6 +36,7 @@ mod bookings;
 mod branding;
 mod bulk_cancel;
 mod check_in;
+mod closing;
 mod decide;
 mod deletion;
 mod feeds;

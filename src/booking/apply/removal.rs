@@ -202,6 +202,9 @@ impl Applier<'_> {
                 if self.is_enabled(gate::STORES_SALES) {
                     for desk in crate::query::desks_of_space(self.store, space.id) {
                         self.follow_archiving(&desk);
+                        if !desk.is_archived() {
+                            self.join_closings(&desk);
+                        }
                     }
                 }
             }

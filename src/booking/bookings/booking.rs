@@ -67,6 +67,9 @@ pub struct Booking {
     pub is_recurring: AddedFlag<9>,
     /// Set if it starts or ends within a slot. See [`Booking::charged`].
     pub whole_slots: Added<10, Interval>,
+    /// Set if it is unavailable because staff closed its desk while it was running. A review does
+    /// not take that back.
+    pub is_closed_by_staff: AddedFlag<10>,
 }
 
 /// An unconfirmed offer from the waitlist.

@@ -114,6 +114,8 @@ pub(crate) const DESK: Table<DeskId, Desk> = Table::new(0x14);
 pub(crate) const DESK_OF_SPACE: Index<((SpaceId, HallId), DeskId)> = Index::new(0x15);
 /// Blocks that have ended are kept for a while, for people to look at.
 pub(crate) const BLOCK: Table<(SpaceId, BlockId), Block> = Table::new(0x24);
+/// The blocks that are parts of a closing, with their ends.
+pub(crate) const CLOSING: Table<(SpaceId, BlockId), Instant> = Table::new(0x35);
 /// The desks that a booking has moved away from. The statistics follow the booking, so only this
 /// shows that they had one.
 pub(crate) const FORMER_DESK: Index<(SpaceId, DeskId)> = Index::new(0x82);

@@ -1,7 +1,8 @@
 //! Blocks: intervals in which desks cannot be booked.
 
 use crate::{
-    ids::{BlockId, BookingId, DeskId, SpaceId},
+    format::Added,
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
     instant::{DAY_MS, Instant, Interval},
     reply::Invalid,
     text::Reason,
@@ -30,6 +31,22 @@ pub struct Block {
     /// Shown to users who try to book such a desk.
     pub reason: Option<Reason>,
     pub created_at: Instant,
+    /// Set if it is a part of a closing, which also covers desks that are added later.
+    pub closes: Added<10, ClosedArea>,
+}
+
+/// The desks of a closing: all of its space, or only those of a hall, a zone, or both.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClosedArea {
+    pub hall: Option<HallId>,
+    pub zone: Option<ZoneId>,
+}
+
+impl ClosedArea {
+    pub(crate) fn includes(self, desk: &super::layout::Desk) -> bool {
+        self.hall.is_none_or(|hall| desk.hall == hall)
+            && self.zone.is_none_or(|zone| desk.zone == Some(zone))
+    }
 }
 
 /// A block to be made.

@@ -135,7 +135,10 @@ impl Space {
             details.opening_hours.clone_from(hours);
         }
         if let Some(closures) = &zone.closures {
-            details.closures.clone_from(closures);
+            // A zone is also closed whenever its space is. Its own reason for a date comes first.
+            details.closures.splice(..0, closures.iter().cloned());
+            details.closures.sort_by_key(|closure| closure.date);
+            details.closures.dedup_by_key(|closure| closure.date);
         }
         if let Some(questions) = zone.own_questions() {
             details.questions = Added(Some(questions.clone()));

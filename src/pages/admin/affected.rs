@@ -63,6 +63,6 @@ pub(super) fn line(ctx: &PageContext, listed: &ListedBooking) -> String {
     format!("{} · {} · {when}", occupant_name(ctx, listed), details.desk_label)
 }
 
-pub(super) fn list(lines: &[String]) -> Markup {
+pub(super) fn list(lines: &[impl maud::Render]) -> Markup {
     html! { ul.user-text { @for line in lines { li { (line) } } } }
 }

@@ -19,6 +19,7 @@ use super::{
     context::StaffContext,
     form_problem,
     layout::{Section, page},
+    statements::waive,
 };
 use crate::{
     PageResult,
@@ -49,9 +50,9 @@ enum FormResult<'a> {
     None,
     Refused(&'a Form, &'a Problem),
     /// The bookings that it would cancel.
-    Preview(&'a Form, &'a [String]),
+    Preview(&'a Form, &'a [Markup]),
     /// The cancelled bookings, and those that remain in the period.
-    Cancelled(&'a Form, &'a BulkCancelled, &'a [String]),
+    Cancelled(&'a Form, &'a BulkCancelled, &'a [Markup]),
 }
 
 async fn bulk_cancel_page(
@@ -180,7 +181,7 @@ pub(crate) async fn submit(
         let wanted = request_of(&form, &space, &whole.value.space.details.time_zone)?.parse()?;
 
         if form.optional("preview").is_some() {
-            let lines = preview(&staff_ctx, &wanted).await?;
+            let lines = preview(&staff_ctx, &wanted, false).await?;
             let result = FormResult::Preview(&form, &lines);
             return Ok(bulk_cancel_page(&staff_ctx, &space, None, result).await);
         }
@@ -192,7 +193,7 @@ pub(crate) async fn submit(
         let cancelled =
             with_retries(|| service.bulk_cancel(staff, &write, wanted.clone())).await?.value;
 
-        let left = preview(&staff_ctx, &wanted).await.unwrap_or_default();
+        let left = preview(&staff_ctx, &wanted, true).await.unwrap_or_default();
         let result = FormResult::Cancelled(&form, &cancelled, &left);
         Ok(bulk_cancel_page(&staff_ctx, &space, None, result).await)
     };
@@ -229,8 +230,12 @@ fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> Result<BulkCance
 }
 
 /// A line for each of the first bookings that would be cancelled, or stay because they have
-/// started.
-async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec<String>, Failure> {
+/// started. Once it `is_done`, staff can waive the charge of those.
+async fn preview(
+    staff_ctx: &StaffContext,
+    wanted: &NewBulkCancel,
+    is_done: bool,
+) -> Result<Vec<Markup>, Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let now = Instant::from_ms(ctx.service().now_ms());
     let list = BookingList {
@@ -251,14 +256,19 @@ async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec
             .indexed
             .value;
 
+    let tells = ctx.service().is_enabled(gate::CLOSING_REACHES_EVERYBODY);
+    let started = ctx.locale.t(if tells { "clear-running" } else { "clear-started" });
+    let back = links::with_query("/admin/today", [("space", wanted.space.clone())]);
     let line = |listed: &ListedBooking| {
-        let line = affected::line(ctx, listed);
-        if listed.shown.details.booking.interval.starts() > now {
-            line
-        } else {
-            format!("{line} · {}", ctx.locale.t("clear-started"))
+        let details = &listed.shown.details;
+        html! {
+            (affected::line(ctx, listed))
+            @if details.booking.interval.starts() <= now {
+                " · " (started)
+                @if is_done { " " (waive::link(ctx, details, &back)) }
+            }
         }
     };
-    let more = next.map(|_| ctx.locale.t("affected-more"));
+    let more = next.map(|_| html! { (ctx.locale.t("affected-more")) });
     Ok(bookings.iter().map(line).chain(more).collect())
 }

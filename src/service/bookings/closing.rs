@@ -9,12 +9,14 @@ use mesto_booking::{
     Command, Instant, Interval, Refusal, Store,
     bookings::bulk_cancel::MAX_BULK_CANCEL_DAYS,
     format::Added,
+    gate,
     ids::{DeskId, SpaceId},
     instant::DAY_MS,
     query,
     reply::Invalid,
     spaces::block::{
-        BlockDraft, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK, MAX_DESKS_PER_BLOCK,
+        BlockDraft, ClosedArea, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,
+        MAX_DESKS_PER_BLOCK,
     },
 };
 
@@ -40,6 +42,10 @@ impl Service {
         let found = self.read_local(|view| first_parts(view.store, view.now, space, wanted))?;
         let mut parts = found.value?;
 
+        // A list of desks means just those. Any other selection covers later desks too.
+        let is_area = wanted.desks.is_empty() && self.is_enabled(gate::CLOSING_REACHES_EVERYBODY);
+        let closes = is_area.then_some(ClosedArea { hall: wanted.hall, zone: wanted.zone });
+
         let actor = staff.actor();
         let request_key = write.dedup(self, actor);
         let mut cancelled: Option<Indexed<u32>> = None;
@@ -57,6 +63,7 @@ impl Service {
                 cancel_bookings: true,
                 notice: Added(wanted.notice.clone()),
                 spares_started: Added(Some(())),
+                closes: Added(closes),
             };
 
             // The first part uses the request's own key. The others derive theirs from their

@@ -80,7 +80,8 @@ pub(super) fn rows(
     // The reason belongs to the cancellation or the decision that is in force, and to no earlier
     // event.
     let owns_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
-        || cause == Some(ChangeReason::NotApproved);
+        || cause == Some(ChangeReason::NotApproved)
+        || cause == Some(ChangeReason::Place) && booking.is_closed_by_staff.is_some();
     if owns_reason && !to_attendee {
         rows.extend(reason(viewer, event, date).map(EmailDetail::Reason));
     }

@@ -196,7 +196,8 @@ impl BookingEmail {
 
         match self.topic {
             Topic::Changed if cause == Some(ChangeReason::Place) && is_unavailable => {
-                ("unavailable", "")
+                let has_begun = self.about.place.interval.starts() <= self.at;
+                ("unavailable", if has_begun { "-running" } else { "" })
             }
             Topic::Changed if cause == Some(ChangeReason::Place) => ("changed", "-place"),
             Topic::Booked if wording == Wording::ToAttendee => ("meeting-invited", ""),

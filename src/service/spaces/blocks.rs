@@ -54,6 +54,7 @@ impl Service {
                     block: draft,
                     cancel_bookings,
                     notice: Default::default(),
+                    closes: Default::default(),
                 };
                 let proposed = self.propose(staff.actor(), write, command).await?;
                 (proposed, space.details.time_zone)

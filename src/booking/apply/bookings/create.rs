@@ -208,6 +208,7 @@ impl Applier<'_> {
             approved_as: Added(None),
             is_recurring: Added(draft.is_recurring.then_some(())),
             whole_slots: Added(whole_slots),
+            is_closed_by_staff: Added(None),
         }
     }
 

@@ -68,6 +68,7 @@ impl Applier<'_> {
             if let Some(booking) = keys::BOOKING.get(self.store, finding.booking)
                 && booking.is_active()
                 && (booking.desk, booking.interval) == (finding.desk, finding.interval)
+                && (booking.is_closed_by_staff.is_none() || booking.unavailable.is_none())
             {
                 self.mark_place(booking, finding.unavailable);
             }
@@ -91,7 +92,11 @@ impl Applier<'_> {
 
     /// Marks a booking as unavailable or as usable again, and tells its people. They are also told
     /// if only its desk's label or kind has changed.
-    fn mark_place(&mut self, mut booking: Booking, unavailable: Option<Unavailable>) {
+    pub(in crate::apply) fn mark_place(
+        &mut self,
+        mut booking: Booking,
+        unavailable: Option<Unavailable>,
+    ) {
         if booking.unavailable.get() == unavailable
             && !query::is_renamed_since(self.store, &booking)
         {

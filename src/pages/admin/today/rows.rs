@@ -9,7 +9,7 @@ use mesto_service::{accounts::directory::SuggestedPerson, bookings::booking_list
 
 use super::{TodayView, groups::Group, visitors::Visit};
 use crate::{
-    admin::{bookings::occupant_name, cancel, layout::sees_members, people},
+    admin::{bookings::occupant_name, cancel, layout::sees_members, people, statements::waive},
     bookings::{running, unavailable_tag},
     meetings::questions,
     shared::icons::initials,
@@ -109,6 +109,9 @@ fn fold(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup 
             }
             @if !booking.is_pending() && booking.interval.starts() > screen.today.now {
                 (cancel::link(ctx, listed, ctx.back()))
+            }
+            @if booking.is_closed_by_staff.is_some() && !booking.is_waived() {
+                (waive::link(ctx, details, ctx.back()))
             }
         }
         @if let Some(end) = screen.today.early_ends.get(&booking.id) {

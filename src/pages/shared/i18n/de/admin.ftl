@@ -674,3 +674,4 @@ limit-plan-size = Breite und Höhe eines Grundrisses müssen zwischen 1 und 10 0
 limit-walls = Ein Grundriss kann höchstens 160 Wände haben, alle innerhalb seiner Ränder.
 limit-shortest = Die kürzeste Buchung darf nicht länger sein als die längste, weder im Standort noch in einer seiner Zonen.
 kind-wait-email-due = E-Mail an eine Person auf der Warteliste
+clear-running = hat begonnen und bleibt; das Mitglied wird benachrichtigt

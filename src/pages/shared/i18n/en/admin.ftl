@@ -675,3 +675,4 @@ limit-plan-size = The width and the height of a floor plan must be 1 to 10,000.
 limit-walls = A floor plan can have at most 160 walls, all within its edges.
 limit-shortest = The shortest booking can’t be longer than the longest, in the space or in any of its zones.
 kind-wait-email-due = Email to somebody on the waitlist
+clear-running = has started, so it stays, and its member is told

@@ -203,3 +203,4 @@ wait-free = Der Platz, auf den Sie warten, ist frei, aber Sie haben zu dieser Ze
 open-move = Buchung verschieben
 wait-blocked-subject = Zu dieser Zeit geschlossen
 wait-blocked = Das Team hat den Platz, auf den Sie warten, für diese Zeit ganz oder teilweise gesperrt. Sie bleiben auf der Warteliste, falls er wieder öffnet.
+unavailable-running = Das Team hat diesen Platz während Ihrer Buchung gesperrt. Die Buchung ist nicht storniert. Sie können sie auf ihrer Seite beenden oder den Platz wechseln.

@@ -203,3 +203,4 @@ wait-free = The place that you are waiting for is free, but you have another boo
 open-move = Move my booking
 wait-blocked-subject = Closed at that time
 wait-blocked = Staff have closed the place that you are waiting for, for all or part of that time. You stay on the waitlist in case it opens again.
+unavailable-running = Staff have closed this place while your booking is running. The booking is not cancelled. You can end it on its page, or move to another place.

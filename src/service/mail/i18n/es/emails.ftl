@@ -203,3 +203,4 @@ wait-free = El lugar que espera está libre, pero tiene otra reserva a esa hora.
 open-move = Cambiar mi reserva
 wait-blocked-subject = Cerrado a esa hora
 wait-blocked = El personal ha cerrado el lugar que espera durante todo ese tiempo o una parte. Sigue en la lista de espera por si vuelve a abrir.
+unavailable-running = El personal ha cerrado este lugar durante su reserva. La reserva no está cancelada. Puede terminarla en su página o cambiar de lugar.

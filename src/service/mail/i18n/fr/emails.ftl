@@ -206,3 +206,4 @@ wait-free = La place que vous attendez est libre, mais vous avez une autre rése
 open-move = Déplacer ma réservation
 wait-blocked-subject = Fermé à ce moment-là
 wait-blocked = L’équipe a fermé la place que vous attendez pour tout ou partie de cette période. Vous restez sur la liste d’attente au cas où elle rouvrirait.
+unavailable-running = L’équipe a fermé cette place pendant votre réservation. Celle-ci n’est pas annulée. Vous pouvez la terminer sur sa page ou changer de place.

@@ -1,0 +1,189 @@
+//! The effects of a block or a bulk cancel beyond the bookings that it cancels: on bookings that are
+//! running, on the waitlist, and on desks that are added later.
+
+use super::Applier;
+use crate::{
+    bookings::{
+        booking::Booking,
+        review::Unavailable,
+        waitlist::{MAX_WAITS_PER_SPACE, WantedDesks},
+    },
+    format::{Added, Since},
+    gate,
+    ids::{DeskId, HallId, SpaceId},
+    instant::Interval,
+    keys::{self, block_timetable::Blocked},
+    ledger::{EventKind, WaitNews},
+    meetings::approval::Approval,
+    spaces::{
+        block::{Block, BlockDraft, MAX_BLOCKS_PER_DESK, MAX_DESKS_PER_BLOCK},
+        layout::Desk,
+    },
+    text::Notice,
+};
+use std::collections::BTreeMap;
+
+impl Applier<'_> {
+    /// The bookings that have these desks now.
+    pub(super) fn running_at<'d>(
+        &self,
+        space: SpaceId,
+        desks: impl IntoIterator<Item = &'d DeskId>,
+    ) -> Vec<Booking> {
+        let now = self.now();
+        let running = desks.into_iter().filter_map(|desk| {
+            let timetable = keys::desk_timetable::get(self.store, space, now.day(), *desk);
+            timetable.rows().find(|taken| taken.interval.contains(now))
+        });
+        running.map(|taken| self.stored_booking(taken.booking)).collect()
+    }
+
+    /// Marks a running booking as unavailable if it reaches into a closed time, which tells its
+    /// people. It keeps its desk, because somebody may be sitting there.
+    pub(super) fn close_running(
+        &mut self,
+        mut booking: Booking,
+        closed: Interval,
+        notice: Option<&Notice>,
+    ) {
+        let Ok(rest) = Interval::new(self.now(), booking.interval.ends()) else {
+            return;
+        };
+        if !closed.overlaps(rest) || booking.unavailable.is_some() {
+            return;
+        }
+
+        if let Some(notice) = notice
+            && self.keeps_info(&booking)
+        {
+            let mut info = keys::booking_info::get(self.store, &booking);
+            info.reason = Some(notice.clone());
+            booking.info = Added(Some(()));
+            keys::booking_info::put(self.store, &booking, &info);
+        }
+
+        // An offer from the waitlist is cancelled, with the same notice.
+        if booking.hold.is_some() {
+            self.cancel_as(booking, Approval::Withdrawn, notice.cloned());
+            return;
+        }
+
+        let why = if closed.covers(rest) { Unavailable::Closed } else { Unavailable::PartlyClosed };
+        booking.is_closed_by_staff = Added(Some(()));
+        self.mark_place(booking, Some(why));
+    }
+
+    /// Takes [`Self::close_running`] back for the desks of a block that has been removed.
+    pub(super) fn reopen_running(&mut self, removed: &Block) {
+        for mut booking in self.running_at(removed.space, &removed.desks) {
+            let blocks = keys::block_timetable::get(self.store, booking.space, booking.desk);
+            let is_still_blocked = blocks.iter().any(|blocked| {
+                blocked.interval.ends() > self.now() && blocked.interval.overlaps(booking.interval)
+            });
+            if booking.is_closed_by_staff.take().is_none() || is_still_blocked {
+                continue;
+            }
+
+            let mut info = keys::booking_info::get(self.store, &booking);
+            if info.reason.take().is_some() {
+                keys::booking_info::put(self.store, &booking, &info);
+            }
+            self.mark_place(booking, None);
+        }
+    }
+
+    /// Emails those who wait for desks of which a new block has closed the last. They stay on the
+    /// list, in case it is removed. Returns whether there are any.
+    pub(super) fn tell_waiting_of(&mut self, block: &Block) -> bool {
+        let mut list =
+            keys::wait_of_space::after(self.store, block.space, None, MAX_WAITS_PER_SPACE);
+        list.retain(|(_, listed)| !listed.held && listed.interval.overlaps(block.interval));
+        if list.is_empty() {
+            return false;
+        }
+
+        let blocks = keys::block_timetable::of_space(self.store, block.space);
+        let mut halls: BTreeMap<HallId, Vec<Desk>> = BTreeMap::new();
+        list.retain(|(_, listed)| {
+            let desks = halls.entry(listed.wanted.hall).or_insert_with(|| {
+                let hall = keys::HALL.get(self.store, (block.space, listed.wanted.hall));
+                hall.map(|hall| self.desks(&hall).collect()).unwrap_or_default()
+            });
+            let time =
+                Interval::new(listed.interval.starts().max(self.now()), listed.interval.ends());
+            time.is_ok_and(|time| closes_last_desk(block, &blocks, desks, &listed.wanted, time))
+        });
+
+        for (wait, _) in &list {
+            let user = keys::WAIT.get(self.store, *wait).expect("a list names entries").user;
+            let news = WaitNews::Blocked { block: block.id };
+            let due = EventKind::WaitEmailDue { since: Since, wait: *wait, user, news };
+            self.record(block.space, due);
+        }
+        !list.is_empty()
+    }
+
+    /// Blocks a new or restored desk for the closings of its space, hall or zone.
+    pub(super) fn join_closings(&mut self, desk: &Desk) {
+        if !self.is_enabled(gate::CLOSING_REACHES_EVERYBODY) {
+            return;
+        }
+
+        let now = self.now();
+        let all = keys::CLOSING.all_entries_of(self.store, desk.space);
+        let ahead = all.into_iter().filter(|(_, ends)| *ends > now);
+        let mut blocks = Vec::from_iter(
+            ahead.filter_map(|(id, _)| keys::BLOCK.get(self.store, (desk.space, id))),
+        );
+        blocks.retain(|block| block.closes.is_some_and(|area| area.includes(desk)));
+
+        // A closing has many blocks. The one with the fewest desks takes the new desk.
+        blocks.sort_by_key(|block| block.desks.len());
+        for block in blocks {
+            let starts = block.interval.starts().max(now);
+            let rest = Interval::new(starts, block.interval.ends()).expect("it has not ended");
+            let timetable = keys::block_timetable::get(self.store, desk.space, desk.id);
+            let is_covered = timetable.iter().any(|blocked| blocked.interval.covers(rest));
+            if !is_covered && timetable.len() < MAX_BLOCKS_PER_DESK {
+                self.add_to_closing(block, desk.id, rest);
+            }
+        }
+    }
+
+    fn add_to_closing(&mut self, mut block: Block, desk: DeskId, rest: Interval) {
+        if block.desks.len() >= MAX_DESKS_PER_BLOCK {
+            let draft = BlockDraft { desks: [desk].into(), interval: rest, reason: block.reason };
+            self.store_block(block.space, draft, rest, block.closes.get());
+            return;
+        }
+
+        block.desks.push(desk);
+        block.desks.sort_unstable();
+        keys::BLOCK.save(self.store, &block);
+        let blocked = Blocked { interval: block.interval, block: block.id };
+        keys::block_timetable::insert(self.store, block.space, desk, blocked, self.stamp.now);
+
+        let Block { id, space, desks, interval, .. } = block;
+        self.record(space, EventKind::Blocked { block: id, desks, interval });
+    }
+}
+
+/// Whether all wanted desks are blocked within this time, and some only by the `new` block.
+fn closes_last_desk(
+    new: &Block,
+    blocks: &BTreeMap<DeskId, Vec<Blocked>>,
+    desks: &[Desk],
+    wanted: &WantedDesks,
+    time: Interval,
+) -> bool {
+    let mut is_news = false;
+    for desk in desks.iter().filter(|desk| desk.active && wanted.takes(desk)) {
+        let timetable = blocks.get(&desk.id).into_iter().flatten();
+        let mut in_the_way = timetable.filter(|blocked| blocked.interval.overlaps(time)).peekable();
+        if in_the_way.peek().is_none() {
+            return false;
+        }
+        is_news |= in_the_way.all(|blocked| blocked.block == new.id);
+    }
+    is_news
+}
