@@ -251,3 +251,5 @@ pub const KNOWS_FALLBACKS: Gate = Gate(10);
 /// Whether a bulk cancel tells those whose bookings are running, a block tells those who wait, and
 /// a closing covers desks that are added later.
 pub const CLOSING_REACHES_EVERYBODY: Gate = Gate(10);
+/// Whether the statistics leave out offers, requests and undone bookings, which were never certain.
+pub const COUNTS_ONLY_REAL_CANCELLATIONS: Gate = Gate(10);

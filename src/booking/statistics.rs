@@ -98,7 +98,7 @@ impl FromStr for Month {
 pub struct Counts {
     /// Bookings that aren't cancelled.
     pub bookings: u32,
-    /// Cancelled bookings.
+    /// Cancelled bookings, without those that [never stood](Booking::never_stood).
     pub cancelled: u32,
     /// Bookings whose users never came: given back after the start.
     pub no_shows: u32,
@@ -118,7 +118,7 @@ impl Counts {
     pub fn of(booking: &Booking) -> Counts {
         let mut counts = Counts::default();
         if booking.cancelled_at.is_some() {
-            counts.cancelled = 1;
+            counts.cancelled = u32::from(booking.never_stood.is_none());
             return counts;
         }
 

@@ -54,8 +54,11 @@ impl Applier<'_> {
         let is_visit = booking.is_active()
             && booking.interval.ends() <= booking.created_at
             && self.is_enabled(gate::RECORDS_VISITS);
-        if is_new && (booking.is_running(self.now()) || is_visit) {
-            return Ok(Outcome::Booking(self.cancel(booking)));
+        let is_upcoming = booking.is_active()
+            && booking.interval.starts() > self.now()
+            && self.is_enabled(gate::COUNTS_ONLY_REAL_CANCELLATIONS);
+        if is_new && (booking.is_running(self.now()) || is_visit || is_upcoming) {
+            return Ok(Outcome::Booking(self.take_back(booking)));
         }
         self.cancel_booking(id, None, None)
     }
@@ -67,7 +70,7 @@ impl Applier<'_> {
             if booking.is_running(self.now()) && !authority.manages(booking.space) {
                 keys::RUNNING_UNDO.put(self.store, booking.user, &booking.local.date);
             }
-            self.cancel(booking);
+            self.take_back(booking);
         }
         Ok(Outcome::Booking(self.stored_booking(id)))
     }
@@ -108,6 +111,7 @@ impl Applier<'_> {
 
         let mut booking = Booking {
             cancelled_at: None,
+            never_stood: Added(None),
             approval: Added(self.restored_approval(&old, admitted.needs_approval)?),
             ..admitted.place(&old)
         };

@@ -70,6 +70,8 @@ pub struct Booking {
     /// Set if it is unavailable because staff closed its desk while it was running. A review does
     /// not take that back.
     pub is_closed_by_staff: AddedFlag<10>,
+    /// Set if it was cancelled as an offer or a request, or by an Undo. The statistics leave it out.
+    pub never_stood: AddedFlag<10>,
 }
 
 /// An unconfirmed offer from the waitlist.

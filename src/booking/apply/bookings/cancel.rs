@@ -70,6 +70,14 @@ impl Applier<'_> {
         self.cancel_as(booking, Approval::Withdrawn, None)
     }
 
+    /// As [`Self::cancel`], for the Undo of a new booking.
+    pub(in crate::apply) fn take_back(&mut self, mut booking: Booking) -> Booking {
+        if self.is_enabled(gate::COUNTS_ONLY_REAL_CANCELLATIONS) {
+            booking.never_stood = Added(Some(()));
+        }
+        self.cancel(booking)
+    }
+
     /// As [`Self::cancel`], with a reason. If the booking is a pending request, `ending` becomes
     /// its approval.
     pub(in crate::apply) fn cancel_as(
@@ -96,6 +104,11 @@ impl Applier<'_> {
             info.reason = reason;
             booking.info = Added(Some(()));
             keys::booking_info::put(self.store, &booking, &info);
+        }
+
+        let was_tentative = old.hold.is_some() || old.approval.get() == Some(Approval::Pending);
+        if was_tentative && self.is_enabled(gate::COUNTS_ONLY_REAL_CANCELLATIONS) {
+            booking.never_stood = Added(Some(()));
         }
 
         let hold = booking.hold.take();

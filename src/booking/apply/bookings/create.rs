@@ -209,6 +209,7 @@ impl Applier<'_> {
             is_recurring: Added(draft.is_recurring.then_some(())),
             whole_slots: Added(whole_slots),
             is_closed_by_staff: Added(None),
+            never_stood: Added(None),
         }
     }
 

@@ -244,7 +244,7 @@ impl Applier<'_> {
         }
 
         keys::DISPLAY_UNDO.put(self.store, booking.desk, &booking.interval.starts());
-        Ok(Outcome::Booking(self.cancel(booking)))
+        Ok(Outcome::Booking(self.take_back(booking)))
     }
 
     fn extend_at_display(
