@@ -3,6 +3,7 @@
 pub(crate) mod admin;
 mod admin_edge_cases;
 mod admin_fields;
+mod begun_day;
 mod bookings;
 mod branding;
 pub(crate) mod browser;
@@ -18,6 +19,7 @@ mod invitations;
 mod later_dates;
 mod legal_links;
 mod links;
+mod lived_week;
 mod mail;
 mod members;
 mod memberships;
