@@ -2,6 +2,7 @@
 
 mod allowances;
 mod closing;
+mod ending;
 mod meetings;
 mod memberships;
 mod running_bookings;

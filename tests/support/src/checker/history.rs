@@ -56,11 +56,8 @@ pub enum Action {
         slots: Vec<u64>,
         key: Option<Id>,
     },
-    Cancel {
-        user: Id,
-        booking: Id,
-        key: Option<Id>,
-    },
+    /// Also a booking that is ended at once: either way, all its slots can be booked again.
+    Cancel { user: Id, booking: Id, key: Option<Id> },
     Move {
         user: Id,
         booking: Id,
