@@ -7,6 +7,7 @@
 mod accounts;
 mod admin;
 mod annex;
+mod begun_day;
 mod bookings;
 pub(crate) mod check_in;
 mod config;
@@ -18,6 +19,7 @@ mod imports;
 mod maintenance;
 mod meetings;
 pub(crate) mod memberships;
+mod placement;
 mod removal;
 mod requests;
 mod responses;

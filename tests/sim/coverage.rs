@@ -114,6 +114,7 @@ events! {
     Booked = "booking: made";
     Moved = "booking: moved";
     Cancelled = "booking: cancelled";
+    EndedAtOnce = "booking: ended at once";
     SlotTaken = "booking: refused, slot taken";
     UserBooked = "booking: refused, user is elsewhere";
     BookedWithRules = "rules: booked under them";
@@ -141,6 +142,7 @@ events! {
     CheckedIn = "check-in: somebody came";
     CheckedInAtDesk = "check-in: somebody came, by the desk's code";
     CheckInTooLate = "check-in: refused, too late";
+    CheckedInLate = "check-in: a latecomer got the booking back";
     DeskCodesRotated = "check-in: the desks got new codes";
     NoShow = "check-in: nobody came, desk released";
     Reminded = "reminders: somebody was reminded";
@@ -150,6 +152,7 @@ events! {
     AlreadyWaiting = "waitlist: refused, waits for that already";
     Promoted = "waitlist: promoted";
     HoldConfirmed = "waitlist: hold confirmed";
+    RestConfirmed = "waitlist: the rest of a begun time confirmed";
     HeldMoved = "waitlist: what was held was moved";
     HoldExpired = "waitlist: hold expired";
     RequestExpired = "approval: nobody decided in time";

@@ -10,6 +10,7 @@ use mesto_booking::{
     Actor, Interval,
     bookings::booking::Booking,
     ids::{BookingId, DeskId},
+    instant::MINUTE_MS,
     ledger::{ChainHash, Event, EventKind, LedgerHead, LedgerRecord},
 };
 
@@ -94,7 +95,10 @@ impl Ledger {
             let is_kept = Interval::new(from.starts(), to.starts()).ok().is_none_or(|used| {
                 matches!(next, Some(EventKind::Booked { desk, interval, .. }) if (*desk, *interval) == (from_desk, used))
             });
-            if !is_kept || !to.contains(event.at) {
+
+            // A booking that is ended at once keeps its time up to the running minute.
+            let reaches_now = to.starts() <= event.at && event.at.ms_since(to.ends()) < MINUTE_MS;
+            if !is_kept || !reaches_now {
                 return Err(format!("at {} {booking} lost time that was used", event.index));
             }
         }

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Instant,
+    Actor, Instant,
     bookings::{booking::Booking, waitlist::Wait},
     ids::{BookingId, WaitId},
     ledger::{EventKind, LedgerHead, LedgerRecord},
@@ -58,6 +58,8 @@ impl Timers {
             BTreeSet::from_iter(pending_work.iter().map(|id| (now_ms, PENDING_WORK, *id)));
         let mut device_used_at = None;
         let mut came_at_device = BTreeSet::new();
+        let mut carried_over = BTreeSet::new();
+        let mut present = BTreeSet::new();
         for LedgerRecord { event, .. } in records {
             match event.kind {
                 EventKind::DeviceUsed { .. } => device_used_at = Some(event.index),
@@ -66,6 +68,15 @@ impl Timers {
                 }
                 _ => {}
             }
+            if let EventKind::CheckedIn { booking, .. } = event.kind
+                && let Some(booking) = bookings.get(&booking)
+            {
+                // Only a person who has checked in before is checked in by a timer.
+                let has_come_before = !present.insert(booking.user) || booking.is_anonymous();
+                if event.actor == Actor::System && has_come_before {
+                    carried_over.insert(booking.id);
+                }
+            }
             if let EventKind::ReminderDue { booking, interval, .. } = event.kind
                 && interval.starts().as_ms() > now_ms
             {
@@ -73,7 +84,8 @@ impl Timers {
             }
         }
         for booking in bookings.values() {
-            check_booking(booking, came_at_device.contains(&booking.id))?;
+            let is_carried_over = carried_over.contains(&booking.id);
+            check_booking(booking, came_at_device.contains(&booking.id), is_carried_over)?;
             if booking.is_pending() {
                 // A change that waits expires at the earlier of its two starts.
                 let approved = booking.approved_as.iter().map(|it| it.interval.starts());
@@ -91,8 +103,11 @@ impl Timers {
             }
         }
         for wait in waits.values() {
-            let starts = wait.placements.space.interval.starts();
-            wanted.insert((starts.as_ms(), WAIT_ENDS, wait.id.number()));
+            // Once that timer has passed, a held entry has only the timer of its hold.
+            let due_ms = wait.retry_at.unwrap_or(wait.placements.space.interval.starts()).as_ms();
+            if wait.held.is_none() || due_ms > now_ms {
+                wanted.insert((due_ms, WAIT_ENDS, wait.id.number()));
+            }
             let held = wait.held.map(|held| held.until.as_ms());
             wanted.extend(held.map(|until_ms| (until_ms, HOLD_EXPIRES, wait.id.number())));
         }
@@ -124,7 +139,11 @@ impl Timers {
     }
 }
 
-fn check_booking(booking: &Booking, came_at_device: bool) -> Result<(), String> {
+fn check_booking(
+    booking: &Booking,
+    came_at_device: bool,
+    is_carried_over: bool,
+) -> Result<(), String> {
     let id = booking.id;
     let came = booking.checked_in_at;
     let released = booking.released_at;
@@ -143,7 +162,8 @@ fn check_booking(booking: &Booking, came_at_device: bool) -> Result<(), String> 
             None => Ok(()),
         };
     };
-    if came.is_some_and(|came| !window.contains(came)) {
+    let is_in_time = |came| window.contains(came) || (is_carried_over && came >= window.ends());
+    if came.is_some_and(|came| !is_in_time(came)) {
         return Err(format!("somebody checked in to {id} at a wrong time"));
     }
     if released.is_some_and(|released| released < window.ends()) {

@@ -9,14 +9,16 @@
 //!   during the earlier entry's time, either the desk was taken or its user had another booking.
 //!   Entries from before the last schedule change are exempt, because they may have been waiting to
 //!   be matched to the new schedule.
+//! - **Begun time is held**, never booked without a confirmation.
 //! - **Nobody waits in vain.** Of those who wait now, none could have a desk that would do.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Interval,
+    Instant, Interval,
     bookings::{booking::Booking, waitlist::Wait},
     ids::{BookingId, DeskId, UserId, WaitId},
+    instant::HOUR_MS,
     ledger::{EventKind, LedgerRecord},
     spaces::layout::{Desk, Space},
 };
@@ -74,10 +76,10 @@ impl Waits {
         }
         for wait in self.waits.values() {
             check_held(wait, &told, bookings)?;
-            if wait.placements.interval().starts().as_ms() <= now_ms {
-                return Err(format!("{} waits for what has started", wait.id));
+            if wait.placements.interval().ends().as_ms() <= now_ms {
+                return Err(format!("{} waits for what is over", wait.id));
             }
-            self.check_need(wait, bookings)?;
+            self.check_need(wait, bookings, Instant::from_ms(now_ms))?;
         }
         Ok(told)
     }
@@ -88,6 +90,7 @@ impl Waits {
         &self,
         wait: &Wait,
         bookings: &BTreeMap<BookingId, Booking>,
+        now: Instant,
     ) -> Result<(), String> {
         let space = self.spaces.iter().find(|space| space.id == wait.space);
         let is_fresh = space.is_some_and(|space| {
@@ -96,9 +99,19 @@ impl Waits {
         if wait.held.is_some() || !is_fresh {
             return Ok(());
         }
-        let interval = wait.placements.space.interval;
-        let overlapping =
-            || bookings.values().filter(|it| it.is_active() && it.interval.overlaps(interval));
+
+        // All slots are hours. A booking that was ended within the running one leaves the rest,
+        // unless that was in its first second, which it keeps.
+        let wanted = wait.placements.space.interval;
+        let slot_starts =
+            wanted.starts().plus_ms(now.ms_since(wanted.starts()) / HOUR_MS * HOUR_MS);
+        let rest = Interval::new(slot_starts, wanted.ends()).expect("it is not over");
+        let is_in_the_way = |booking: &&Booking| {
+            let time = booking.interval;
+            let has_left = time.ends() <= now && time.length_ms() > 1_000;
+            booking.is_active() && time.overlaps(rest) && !has_left
+        };
+        let overlapping = || bookings.values().filter(is_in_the_way);
         if overlapping().any(|booking| booking.occupant() == wait.user) {
             return Ok(());
         }
@@ -172,6 +185,9 @@ impl Promoted {
                 self.leaves(*wait)?;
             }
             EventKind::Promoted { wait, booking, .. } => {
+                if self.places[booking].1.starts() <= record.event.at {
+                    return Err(format!("{wait} got time that had begun, without a hold"));
+                }
                 self.serve(*wait, *booking, bookings)?;
                 self.leaves(*wait)?;
             }

@@ -1,16 +1,11 @@
 //! Stories in an annex: a space that is always open, and that only one story uses. So each step can
 //! count on the one before.
 
-use mesto_booking::{
-    Actor, Command, Instant, Interval, Placement,
-    command::Grid,
-    format::Since,
-    instant::HOUR_MS,
-    spaces::calendar::{LocalDate, LocalStart},
-};
+use mesto_booking::{Actor, Command, Instant, Interval, format::Since, instant::HOUR_MS};
 use serde_json::{Value, json};
 
 use super::identity::text;
+use super::placement::{number, placement_in_utc};
 use super::{Client, FIRST_SLOT, instant, view};
 use crate::http::Request;
 
@@ -191,23 +186,10 @@ impl Client {
         let cancelled = self.body_of(cancel.token(&token)).await?;
         let change = |body| Request::new("PATCH", &path).body(body);
         let space = self.order(change(json!({"name": "Annex"}))).await?.body;
-        let number = |value: &Value| u32::try_from(value.as_u64()?).ok();
         // Only the pages have Undo, so the command is made here.
         let starts = Instant::from_ms(SLOT * HOUR_MS);
         let interval = Interval::new(starts, starts.plus_ms(HOUR_MS)).ok()?;
-        let placement = Placement {
-            space: text(&space, "id").parse().ok()?,
-            schedule_revision: number(&space["schedule_revision"])?,
-            interval,
-            grid: Ok(Grid { slots: 1 }),
-            bookable_from: Instant::EPOCH,
-            week: interval,
-            local: LocalStart {
-                date: LocalDate::new(1970, 1, 1).ok()?.plus_days(starts.day().number())?,
-                minute: u16::try_from(SLOT % 24 * 60).ok()?,
-                clock_change: Default::default(),
-            },
-        };
+        let placement = placement_in_utc(&space, interval)?;
         self.propose(Command::RestoreBooking {
             since: Since,
             booking: id.parse().ok()?,

@@ -128,6 +128,7 @@ impl Client {
                 self.clients.count(Event::CheckedIn);
             } else if response.code() == "check_in_too_late" {
                 self.clients.count(Event::CheckInTooLate);
+                self.come_late(user, &booking).await;
             }
         }
     }
@@ -188,10 +189,11 @@ impl Client {
             return;
         };
         let uri = format!("/api/v1/bookings/{booking}");
-        let request = match self.rng.below(3) {
+        let request = match self.rng.below(4) {
             0 => Request::new("PATCH", uri).body(json!({"ends_at": instant_ms(to)})),
             1 => Request::new("PATCH", uri).body(json!({"desk": &*desk})),
-            _ => Request::new("POST", format!("{uri}/end")),
+            2 => Request::new("POST", format!("{uri}/end")),
+            _ => Request::new("POST", format!("{uri}/end")).body(json!({"at_once": true})),
         };
         self.write_there(Some(user), request).await;
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 24;
+const STORIES: u64 = 25;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -64,6 +64,7 @@ impl Client {
             16 => self.share_allowances().await,
             17..22 => self.meeting_story(story - 17).await,
             22 => self.correct_closed_month().await,
+            23 => self.hand_over_a_desk().await,
             _ => self.suspend_by_old_command().await,
         }
     }

@@ -30,6 +30,9 @@ impl Client {
             "space": super::SPACE, "starts_at": instant_ms(from), "ends_at": instant_ms(to),
             "hold": self.rng.chance(0.3)
         });
+        if self.rng.chance(0.4) {
+            body["move_booking"] = true.into();
+        }
         let zone = self.clients.check_in_zone.lock().clone();
         match zone.filter(|_| self.rng.chance(0.4)) {
             Some(zone) => body["zone"] = Value::from(&*zone),
