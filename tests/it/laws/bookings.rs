@@ -98,7 +98,8 @@ pub(super) async fn scan_code(world: &mut World) -> Checked {
     let member = world.pick_member();
     let desk = world.pick_desk().id;
     let due = world.pick_booking(|it| {
-        it.is_active() && it.check_in.is_some_and(|window| window.contains(now))
+        let is_open = it.is_active() && it.interval.ends() > now;
+        is_open && it.check_in.is_some_and(|window| window.contains(now))
     });
     let due = due.and_then(|it| Some((world.name_of(it.user)?, it.desk)));
     let (who, desk) = due.unwrap_or((member, desk));
@@ -114,17 +115,24 @@ pub(super) async fn join_waitlist(world: &mut World) -> Checked {
     let now = world.now();
     let who = world.pick_member();
     let hold = world.rng.chance(0.6);
-    let Some(taken) = world.pick_booking(|it| it.is_active() && it.interval.starts() > now) else {
+    let Some(taken) = world.pick_booking(|it| it.is_active() && it.interval.ends() > now) else {
         return Ok(());
     };
-    let mut body = json!({"desk": taken.desk.to_string(), "hold": hold});
+    let move_booking = world.rng.chance(0.5);
+    let mut body =
+        json!({"desk": taken.desk.to_string(), "hold": hold, "move_booking": move_booking});
     if world.rng.chance(0.5) {
         body["title"] = "Workshop".into();
         body["attendees"] = super::invitations::invitees(world, taken.kind());
     }
-    let joined = world.call(who, "POST /waitlist", merged(body, span(taken.interval))).await?;
+    let joined = world.call(who, "POST /waitlist", merged(body, span(taken.charged()))).await?;
     if joined.status.is_success() && world.rng.chance(0.5) {
-        world.call("ada", format!("POST /bookings/{}/cancel", taken.id), Value::Null).await?;
+        let (verb, body) = if taken.is_running(now) {
+            ("end", json!({"at_once": true}))
+        } else {
+            ("cancel", Value::Null)
+        };
+        world.call("ada", format!("POST /bookings/{}/{verb}", taken.id), body).await?;
         // A hold is soon over.
         if hold && world.rng.chance(0.5) {
             return answer_waitlist(world).await;

@@ -63,7 +63,7 @@ pub(super) async fn change(
 
 /// The length of each slot of a booking, unless they are whole days, which differ.
 fn slot_ms(booking: &Booking) -> Option<u64> {
-    let ms = booking.interval.length_ms() / u64::from(booking.slots);
+    let ms = booking.charged().length_ms() / u64::from(booking.slots);
     [30 * MINUTE_MS, HOUR_MS].contains(&ms).then_some(ms)
 }
 
@@ -83,7 +83,7 @@ pub(super) async fn shorten(world: &mut World) -> Checked {
     let Some(slot_ms) = slot_ms(&booking) else {
         return Ok(());
     };
-    let starts = booking.interval.starts();
+    let starts = booking.charged().starts();
     let ends = booking.interval.ends();
     let now = world.now();
     let shorter = if starts > now && world.rng.one_in(3) {
@@ -189,10 +189,59 @@ pub(super) async fn leave_early(world: &mut World) -> Checked {
     let Some((who, booking)) = running.and_then(|it| Some((world.name_of(it.user)?, it))) else {
         return Ok(());
     };
-    let response =
-        world.call(who, format!("POST /bookings/{}/end", booking.id), Value::Null).await?;
+    let at_once = world.rng.chance(0.7);
+    let body = if at_once { json!({"at_once": true}) } else { Value::Null };
+    let response = world.call(who, format!("POST /bookings/{}/end", booking.id), body).await?;
     let holds = response.status.is_success() || !world.user(who).is_active();
-    Law::GivingBack.require(holds, "leaving early is refused", response.text)
+    Law::GivingBack.require(holds, "leaving early is refused", &response.text)?;
+    if !at_once || !response.status.is_success() {
+        return Ok(());
+    }
+
+    let ended = world.app.look(|store| query::booking(store, booking.id)).expect("it was ended");
+    let is_free = !ended.is_active() || ended.interval.ends() <= world.now().plus_ms(1_000);
+    Law::GivingBack.require(is_free, "a booking that was ended keeps its desk", &ended)?;
+    let holds = booking.charged().covers(ended.charged()) && ended.charged().covers(ended.interval);
+    Law::Totals.require(holds, "ending a booking charges other time", &ended)
+}
+
+/// A latecomer who is offered the booking back gets it, checked in. Only the pages offer it, so this
+/// calls the service.
+pub(super) async fn come_late(world: &mut World) -> Checked {
+    let now = world.now();
+    let missed = world.pick_booking(|booking| {
+        booking.check_in.is_some()
+            && booking.checked_in_at.is_none()
+            && booking.cancelled_at.is_none()
+            && booking.interval.ends() > now
+            && booking.interval.starts().ms_since(now) < 6 * HOUR_MS
+    });
+    let Some((who, booking)) = missed.and_then(|old| Some((world.name_of(old.user)?, old))) else {
+        return Ok(());
+    };
+    let deadline = booking.check_in.expect("it was picked for that").ends();
+    let late_ms = *world.rng.pick(&[1, 20, 70]) * MINUTE_MS;
+    world.wait_until(deadline.plus_ms(late_ms)).await;
+
+    let service = &world.app.service;
+    let Ok(caller) = service.authenticate(world.token(who)).await else {
+        return Ok(());
+    };
+    let old = world.app.look(|store| query::booking(store, booking.id)).expect("a booking");
+    if old.released_at.is_none() {
+        return Ok(());
+    }
+    let is_offered = service.may_check_in_late(&caller, &old);
+    let write = Write::unkeyed(&Context::new("late"));
+    let is_done = service.check_in_late(&caller, &write, Channel::Api, old.id).await.is_ok();
+    world.log.push(format!("{who} checks in late to {} -> {is_done}", old.id));
+    Law::Offers.require(is_offered == is_done, "a late check-in differs from its offer", &old)?;
+
+    let new = world.app.look(|store| query::booking(store, old.id)).expect("a booking");
+    let is_back = new.is_active()
+        && new.checked_in_at.is_some()
+        && (new.desk, new.interval.ends()) == (old.desk, old.interval.ends());
+    Law::GivingBack.require(is_back == is_done, "a late check-in gives something else back", &new)
 }
 
 /// Undo brings a booking back as it was. Only the pages offer it, so this calls the service.

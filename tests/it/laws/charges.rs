@@ -83,6 +83,9 @@ pub(super) fn recount(world: &mut World) -> Checked {
         let no_shows = &mut world.history.no_shows;
         no_shows.entry(booking.id).or_insert(charges_no_shows);
     }
+    for booking in all.iter().filter(|booking| booking.released_at.is_none()) {
+        world.history.no_shows.remove(&booking.id);
+    }
     let named = all.iter().filter(|it| it.user != UserId::NOBODY);
     let owners = named.map(|it| (it.id, it.user));
     world.history.owners.extend(owners);
@@ -198,7 +201,29 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
 /// The time of a booking that staff have not waived.
 pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
     let waived_ms = u64::from(booking.waived_minutes.unwrap_or(0)) * MINUTE_MS;
-    Interval::new(booking.interval.starts().plus_ms(waived_ms), booking.interval.ends()).ok()
+    Interval::new(booking.charged().starts().plus_ms(waived_ms), booking.charged().ends()).ok()
+}
+
+/// The time that is charged for a booking, without a slot that its member has paid for with an
+/// earlier one.
+pub(super) fn unshared<'a>(
+    booking: &Booking,
+    own: impl IntoIterator<Item = &'a Booking>,
+) -> Vec<Interval> {
+    let is_stay = |booking: &Booking| booking.is_active() && !booking.is_guest();
+    let is_earlier = |other: &&Booking| {
+        is_stay(booking)
+            && is_stay(other)
+            && other.kind() == booking.kind()
+            && other.id != booking.id
+            && (other.charged(), other.id) < (booking.charged(), booking.id)
+    };
+
+    let mut time = Vec::from_iter(unwaived(booking));
+    for other in own.into_iter().filter(is_earlier).filter_map(unwaived) {
+        time = time.iter().flat_map(|part| part.without(other)).flatten().collect();
+    }
+    time
 }
 
 /// A member pays once for the time of a no-show that is booked again, for themselves or for one
@@ -207,9 +232,9 @@ fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
     let mut own = own.to_vec();
     let mut all = Vec::new();
     let mut seen_guests = BTreeSet::new();
-    own.sort_by_key(|it| (it.interval, it.id));
+    own.sort_by_key(|it| (it.charged(), it.id));
     for booking in &own {
-        let mut time = Vec::from_iter(unwaived(booking));
+        let mut time = unshared(booking, own.iter().copied());
         let is_again = |it: &&&Booking| {
             let is_later = if it.is_guest() {
                 index_of(it.id.number()) >= booking.index
@@ -218,7 +243,7 @@ fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
             };
             !booking.is_active()
                 && is_later
-                && it.interval.overlaps(booking.interval)
+                && it.charged().overlaps(booking.charged())
                 && (it.kind(), it.is_guest()) == (booking.kind(), booking.is_guest())
         };
         let again =

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::{
     Checked, Law,
-    charges::unwaived,
+    charges::unshared,
     terms::zone_of,
     world::{MEMBERS, World, instant, items},
 };
@@ -38,9 +38,14 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let count_minutes =
             |all: &[Booking], has_waived: bool, wanted: &dyn Fn(&Booking) -> bool| -> u64 {
                 let counted = all.iter().filter(|it| it.is_active() && wanted(it));
-                let parts = counted.filter_map(|it| {
-                    let time = if has_waived { Some(it.interval) } else { unwaived(it) };
-                    time?.intersection(within[&(it.id, it.space)])
+                let parts = counted.clone().flat_map(|booking| {
+                    let time = if has_waived {
+                        vec![booking.interval]
+                    } else {
+                        unshared(booking, counted.clone())
+                    };
+                    let month = within[&(booking.id, booking.space)];
+                    time.into_iter().filter_map(move |part| part.intersection(month))
                 });
                 parts.map(|part| part.length_ms() / MINUTE_MS).sum()
             };
@@ -116,7 +121,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let booked_minutes: u64 = in_statistics.map(|it| it.length_ms() / MINUTE_MS).sum();
         for (name, counted) in [
             ("bookings", count(|it| it.cancelled_at.is_none())),
-            ("cancelled", count(|it| it.cancelled_at.is_some())),
+            ("cancelled", count(|it| it.cancelled_at.is_some() && it.never_stood.is_none())),
             ("no_shows", count(|it| it.released_at.is_some())),
             ("minutes", booked_minutes + until_released.sum::<u64>()),
         ] {
