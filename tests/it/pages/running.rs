@@ -72,7 +72,7 @@ async fn a_desk_now_takes_two_clicks_and_each_change_one() {
     let home = anna.open("/").await;
     press(&mut anna, &home, &format!("{path}/end")).await;
     let rest = &bookings(&app).await[1];
-    assert_eq!(json!([rest["desk_label"], rest["ends_at"]]), json!(["A-2", today("11:00")]));
+    assert_eq!(json!([rest["desk_label"], rest["ends_at"]]), json!(["A-2", today("10:30")]));
 }
 
 /// The desk that the sheet chooses for next week, for somebody who usually has this one.
@@ -137,11 +137,11 @@ async fn the_code_of_a_free_desk_leads_to_one_button() {
 }
 
 #[tokio::test]
-async fn the_waitlist_is_offered_from_the_next_slot() {
+async fn the_waitlist_is_offered_from_the_running_slot() {
     let app = walk_in_space().await;
     let mut anna = Browser::signed_in(&app, ANNA).await;
     let page = anna.open("/spaces/nevsky/wait?from=09:00&to=12:00").await;
-    assert_eq!(page.form("/waitlist").value("starts_at"), "2026-03-02T07:00:00Z");
+    assert_eq!(page.form("/waitlist").value("starts_at"), "2026-03-02T06:00:00Z");
 }
 
 #[tokio::test]

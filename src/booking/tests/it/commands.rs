@@ -69,6 +69,7 @@ pub(crate) fn join_waitlist(
         },
         placements: ZonePlacements { space: placement, zones: Vec::new() },
         hold,
+        moves_booking: Default::default(),
     }
 }
 

@@ -39,7 +39,15 @@ fn bookings(world: &World, booking: ImportRow, title: &str, rows: usize) -> Comm
     Command::from(Batch::Bookings {
         space,
         schedule_revision: 1,
-        rows: vec![BookingRow { booking, title, guest: Default::default() }; rows],
+        rows: vec![
+            BookingRow {
+                booking,
+                title,
+                guest: Default::default(),
+                occupied: Default::default()
+            };
+            rows
+        ],
     })
 }
 

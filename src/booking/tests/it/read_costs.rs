@@ -220,6 +220,7 @@ fn block(
         block: draft,
         cancel_bookings: true,
         notice: Default::default(),
+        closes: Default::default(),
     };
     world.submit(Actor::Operator, command).result
 }

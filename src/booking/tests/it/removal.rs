@@ -60,6 +60,7 @@ fn block(world: &mut World, space: SpaceId, desks: &[DeskId], interval: Interval
             block,
             cancel_bookings: false,
             notice: Default::default(),
+            closes: Default::default(),
         },
     )
 }

@@ -430,7 +430,7 @@ async fn reminder_is_sent_once_and_an_expired_waitlist_entry_is_reported() {
     app.clock.set_ms(taken_at("08:30"));
     until("a reminder", || transport.taken.lock().len() == 1).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
-    app.clock.set_ms(taken_at("10:00"));
+    app.clock.set_ms(taken_at("10:50"));
     until("the end of the wait", || transport.taken.lock().len() == 2).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
     leader.end().await;
@@ -453,7 +453,7 @@ async fn reminder_is_sent_once_and_an_expired_waitlist_entry_is_reported() {
         ]
     );
     assert!(emails[0].calendar.is_some() && emails[1].calendar.is_none());
-    assert!(emails[1].html.contains("ни один не освободился"));
+    assert!(emails[1].html.contains("не освободилось вовремя"));
 }
 
 #[tokio::test]

@@ -177,7 +177,7 @@ async fn a_paired_display_checks_in_extends_ends_and_books() {
         "{screen}"
     );
     club.change(&device, json!({"show_titles": true})).await;
-    for (action, end) in [("extend", "T11:00"), ("end", "T10:00")] {
+    for (action, end) in [("extend", "T11:00"), ("end", "T09:00:01")] {
         assert!(press(&mut tablet, action).await.contains("Zyzzyva"));
         let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
         assert!(

@@ -156,7 +156,7 @@ async fn each_way_of_confirming_a_hold_invites_its_people_once() {
             "arrive" => club.call("desk", post(&path(&held, "/arrival"))).await,
             _ => {
                 club.go_to(DATE, 9).await;
-                club.call("anna", get(&path(&held, ""))).await
+                club.call("anna", post(&entry_path(&entry, "/confirm"))).await
             }
         };
         assert_eq!(listed(&succeeded(response)), ["boris"], "{way}");
@@ -261,7 +261,7 @@ async fn the_limit_on_emails_is_that_of_whoever_made_the_entry() {
 
 #[tokio::test]
 async fn an_entry_leaves_no_text_behind() {
-    for ending in ["leave", "start", "erase"] {
+    for ending in ["leave", "end", "erase"] {
         let (club, _) = taken_room().await;
         let entry = club.join_with("anna", meeting(&["otto"])).await;
         let texts = ["Zyzzyva", "Quokka", "otto@"];
@@ -269,7 +269,7 @@ async fn an_entry_leaves_no_text_behind() {
 
         match ending {
             "leave" => drop(succeeded(club.call("anna", delete(&entry_path(&entry, ""))).await)),
-            "start" => club.go_to(DATE, 9).await,
+            "end" => club.go_to(DATE, 10).await,
             _ => club.erase("anna").await,
         }
         assert!(!texts.iter().any(|text| club.stores(text)), "{ending}");

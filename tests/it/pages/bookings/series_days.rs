@@ -21,7 +21,7 @@ async fn every_day_follows_the_hours_and_closures_of_the_desks_zone() {
     zones[3]["rules"] = json!({"opening_hours": week(&["mon", "fri", "sat"]), "closures": [{"date": "2026-03-14"}]});
     let desks = set_up(&app, &space, ["Neva", "P-1", "A-1"]).await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
-    for (desk, dates) in desks.iter().zip([4, 2, 1]) {
+    for (desk, dates) in desks.iter().zip([3, 1, 1]) {
         let friday = format!(
             "/spaces/nevsky/again?desk={desk}&starts_at=2026-03-13T07:00:00Z&ends_at=2026-03-13T08:00:00Z"
         );

@@ -65,6 +65,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         },
         cancel_bookings: false,
         notice: Default::default(),
+        closes: Default::default(),
     };
     let placements = |hour: u64| ZonePlacements { space: place(hour), zones: Vec::new() };
     let join = |hour: u64, hold: bool| Command::JoinWaitlist {
@@ -80,6 +81,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         },
         placements: placements(hour),
         hold,
+        moves_booking: Default::default(),
     };
     let wait = |after: u64| WaitId::assigned(first + after, 0);
     let system = Actor::System;

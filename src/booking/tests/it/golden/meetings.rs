@@ -110,7 +110,7 @@ fn meetings_keep_their_bytes() {
         DeviceAction::CheckIn { booking },
         DeviceAction::BookNow { desk, placement },
         DeviceAction::Extend { booking, placement, placed_from: 1 },
-        DeviceAction::End { booking, ends_at: at },
+        DeviceAction::End { booking, ends_at: at, at_once: Default::default() },
     ];
     golden.pin("actions", actions);
     let change = SeriesChange {

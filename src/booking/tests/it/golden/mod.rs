@@ -11,6 +11,7 @@ mod access;
 mod admin;
 mod allowances;
 mod answers_everywhere;
+mod begun_day;
 mod branding;
 mod check_in_and_waitlist;
 mod copied_links;
@@ -256,6 +257,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
                 block: block(3),
                 cancel_bookings: false,
                 notice: Default::default(),
+                closes: Default::default(),
             },
         ),
         (
@@ -267,6 +269,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
                 block: block(4),
                 cancel_bookings: true,
                 notice: Default::default(),
+                closes: Default::default(),
             },
         ),
         (

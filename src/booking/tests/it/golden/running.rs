@@ -17,6 +17,7 @@ fn the_commands_and_the_rule_keep_their_bytes() {
         booking: BookingId::from_number(7),
         ends_at: Instant::from_ms(9),
         expected_version: Some(2),
+        at_once: Default::default(),
     };
     let scan = Command::BookAtDesk {
         answers: Default::default(),

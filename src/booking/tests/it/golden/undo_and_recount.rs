@@ -34,6 +34,7 @@ fn the_commands_keep_their_bytes() {
         },
         title: None,
         guest: Added(Some(Some(Guest { name: "N".parse().unwrap(), email: None }))),
+        occupied: Default::default(),
     };
     let import = Batch::Bookings { space, schedule_revision: 4, rows: vec![row] };
     golden.pin("restore_booking", restore);

@@ -39,6 +39,7 @@ fn the_details_of_an_entry_keep_their_bytes() {
         hold: true,
         answers: Added(None),
         details: Added(Some(Box::new(details))),
+        moves_booking: Added(Some(())),
     };
     golden.pin("join_waitlist", join);
 
@@ -53,6 +54,9 @@ fn the_details_of_an_entry_keep_their_bytes() {
         held: None,
         by_staff: Added(None),
         has_details: Added(Some(())),
+        moves_booking: Added(Some(())),
+        knows_of_free_desk: Added(Some(())),
+        retry_at: Added(Some(placement().interval.ends())),
     };
     golden.pin("wait", wait);
 }

@@ -392,6 +392,7 @@ impl Pair {
             block: BlockDraft { desks: [desk].into(), interval: time.interval(), reason: None },
             cancel_bookings,
             notice: Default::default(),
+            closes: Default::default(),
         };
         let bytes = self.envelope(Actor::Operator, command);
         let answer = self.apply(&bytes).map(|outcome| match outcome {

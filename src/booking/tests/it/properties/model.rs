@@ -248,6 +248,9 @@ impl Model {
             approval: Default::default(),
             approved_as: Default::default(),
             is_recurring: Default::default(),
+            whole_slots: Default::default(),
+            is_closed_by_staff: Default::default(),
+            never_stood: Default::default(),
         }
     }
 

@@ -10,7 +10,7 @@ use mesto_booking::{
     bookings::{booking::BookingStatus, waitlist::HOLD_MS},
     command::Command,
     ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
-    instant::MINUTE_MS,
+    instant::{HOUR_MS, MINUTE_MS},
     query,
 };
 
@@ -26,6 +26,8 @@ const USERS: usize = 5;
 const DESKS: usize = 2;
 /// Open bookings of a user, so that some are passed over for having enough.
 const QUOTA: usize = 3;
+/// An entry ends when only this much of its time is left.
+const LEAST_REST_MS: u64 = 10 * MINUTE_MS;
 
 #[derive(Clone, Copy, Debug)]
 enum Step {
@@ -88,6 +90,8 @@ struct Model {
     desks: Vec<DeskId>,
     bookings: Vec<Sits>,
     waits: Vec<Waits>,
+    /// When each entry whose time has begun is tried next.
+    retries: BTreeMap<WaitId, Instant>,
     /// The bookings that the waitlist made just before their start, as they were made and as they
     /// are.
     late: Vec<(Sits, Sits)>,
@@ -105,12 +109,24 @@ impl Model {
     /// Whether a user may have any desk at that time: it has not begun, they are nowhere else, and
     /// have not too many.
     fn may_sit(&self, user: UserId, interval: Interval, but: Option<Sits>) -> bool {
+        interval.starts() > self.now && self.has_time(user, interval, but)
+    }
+
+    fn running_hour(&self) -> Instant {
+        self.now.minus_ms(self.now.as_ms() % HOUR_MS)
+    }
+
+    /// The hours of an entry that are not over.
+    fn rest(&self, wait: &Waits) -> Interval {
+        Interval::new(wait.interval.starts().max(self.running_hour()), wait.interval.ends())
+            .unwrap()
+    }
+
+    fn has_time(&self, user: UserId, interval: Interval, but: Option<Sits>) -> bool {
         let others = self.bookings.iter().filter(|it| Some(**it) != but);
         let theirs: Vec<_> = others.filter(|it| it.user == user).collect();
         let open = theirs.iter().filter(|it| it.interval.ends() > self.now);
-        interval.starts() > self.now
-            && open.count() < QUOTA
-            && theirs.iter().all(|it| !it.interval.overlaps(interval))
+        open.count() < QUOTA && theirs.iter().all(|it| !it.interval.overlaps(interval))
     }
 
     fn book(&mut self, user: UserId, desk: DeskId, interval: Interval) -> bool {
@@ -138,7 +154,7 @@ impl Model {
 
     fn cancel(&mut self, booking: Sits) -> bool {
         let grace_ms = u64::from(self.late.contains(&(booking, booking))) * 30 * MINUTE_MS;
-        if booking.interval.starts().plus_ms(grace_ms) <= self.now {
+        if booking.until.is_none() && booking.interval.starts().plus_ms(grace_ms) <= self.now {
             return false;
         }
         self.end(booking);
@@ -151,7 +167,7 @@ impl Model {
     fn end(&mut self, booking: Sits) {
         self.bookings.retain(|it| *it != booking);
         let is_for = |wait: &Waits| {
-            let same = (wait.user, wait.interval) == (booking.user, booking.interval);
+            let same = (wait.user, wait.interval.ends()) == (booking.user, booking.interval.ends());
             same && wait.held.is_some() && booking.until.is_some()
         };
         self.waits.retain(|wait| !is_for(wait));
@@ -160,7 +176,8 @@ impl Model {
     fn held_for(&self, wait: &Waits) -> Option<Sits> {
         wait.held?;
         let mut held = self.bookings.iter().filter(|it| it.until.is_some());
-        let found = held.find(|it| (it.user, it.interval) == (wait.user, wait.interval));
+        let found = held
+            .find(|sits| (sits.user, sits.interval.ends()) == (wait.user, wait.interval.ends()));
         Some(*found.expect("what is held is a booking"))
     }
 
@@ -169,21 +186,18 @@ impl Model {
         if (booking.desk, booking.interval) == (desk, interval) {
             return true;
         }
-        let starts = if desk == booking.desk {
-            booking.interval.starts()
-        } else {
-            self.now.minus_ms(self.now.as_ms() % mesto_booking::instant::HOUR_MS)
-        };
+        let starts =
+            if desk == booking.desk { booking.interval.starts() } else { self.running_hour() };
         let left = Interval::new(self.now.plus_ms(1), interval.ends());
         let may = interval.starts() == starts
             && left.is_ok_and(|left| self.may_sit(booking.user, left, Some(booking)))
             && self.is_desk_free(desk, interval, Some(booking));
         if may {
             self.end(booking);
-            self.bookings.push(Sits { interval, desk, ..booking });
+            self.bookings.push(Sits { interval, desk, until: None, ..booking });
             self.follow(booking);
             let used = Interval::new(booking.interval.starts(), starts);
-            self.bookings.extend(used.map(|interval| Sits { interval, ..booking }));
+            self.bookings.extend(used.map(|interval| Sits { interval, until: None, ..booking }));
             self.promote(&[booking]);
         }
         may
@@ -241,52 +255,79 @@ impl Model {
     fn pass(&mut self, minutes: u64) {
         self.now = self.now.plus_ms(minutes * MINUTE_MS);
         let expiry = |wait: &Waits| wait.held.map(|until| (until, 0, wait.id));
-        let start = |wait: &Waits| Some((wait.interval.starts(), 1, wait.id));
+        let next_try = |wait: &Waits| {
+            let at = self.retries.get(&wait.id).copied().unwrap_or(wait.interval.starts());
+            Some((at, 1, wait.id))
+        };
         let each = self.waits.iter();
-        let mut due: Vec<_> = each.flat_map(|it| [expiry(it), start(it)]).collect();
-        due.retain(|it| it.is_some_and(|(due, ..)| due <= self.now));
+        let mut due: Vec<_> = each.flat_map(|wait| [expiry(wait), next_try(wait)]).collect();
+        due.retain(|timer| timer.is_some_and(|(due, ..)| due <= self.now));
         due.sort_unstable();
+
         let mut freed = Vec::new();
+        let mut retried = Vec::new();
         for (at, kind, id) in due.into_iter().flatten() {
             let Some(wait) = self.waits.iter().find(|wait| wait.id == id).copied() else {
                 continue;
             };
+            let was_down = self.now.ms_since(at) > MAX_LATE_MS;
             let is_expiry = kind == 0;
-            if is_expiry && self.now.ms_since(at) > MAX_LATE_MS {
+            if is_expiry && was_down && self.now < wait.interval.ends() {
                 self.hold_once_more(wait);
-                continue;
+            } else if is_expiry {
+                let held = self.held_for(&wait).unwrap();
+                self.end(held);
+                freed.push(held);
+            } else if wait.held.is_none() && self.goes_on(wait) {
+                retried.extend((was_down || at > wait.interval.starts()).then_some(id));
             }
-            freed.extend(self.held_for(&wait));
-            self.waits.retain(|it| it.id != id);
-            self.bookings.retain(|it| freed.last() != Some(it));
         }
-        self.promote(&freed);
+        self.promote_and_retry(&freed, &retried);
     }
 
-    /// Renews a hold after an outage. A hold whose interval has begun counts as confirmed.
-    fn hold_once_more(&mut self, wait: Waits) {
-        if wait.interval.starts() <= self.now {
-            self.confirm(wait);
-            return;
+    /// Ends an entry whose time has begun, if too little is left or its user has such a desk.
+    /// Otherwise it is tried again in the next hour.
+    fn goes_on(&mut self, wait: Waits) -> bool {
+        let last_chance = wait.interval.ends().minus_ms(LEAST_REST_MS);
+        let has_desk = self.bookings.iter().any(|sits| {
+            (sits.user, sits.until) == (wait.user, None)
+                && takes(&wait, sits.desk)
+                && sits.interval.contains(self.now)
+                && sits.interval.ends() >= wait.interval.ends()
+        });
+        if has_desk || self.now >= last_chance {
+            self.waits.retain(|other| other.id != wait.id);
+            return false;
         }
+
+        self.retries.insert(wait.id, self.running_hour().plus_ms(HOUR_MS).min(last_chance));
+        true
+    }
+
+    /// Renews a hold after an outage.
+    fn hold_once_more(&mut self, wait: Waits) {
         let held = self.held_for(&wait).unwrap();
-        let until = Some(self.now.plus_ms(HOLD_MS).min(wait.interval.starts()));
+        let until = Some(self.now.plus_ms(HOLD_MS).min(wait.interval.ends()));
         let booking = self.bookings.iter_mut().find(|it| **it == held);
         booking.unwrap().until = until;
         let waits = self.waits.iter_mut().find(|it| it.id == wait.id);
         waits.unwrap().held = until;
     }
 
+    fn promote(&mut self, freed: &[Sits]) {
+        self.promote_and_retry(freed, &[]);
+    }
+
     /// Gives each freed desk to the first eligible entry. The user who freed it may now be eligible
     /// for another.
-    fn promote(&mut self, freed: &[Sits]) {
+    fn promote_and_retry(&mut self, freed: &[Sits], retried: &[WaitId]) {
         for wait in self.waits.clone() {
             let fits = |it: &&Sits| takes(&wait, it.desk) && it.interval.overlaps(wait.interval);
             let desks = freed.iter().filter(fits).map(|it| it.desk);
             self.seat(wait, &desks.collect::<Vec<_>>());
         }
         for wait in self.waits.clone() {
-            if freed.iter().any(|it| it.user == wait.user) {
+            if retried.contains(&wait.id) || freed.iter().any(|it| it.user == wait.user) {
                 let would_do = self.desks.iter().filter(|desk| takes(&wait, **desk));
                 let would_do: Vec<DeskId> = would_do.copied().collect();
                 self.seat(wait, &would_do);
@@ -296,16 +337,17 @@ impl Model {
 
     /// Gives the entry the first of these desks that is free.
     fn seat(&mut self, wait: Waits, desks: &[DeskId]) {
-        let Waits { user, interval, .. } = wait;
-        if wait.held.is_some() || !self.may_sit(user, interval, None) {
+        let user = wait.user;
+        let interval = self.rest(&wait);
+        if wait.held.is_some() || !self.has_time(user, interval, None) {
             return;
         }
         let is_free = |desk: &&DeskId| self.is_desk_free(**desk, interval, None);
         let Some(desk) = desks.iter().find(is_free).copied() else {
             return;
         };
-        let until = self.now.plus_ms(HOLD_MS).min(interval.starts());
-        let until = Some(until).filter(|_| wait.hold);
+        let is_held = wait.hold || interval.starts() <= self.now;
+        let until = is_held.then(|| self.now.plus_ms(HOLD_MS).min(interval.ends()));
         self.bookings.push(Sits { interval, desk, user, until });
         let at = self.waits.iter().position(|it| it.id == wait.id).unwrap();
         if until.is_some() {
@@ -352,6 +394,7 @@ impl Pair {
             desks,
             bookings: Vec::new(),
             waits: Vec::new(),
+            retries: BTreeMap::new(),
             late: Vec::new(),
             promoted: 0,
         };

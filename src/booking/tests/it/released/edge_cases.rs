@@ -123,6 +123,7 @@ fn texts() -> World {
         },
         cancel_bookings: false,
         notice: Default::default(),
+        closes: Default::default(),
     });
     try_texts(&mut world, Notice::MAX_CHARS, |n| Command::BulkCancel {
         space,

@@ -305,6 +305,7 @@ fn imports() -> World {
             booking: import_row(user, desks[0], hour(1, 5), 1),
             title: title.parse().ok(),
             guest: Default::default(),
+            occupied: Default::default(),
         };
         let batch = Batch::Bookings {
             space: query::desk(&world.store, desks[0]).unwrap().space,

@@ -243,6 +243,7 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
                 block,
                 cancel_bookings: false,
                 notice: Default::default(),
+                closes: Default::default(),
             },
         );
     }

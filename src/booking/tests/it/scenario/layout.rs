@@ -85,6 +85,7 @@ impl Story {
                     },
                     cancel_bookings: line.options.get("cancel").is_some_and(|it| *it == "yes"),
                     notice: Default::default(),
+                    closes: Default::default(),
                 },
             ),
             [who, "unblocks", block] => (

@@ -115,6 +115,7 @@ impl Story {
                 | EventKind::OrganiserEmailDue { .. }
                 | EventKind::SeriesEmailDue { .. }
                 | EventKind::AttendeeDeclined { .. }
+                | EventKind::WaitEmailDue { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }
                 | EventKind::Declined { .. }

@@ -320,6 +320,17 @@ impl Story {
             [who, "checks", "in", "to", booking] => {
                 (self.actor(who), Command::CheckIn { booking: self.booking(booking) })
             }
+            [who, "checks", "in", "late", "to", booking, interval] => {
+                let booking = self.booking(booking);
+                let old = query::booking(&self.world.store, booking).unwrap();
+                let command = Command::CheckInLate {
+                    since: Default::default(),
+                    booking,
+                    placement: self.placement(old.desk, self.interval(interval), line),
+                    placed_from: old.version,
+                };
+                (self.actor(who), command)
+            }
             [who, "checks", "in", "at", label] => {
                 let desk = self.desk(label);
                 let code = match line.options.get("code") {
@@ -348,6 +359,7 @@ impl Story {
                     booking: self.booking(booking),
                     ends_at: self.time(time),
                     expected_version,
+                    at_once: mesto_booking::format::Added(line.options.get("at_once").map(|_| ())),
                 },
             ),
             ["time", "passes"] => (Actor::System, Command::Noop),

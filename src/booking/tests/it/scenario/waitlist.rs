@@ -34,6 +34,7 @@ impl Story {
                         wanted,
                         placements,
                         hold: line.options.get("hold").is_some_and(|it| *it == "yes"),
+                        moves_booking: Default::default(),
                     },
                 )
             }
