@@ -249,6 +249,9 @@ impl Applier<'_> {
         }
         keys::DESK.save(self.store, &desk);
         self.follow_archiving(&desk);
+        if archived.is_none() {
+            self.join_closings(&desk);
+        }
     }
 
     /// Refuses with a list of the bookings that have not ended, if there are any or the search
@@ -346,7 +349,8 @@ impl Applier<'_> {
     /// says yes: archiving loses nothing.
     fn was_ever_booked(&self, scope: &AffectedDesks) -> bool {
         let AffectedDesks { space, desks } = scope;
-        // The statistics forget a booking that has moved away, so such desks are listed apart.
+        // The statistics forget a booking that has moved away or never stood, so such desks are
+        // listed apart.
         let was_left = match desks {
             None => !keys::FORMER_DESK.newest_of(self.store, *space, None, 1).is_empty(),
             Some(desks) => {

@@ -27,7 +27,8 @@ impl Applier<'_> {
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
         // The old desk's counts lose this booking, but a removal must still know that it was
         // booked.
-        if old.desk != new.desk && self.is_enabled(gate::REMEMBERS_FORMER_DESKS) {
+        let is_forgotten = old.desk != new.desk || new.never_stood.is_some();
+        if is_forgotten && self.is_enabled(gate::REMEMBERS_FORMER_DESKS) {
             keys::FORMER_DESK.insert(self.store, (old.space, old.desk));
         }
 
