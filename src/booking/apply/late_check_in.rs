@@ -5,7 +5,7 @@
 
 use super::{Applier, running::first_part};
 use crate::{
-    authorization::{host_booked_for, own_booking, user_booked_for},
+    authorization::{authority, host_booked_for, own_booking, user_booked_for},
     bookings::{
         admission::Admission,
         booking::Booking,
@@ -47,7 +47,8 @@ impl Applier<'_> {
         } else {
             user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }
-        let admission = Admission::new(self.view(), Origin::Latecomer, old.user);
+        let by_staff = authority(self.store, self.actor)?.manages(old.space);
+        let admission = Admission::new(self.view(), Origin::Latecomer { by_staff }, old.user);
         let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
 
         let missed = used_before(&old.clone().with_whole_first_slot(), placement.interval);

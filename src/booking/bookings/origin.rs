@@ -24,7 +24,9 @@ pub enum Origin {
         by_staff: bool,
     },
     /// A no-show who comes after all.
-    Latecomer,
+    Latecomer {
+        by_staff: bool,
+    },
     Import,
     /// An imported booking that has ended, at a desk that is out of service now.
     PastImport,
@@ -108,7 +110,8 @@ impl Origin {
             Self::Waitlist { by_staff: true }  => (all,     Never,   Never,   Never,   true,  false,  false),
             Self::Promotion { by_staff: false } => (all,    Always,  ByRules, Never,   false, false,  false),
             Self::Promotion { by_staff: true } => (all,     Always,  Never,   Never,   false, false,  false),
-            Self::Latecomer                    => (late,    Always,  Never,   Never,   false, false,  false),
+            Self::Latecomer { by_staff: false } => (late,   Always,  Never,   Never,   true,  false,  false),
+            Self::Latecomer { by_staff: true } => (late,    Always,  Never,   Never,   false, false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
             Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),
             Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),

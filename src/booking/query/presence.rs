@@ -1,11 +1,19 @@
 //! Whether the person of a booking is known to be at its desk already.
 
-use crate::{bookings::booking::Booking, keys, store::Store};
+use crate::{bookings::booking::Booking, instant::HOUR_MS, keys, store::Store};
+
+/// How long a check-in counts for a booking of the next date.
+const OVERNIGHT_MS: u64 = 12 * HOUR_MS;
 
 /// Whether the same person has checked in to a booking of this desk that ends at this one's start,
 /// or starts at its end.
 #[must_use]
 pub fn is_present_beside(store: &dyn Store, booking: &Booking) -> bool {
+    // Nobody is expected at a desk that cannot be used.
+    if booking.unavailable.is_some() {
+        return false;
+    }
+
     let interval = booking.interval;
     let edges = [interval.starts().minus_ms(1), interval.ends()];
 
@@ -14,9 +22,21 @@ pub fn is_present_beside(store: &dyn Store, booking: &Booking) -> bool {
         let beside = timetable.rows().find(|taken| taken.interval.contains(edge));
         let beside = beside.and_then(|taken| keys::BOOKING.get(store, taken.booking));
         beside.is_some_and(|other| {
-            other.checked_in_at.is_some() && is_for_same_person(store, booking, &other)
+            shows_presence(&other, booking) && is_for_same_person(store, booking, &other)
         })
     })
+}
+
+/// A check-in counts on its own date. Past midnight it counts only if it is recent and was not
+/// carried over itself, so that one check-in cannot keep a row of days.
+fn shows_presence(beside: &Booking, booking: &Booking) -> bool {
+    let Some(came) = beside.checked_in_at else {
+        return false;
+    };
+
+    let was_in_person = beside.check_in.is_none_or(|window| came < window.ends());
+    let is_recent = booking.interval.starts().ms_since(came) <= OVERNIGHT_MS;
+    beside.local.date == booking.local.date || (was_in_person && is_recent)
 }
 
 fn is_for_same_person(store: &dyn Store, one: &Booking, other: &Booking) -> bool {

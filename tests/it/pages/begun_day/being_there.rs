@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{DAY, browser, club_with, says, span};
+use super::{DAY, browser, club_with, rules, says, span};
 use crate::api::{
     club::{email, local, succeeded},
     fixture::post,
@@ -22,6 +22,56 @@ async fn a_member_who_came_early_keeps_her_desk() {
     club.pass_until(16, 30).await;
     assert!(club.booking("anna", &day).await["checked_in_at"].is_string());
     assert_eq!(club.booking("boris", &next).await["no_show"], true);
+}
+
+#[tokio::test]
+async fn a_check_in_is_not_carried_into_closed_time() {
+    let club = club_with(60).await;
+    let later = club.book("anna", &club.desk, DAY, (11, 13)).await;
+    club.sit("anna", &club.desk, (10, 11)).await;
+    club.open_daily("08:00", "11:00").await;
+
+    club.pass_until(14, 0).await;
+    assert_eq!(club.booking("anna", &later).await["status"], "cancelled");
+    assert_eq!(club.balances("anna", "03").await, "plan 1/100");
+}
+
+#[tokio::test]
+async fn one_check_in_lasts_over_midnight_but_keeps_no_row_of_days() {
+    let club = club_with(60).await;
+    club.open_daily("00:00", "24:00").await;
+    let night = club.book("anna", &club.desk, "03-04", (0, 24)).await;
+    let next = club.book("anna", &club.desk, "03-05", (0, 24)).await;
+    club.sit("anna", &club.desk, (22, 24)).await;
+
+    club.pass_until(24, 25 * 60).await;
+    assert_eq!(club.booking("anna", &night).await["no_show"], false);
+    assert_eq!(club.booking("anna", &next).await["no_show"], true);
+}
+
+#[tokio::test]
+async fn a_late_guest_counts_towards_the_hosts_limit() {
+    let club = club_with(60).await;
+    let mut with_guests = rules();
+    with_guests["guests_per_member"] = 1.into();
+    club.rules(with_guests).await;
+    let other = club.add_desks(1).await.remove(0);
+    let invite = async |desk: &str, hour| {
+        let body = json!({"desk": desk, "starts_at": local(DAY, hour), "guest": {"name": "Kim"}});
+        succeeded(club.call("anna", post("/api/v1/bookings").json(&body)).await)["id"].take()
+    };
+
+    let late = invite(&club.desk, 9).await;
+    let late = late.as_str().expect("an id");
+    club.pass_until(9, 10).await;
+    let mut anna = browser(&club, "anna").await;
+    let page = anna.open(&format!("/bookings/{late}")).await;
+    let form = page.form(&format!("/bookings/{late}/check-in"));
+
+    club.pass_until(9, 20).await;
+    invite(&other, 12).await;
+    anna.submit(&form).await;
+    assert_eq!(club.booking("anna", late).await["no_show"], true);
 }
 
 #[tokio::test]
