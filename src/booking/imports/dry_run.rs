@@ -79,7 +79,7 @@ impl DryRun {
         let booking = BookingId::from_number(u64::MAX - self.bookings);
 
         let desk = &admitted.desk;
-        let interval = admitted.placement.interval;
+        let interval = admitted.occupied;
         keys::desk_timetable::insert(scratch, desk.space, desk.id, Taken { interval, booking });
 
         // A host's guests may overlap, so they are not on the host's timetables.

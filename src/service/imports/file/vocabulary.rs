@@ -122,7 +122,10 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "guestemail guestemailaddress почтагостя emaildesgastes correodelinvitado emaildelinvite",
             "visitoremail",
         ),
-        Field::PartOfSlot => ("partofslot", ""),
+        Field::PartOfSlot => (
+            "partofslot partofaslot частьслота teileineszeitfensters partedeunafranja partiedecreneau",
+            "",
+        ),
         Field::Status => (
             "status статус statut estado",
             match kind {

@@ -125,7 +125,13 @@ async fn an_export_with_parts_of_slots_can_be_imported() {
 
     let other = club_with(60).await;
     other.pass_until(12, 0).await;
-    let moved = imports::send(&other.app, OPERATOR, "bookings", file.as_bytes()).await;
-    assert_eq!(moved.body["created"], 2, "{moved:?}");
+
+    // The later part of the slot is there before the earlier one.
+    let last_row = file.lines().last().expect("a row");
+    let part = format!("{}\n{last_row}", file.lines().next().expect("a header"));
+    for file in [&part, &file] {
+        let moved = imports::send(&other.app, OPERATOR, "bookings", file.as_bytes()).await;
+        assert_eq!(moved.body["created"], 1, "{moved:?}");
+    }
     assert_eq!(other.balances("boris", "03").await, "plan 1/100");
 }

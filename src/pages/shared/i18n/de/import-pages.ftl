@@ -91,6 +91,7 @@ import-field-all-day = Ganztägig
 import-field-title = Titel
 import-field-guest = Gast
 import-field-guest-email = E-Mail des Gastes
+import-field-part-of-slot = Teil eines Zeitfensters
 import-field-status = Status
 import-field-active = Aktiv (ja/nein)
 import-field-inactive = Inaktiv (ja/nein)

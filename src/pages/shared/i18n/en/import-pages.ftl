@@ -91,6 +91,7 @@ import-field-all-day = All day
 import-field-title = Title
 import-field-guest = Guest
 import-field-guest-email = Guest email
+import-field-part-of-slot = Part of a slot
 import-field-status = Status
 import-field-active = Active (yes/no)
 import-field-inactive = Inactive (yes/no)

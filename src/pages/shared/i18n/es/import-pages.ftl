@@ -91,6 +91,7 @@ import-field-all-day = Todo el día
 import-field-title = Título
 import-field-guest = Invitado
 import-field-guest-email = Correo del invitado
+import-field-part-of-slot = Parte de una franja
 import-field-status = Estado
 import-field-active = Activo (sí/no)
 import-field-inactive = Inactivo (sí/no)

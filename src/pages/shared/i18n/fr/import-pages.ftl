@@ -91,6 +91,7 @@ import-field-all-day = Toute la journée
 import-field-title = Titre
 import-field-guest = Invité
 import-field-guest-email = E-mail de l’invité
+import-field-part-of-slot = Partie de créneau
 import-field-status = Statut
 import-field-active = Actif (oui/non)
 import-field-inactive = Inactif (oui/non)

@@ -91,6 +91,7 @@ import-field-all-day = Весь день
 import-field-title = Тема
 import-field-guest = Гость
 import-field-guest-email = Почта гостя
+import-field-part-of-slot = Часть слота
 import-field-status = Статус
 import-field-active = Активно (да/нет)
 import-field-inactive = Неактивно (да/нет)
