@@ -35,7 +35,7 @@ use crate::{
         admission::Admission,
         booking::{Booking, Hold},
         info::NewInfo,
-        judge::{Admitted, Rule, ZoneContext},
+        judge::{Admitted, Rule, ZoneContext, is_too_late_to_cancel},
         origin::Origin,
         waitlist::{Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
@@ -668,6 +668,13 @@ impl Applier<'_> {
 
         // A certain booking does not become a request, and its attendees must fit.
         if admitted.needs_approval || admission.check_people(desk.id, &placement).is_err() {
+            return Offer::PassedOver;
+        }
+        // This desk may have an earlier cancellation deadline than the fallback's.
+        let notice_minutes = context.limits().cancel_notice_minutes;
+        if placement.interval != fallback.interval
+            && is_too_late_to_cancel(notice_minutes, placement.interval.starts(), self.now())
+        {
             return Offer::PassedOver;
         }
         if self.move_admitted(fallback, &admitted).is_err() {

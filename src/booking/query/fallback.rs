@@ -6,7 +6,11 @@
 
 use crate::{
     View,
-    bookings::{booking::Booking, waitlist::Wait},
+    bookings::{
+        booking::Booking,
+        judge::{cancel_notice_minutes, is_too_late_to_cancel},
+        waitlist::Wait,
+    },
     gate,
     instant::Interval,
     keys,
@@ -49,10 +53,12 @@ pub(crate) fn fallback_to_move(view: View<'_>, wait: &Wait, kind: DeskKind) -> O
     let fallback = fallback_of(view, wait, kind)?;
     let wanted = wait.placements.interval();
 
-    // Its user must lose no time, and get none that they wanted to confirm first.
+    // Its user must lose no time, and get none that they wanted to confirm or could not cancel.
+    let notice_minutes = cancel_notice_minutes(view.store, &fallback);
+    let may_grow = !wait.hold && !is_too_late_to_cancel(notice_minutes, wanted.starts(), view.now);
     let has_right_time = wanted.starts() > view.now
         && wanted.covers(fallback.interval)
-        && (!wait.hold || wanted == fallback.interval);
+        && (may_grow || wanted == fallback.interval);
     // Other people depend on a seat of a group, a date of a series, and a request.
     let stands_alone = fallback.group.is_none()
         && fallback.series.is_none()

@@ -338,6 +338,7 @@ impl Applier<'_> {
         }
 
         if new.unavailable.is_some() {
+            new.is_closed_by_staff = old.is_closed_by_staff;
             new.extend_check_in();
         }
         self.begin_review(old.space);
@@ -415,6 +416,7 @@ impl Admitted {
             local: self.placement.local,
             check_in: self.check_in,
             unavailable: Added(None),
+            is_closed_by_staff: Added(None),
             ..booking.clone()
         };
         placed.set_time(self.occupied, self.placement.interval);

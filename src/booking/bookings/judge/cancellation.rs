@@ -106,16 +106,28 @@ pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking:
         return false;
     }
 
-    booking.unavailable.is_some()
+    is_unusable(booking)
         || is_unaccepted_seat(store, booking)
         || (gate::LETS_LATE_PROMOTIONS_BE_DECLINED.is_enabled(format)
             && was_promoted_late(store, booking))
 }
 
+/// Whether a booking is unavailable, and cannot have been used before that. One that staff closed
+/// while it ran may have been, unless its check-in is still missing.
+fn is_unusable(booking: &Booking) -> bool {
+    let may_be_used = booking.is_closed_by_staff.is_some() && booking.check_in.is_none();
+    booking.unavailable.is_some() && !may_be_used
+}
+
+/// Whether a booking that is made now would leave its user less than the time of a hold to cancel.
+pub(crate) fn is_too_late_to_cancel(notice_minutes: u32, starts: Instant, now: Instant) -> bool {
+    starts.ms_since(now) < u64::from(notice_minutes) * MINUTE_MS + HOLD_MS
+}
+
 /// How long after its start a booking can still be declined, in milliseconds.
 fn decline_period_ms(booking: &Booking, format: u32) -> u64 {
     let length_ms = booking.interval.length_ms();
-    if booking.check_in.is_some() || booking.unavailable.is_some() {
+    if booking.check_in.is_some() || is_unusable(booking) {
         return length_ms;
     }
 
@@ -137,8 +149,8 @@ fn is_unaccepted_seat(store: &dyn Store, booking: &Booking) -> bool {
 /// Whether the waitlist made a booking so late that its user had less than the time of a hold to
 /// cancel it, and it has not moved since.
 fn was_promoted_late(store: &dyn Store, booking: &Booking) -> bool {
-    let notice_ms = u64::from(cancel_notice_minutes(store, booking)) * MINUTE_MS;
-    if booking.interval.starts().ms_since(booking.created_at) >= notice_ms + HOLD_MS {
+    let notice_minutes = cancel_notice_minutes(store, booking);
+    if !is_too_late_to_cancel(notice_minutes, booking.interval.starts(), booking.created_at) {
         return false;
     }
 

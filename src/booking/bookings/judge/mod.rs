@@ -47,7 +47,7 @@ mod running;
 mod time;
 
 pub use cancellation::{cancel_notice_minutes, may_decline};
-pub(crate) use cancellation::{may_change, may_give_up, may_move};
+pub(crate) use cancellation::{is_too_late_to_cancel, may_change, may_give_up, may_move};
 pub(crate) use changes::only_shrinks;
 pub(crate) use occupied::has_room_for_short_bookings;
 pub use rule::{Rule, Verdict};
