@@ -6,6 +6,7 @@
 mod accounts;
 mod audit;
 mod bookings;
+mod closed_wait;
 mod details;
 mod door;
 mod events;
@@ -39,6 +40,7 @@ pub use bookings::{
     booking, booking_on_timetable, bookings_of_user, group, group_interval, groups_of_organiser,
     series, stays,
 };
+pub use closed_wait::is_wait_blocked;
 pub use details::{BookingDetails, DetailsReader, booking_details};
 pub use door::{DoorRights, door_rights};
 pub use events::{

@@ -6,11 +6,14 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem, wire::show_instant};
 use mesto_booking::{
-    Instant, gate, query::MAX_PAGE_ITEMS, spaces::calendar::LocalDate, text::TimeZoneName,
+    Instant, bookings::booking::BookingStatus, gate, instant::DAY_MS, query::MAX_PAGE_ITEMS,
+    spaces::calendar::LocalDate, text::TimeZoneName,
 };
 use mesto_service::{
     Consistency, Failure,
-    bookings::booking_list::{BookingList, BulkCancelled, ListOrder, ListedBooking, NewBulkCancel},
+    bookings::booking_list::{
+        BookingList, BulkCancelled, ListOrder, ListedBooking, NewBulkCancel, Next,
+    },
 };
 
 use super::{
@@ -243,7 +246,7 @@ async fn preview(
         hall: wanted.hall,
         desk: None,
         user: None,
-        status: Some(mesto_booking::bookings::booking::BookingStatus::Active),
+        status: Some(BookingStatus::Active),
         approval: None,
         from: Some(wanted.interval.starts().max(now)),
         to: Some(wanted.interval.ends()),
@@ -270,5 +273,43 @@ async fn preview(
         }
     };
     let more = next.map(|_| html! { (ctx.locale.t("affected-more")) });
-    Ok(bookings.iter().map(line).chain(more).collect())
+
+    let ended = if is_done { ended_but_charged(staff_ctx, &list).await? } else { Vec::new() };
+    let ended = ended.iter().map(|listed| {
+        html! {
+            (affected::line(ctx, listed)) " · " (ctx.locale.t("clear-ended"))
+            " " (waive::link(ctx, &listed.shown.details, &back))
+        }
+    });
+    Ok(bookings.iter().map(line).chain(ended).chain(more).collect())
+}
+
+/// The bookings that were ended within a slot which reaches into the time of this list. Such a
+/// booking pays for that slot, even if its member has booked the rest again.
+async fn ended_but_charged(
+    StaffContext { ctx, staff, .. }: &StaffContext,
+    closed: &BookingList,
+) -> Result<Vec<ListedBooking>, Failure> {
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let mut list = BookingList {
+        status: Some(BookingStatus::Past),
+        from: Some(now.minus_ms(DAY_MS)),
+        to: Some(now),
+        ..closed.clone()
+    };
+
+    let mut ended = Vec::new();
+    loop {
+        let page = read(|consistency| ctx.service().list_bookings(staff, consistency, &list));
+        let (bookings, next) = page.await?.indexed.value;
+        ended.extend(bookings.into_iter().filter(|listed| {
+            let booking = &listed.shown.details.booking;
+            booking.is_active() && Some(booking.charged().ends()) > closed.from
+        }));
+
+        let Some(Next::Start(cursor)) = next else {
+            return Ok(ended);
+        };
+        list.order = ListOrder::Start(Some(cursor));
+    }
 }

@@ -179,10 +179,7 @@ impl BookingView<'_> {
                     strong { (ctx.interval(booking.interval, zone)) }
                     br;
                     @if booking.whole_slots.is_some() {
-                        (locale.t_with("charged-time", &[
-                            ("time", locale.span(booking.charged(), zone).into()),
-                            ("length", locale.length(booking.charged().length_ms()).into()),
-                        ]))
+                        (super::running::charged_time(ctx, &placed.shown.details))
                     } @else {
                         (locale.length(booking.interval.length_ms()))
                     }

@@ -104,7 +104,11 @@ pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
 pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEnd) -> Markup {
     let locale = &ctx.locale;
     let booking = &details.booking;
-    let message = if end.is_at_once { "end-frees-now" } else { "end-frees-later" };
+    let message = match (end.is_at_once, end.is_rest_bookable) {
+        (true, true) => "end-frees-now",
+        (true, false) => "end-frees-for-waitlist",
+        (false, _) => "end-frees-later",
+    };
 
     html! {
         details.end-fold id={ "end-" (booking.id) } {
@@ -117,6 +121,17 @@ pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEn
             }
         }
     }
+}
+
+/// Says which whole slots a booking is charged for.
+pub(super) fn charged_time(ctx: &PageContext, details: &BookingDetails) -> String {
+    let locale = &ctx.locale;
+    let charged = details.booking.charged();
+    let values = [
+        ("time", locale.span(charged, &details.time_zone).into()),
+        ("length", locale.length(charged.length_ms()).into()),
+    ];
+    locale.t_with("charged-time", &values)
 }
 
 /// A message that says until when a booking is charged, and how long that is.

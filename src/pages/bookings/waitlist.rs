@@ -331,6 +331,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                 @if !people.is_empty() { p.fine.user-text { (people.join(", ")) } }
                 @match (&placed.held, wait.held) {
                     (Some(held), Some(hold)) => p { (held_until(ctx, held, hold.until)) },
+                    _ if placed.is_blocked => p.fine { (locale.t("wait-closed")) },
                     _ => p.fine {
                         (locale.t_with("wait-place", &[("count", placed.waiting.position.into())]))
                         " · "
@@ -370,13 +371,20 @@ fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
     ctx.locale.t_of("wait-any", kind, &[("place", place.into())])
 }
 
-/// Describes the held desk and the hold's expiry.
+/// Describes the held desk and the hold's expiry. For time that has begun, it adds what confirming
+/// would charge.
 pub(crate) fn held_until(ctx: &PageContext, placed: &BookingWithPlace, until: Instant) -> String {
     let locale = &ctx.locale;
-    let time = locale.time(until, &placed.shown.details.time_zone);
+    let details = &placed.shown.details;
+    let time = locale.time(until, &details.time_zone);
     let desk = placed.desk.label.to_string();
     let id = if is_anothers(ctx, placed) { "wait-held-of-guest" } else { "wait-held" };
-    locale.t_with(id, &[("desk", desk.into()), ("time", time.into())])
+    let held = locale.t_with(id, &[("desk", desk.into()), ("time", time.into())]);
+
+    if details.booking.charged().starts().as_ms() > ctx.service().now_ms() {
+        return held;
+    }
+    format!("{held} · {}", super::running::charged_time(ctx, details))
 }
 
 /// Renders the button that confirms a hold.

@@ -51,6 +51,8 @@ pub struct WaitWithPlace {
     pub held: Option<BookingWithPlace>,
     /// Set if the user has another booking at that time.
     pub fallback: Option<query::Fallback>,
+    /// Whether staff have blocked all desks that it would take.
+    pub is_blocked: bool,
 }
 
 impl BookingWithPlace {
@@ -247,7 +249,8 @@ impl PlaceCache {
             .and_then(|held| query::booking(view.store, held.booking))
             .and_then(|booking| self.place(view, view.show(&booking, Actor::Member(wait.user))));
         let fallback = query::fallback(view.judged(), wait);
-        Some(WaitWithPlace { space, hall, desk, held, fallback, waiting })
+        let is_blocked = query::is_wait_blocked(view.judged(), wait);
+        Some(WaitWithPlace { space, hall, desk, held, fallback, is_blocked, waiting })
     }
 }
 

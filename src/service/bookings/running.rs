@@ -35,6 +35,8 @@ pub struct EarlyEnd {
     pub charged_until: Instant,
     /// Whether the desk is free now. If not, it stays booked for as long as it is charged.
     pub is_at_once: bool,
+    /// Whether members may book the rest of the running slot. The waitlist and staff always may.
+    pub is_rest_bookable: bool,
 }
 
 impl EarlyEnd {
@@ -48,7 +50,7 @@ impl EarlyEnd {
         let is_between_slots = slot.is_some_and(|slot| slot.starts() == minute_starts)
             && booking.interval.starts() < minute_starts;
         let charged_until = if is_at_once && is_between_slots { minute_starts } else { slot_ends };
-        Self { charged_until, is_at_once }
+        Self { charged_until, is_at_once, is_rest_bookable: true }
     }
 }
 
@@ -69,6 +71,7 @@ impl Running {
         let is_at_once = gate::ENDS_WITHIN_SLOTS.is_enabled(view.format);
         let mut early_end = EarlyEnd::of(&schedule, booking, view.now, is_at_once);
         early_end.charged_until = early_end.charged_until.min(ends);
+        early_end.is_rest_bookable = space.details.rules.book_running_slot.get() == Some(true);
         let gives_time_back = is_at_once || early_end.charged_until < ends;
 
         Some(Self {

@@ -193,12 +193,12 @@ impl BookingEmail {
         let is_request = approval.is_some_and(|state| state != Approval::Approved);
         let is_unavailable =
             self.about.rows.iter().any(|row| matches!(row, EmailDetail::Unavailable(_)));
+        let is_closed = is_unavailable && cause == Some(ChangeReason::Place);
+        let has_begun = self.about.place.interval.starts() <= self.at;
 
         match self.topic {
-            Topic::Changed if cause == Some(ChangeReason::Place) && is_unavailable => {
-                let has_begun = self.about.place.interval.starts() <= self.at;
-                ("unavailable", if has_begun { "-running" } else { "" })
-            }
+            Topic::Changed if is_closed && has_begun => ("unavailable", "-running"),
+            Topic::Changed if is_closed => ("unavailable", ""),
             Topic::Changed if cause == Some(ChangeReason::Place) => ("changed", "-place"),
             Topic::Booked if wording == Wording::ToAttendee => ("meeting-invited", ""),
             Topic::Changed if wording == Wording::ToAttendee => ("meeting-changed", ""),

@@ -60,6 +60,7 @@ const FAMILIES: &[&str] = &[
 const ENDINGS: &[&str] = &[
     "-of-guest",
     "-place",
+    "-running",
     "-subject",
     "-action",
     "-by-another",

@@ -72,6 +72,8 @@ async fn those_who_wait_are_told_and_later_desks_are_closed_too() {
     let told = Vec::from_iter(news.iter().filter(|email| email.starts_with("Closed at that time")));
     assert!(told.len() == 1 && told[0].contains("No heating"), "{news:?}");
 
+    says(&browser(&club, "boris").await.open("/waitlist").await, "Closed at this time");
+
     // More desks than the block has room for.
     let desks = club.add_desks(70).await;
     for desk in [&desks[0], &desks[69]] {
@@ -123,4 +125,56 @@ async fn declined_undone_and_expired_bookings_are_no_cancellations() {
     club.pass_until(17, 0).await;
     let total = &club.read("spaces/berlin/analytics?from=2026-03&to=2026-03").await["total"];
     assert_eq!([&total["bookings"], &total["cancelled"]], [0, 1]);
+}
+
+#[tokio::test]
+async fn a_desk_whose_only_booking_never_stood_is_archived_and_closed_when_it_returns() {
+    let club = club_with(60).await;
+    club.add_desks(1).await;
+    let mut with_approval = rules();
+    with_approval["approval"] = true.into();
+    club.rules(with_approval).await;
+    let request = club.book("anna", &club.desk, DAY, (9, 10)).await;
+    club.cancel("anna", &request).await;
+
+    let desk = format!("desks/{}", club.desk);
+    club.app.succeeds(delete(&format!("/api/v1/admin/{desk}")).token(OPERATOR)).await;
+    assert_eq!(club.booking("anna", &request).await["desk"], club.desk);
+
+    close_day(&club, true).await;
+    succeeded(club.admin_post(&format!("{desk}/restore"), &json!({})).await);
+    club.try_book("carl", &club.desk, DAY, (9, 10)).await.is_problem(409, "desk_blocked");
+}
+
+#[tokio::test]
+async fn a_closing_does_not_let_a_member_cancel_time_that_may_have_been_used() {
+    let club = club_with(60).await;
+    club.rules(json!({"book_running_slot": true, "check_in": null})).await;
+    let id = club.book("anna", &club.desk, DAY, (8, 18)).await;
+    club.pass_until(16, 0).await;
+    close_day(&club, true).await;
+
+    let cancel = post(&format!("/api/v1/bookings/{id}/cancel"));
+    club.call("anna", cancel).await.is_problem(409, "already_started");
+}
+
+#[tokio::test]
+async fn staff_can_also_waive_an_ended_booking_that_pays_for_the_closed_day() {
+    let club = club_with(1440).await;
+    let ended = club.sit("anna", &club.desk, (8, 18)).await;
+    club.pass_until(8, 20).await;
+    succeeded(club.end_at_once("anna", &ended).await);
+    club.book("anna", &club.desk, DAY, (8, 18)).await;
+    club.pass_until(8, 30).await;
+
+    let mut staff = club.staff().await;
+    let path = "/admin/spaces/berlin/clear";
+    let form = staff.open(&format!("{path}?date=2026-{DAY}")).await.form(path);
+    let done = staff.submit(&form.fill("sure", "yes")).await;
+    for link in done.links("/admin/bookings/bkg_") {
+        let action = link.split('?').next().expect("a path");
+        let question = staff.open(&link).await;
+        staff.submit(&question.form(action).fill("reason", "No heating")).await;
+    }
+    assert_eq!(club.balances("anna", "03").await, "plan 0/100");
 }

@@ -93,7 +93,7 @@ async fn a_fallback_moves_past_the_deadline_and_its_desk_goes_on() {
     let club = club_with(60).await;
     let other = club.add_desks(1).await.remove(0);
     let id = club.book("anna", &club.desk, DAY, (9, 17)).await;
-    let fallback = club.book("boris", &other, DAY, (9, 12)).await;
+    let fallback = club.book("boris", &other, DAY, (9, 17)).await;
     club.wait_for_desk("boris", (9, 17), json!({"move_booking": true})).await;
     club.wait("carl", &other, DAY, false).await;
     says(&browser(&club, "boris").await.open("/waitlist").await, "will be moved here");
@@ -111,6 +111,38 @@ async fn a_fallback_moves_past_the_deadline_and_its_desk_goes_on() {
     assert_eq!(club.active("carl").await[0]["desk"], other);
     let news = club.news_for("boris").await;
     assert!(news.len() == 1 && news[0].starts_with("Booked from waitlist"), "{news:?}");
+}
+
+#[tokio::test]
+async fn a_fallback_grows_only_while_it_can_be_cancelled() {
+    for (notice_minutes, time) in [(60, "09:00-17:00"), (2_880, "09:00-10:00")] {
+        let club = club_with(60).await;
+        let mut strict = rules();
+        strict["cancel_notice_minutes"] = notice_minutes.into();
+        club.rules(strict).await;
+        let other = club.add_desks(1).await.remove(0);
+        let id = club.book("anna", &club.desk, DAY, (9, 17)).await;
+        let fallback = club.book("boris", &other, DAY, (9, 10)).await;
+        club.wait_for_desk("boris", (9, 17), json!({"move_booking": true})).await;
+
+        club.staff().await;
+        club.cancel("ada", &id).await;
+        assert_eq!(span(&club.booking("boris", &fallback).await), time);
+    }
+}
+
+#[tokio::test]
+async fn an_offer_of_begun_time_says_what_it_would_charge() {
+    let club = club_with(1440).await;
+    let id = club.sit("anna", &club.desk, (8, 18)).await;
+    club.wait_for_desk("boris", (8, 18), json!({})).await;
+    club.pass_until(17, 30).await;
+    succeeded(club.end_at_once("anna", &id).await);
+
+    let mut boris = browser(&club, "boris").await;
+    for path in ["/", "/waitlist"] {
+        says(&boris.open(path).await, "Counts as 08:00");
+    }
 }
 
 #[tokio::test]

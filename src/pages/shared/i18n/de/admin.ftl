@@ -675,3 +675,4 @@ limit-walls = Ein Grundriss kann höchstens 160 Wände haben, alle innerhalb sei
 limit-shortest = Die kürzeste Buchung darf nicht länger sein als die längste, weder im Standort noch in einer seiner Zonen.
 kind-wait-email-due = E-Mail an eine Person auf der Warteliste
 clear-running = hat begonnen und bleibt; das Mitglied wird benachrichtigt
+clear-ended = ist beendet und zählt noch für diese Zeit

@@ -357,3 +357,4 @@ late-check-in = Erneut buchen und einchecken
 late-still-free = Der Check-in wurde verpasst, aber der Platz ist noch frei.
 late-taken = Der Check-in wurde verpasst, und jemand anderes hat jetzt den Platz.
 late-refused = Der Check-in wurde verpasst, und der Platz lässt sich nicht erneut buchen: { $why }
+end-frees-for-waitlist = Der Platz geht sofort an die Warteliste und den Empfang zurück. Die Buchung zählt bis { $time }: insgesamt { $length }.

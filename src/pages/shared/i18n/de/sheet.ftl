@@ -150,3 +150,4 @@ wait-move = Falls ich bis dahin einen anderen Platz gebucht habe, diese Buchung 
 wait-will-move = Ihre andere Buchung wird hierher verschoben
 wait-will-tell = Sie haben dann eine andere Buchung und bekommen daher nur eine E-Mail
 wait-over = Sie stehen nicht mehr auf dieser Warteliste.
+wait-closed = Zu dieser Zeit geschlossen. Der Eintrag bleibt auf der Liste, falls wieder geöffnet wird.

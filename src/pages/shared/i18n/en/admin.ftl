@@ -676,3 +676,4 @@ limit-walls = A floor plan can have at most 160 walls, all within its edges.
 limit-shortest = The shortest booking can’t be longer than the longest, in the space or in any of its zones.
 kind-wait-email-due = Email to somebody on the waitlist
 clear-running = has started, so it stays, and its member is told
+clear-ended = has ended, and still counts for this time

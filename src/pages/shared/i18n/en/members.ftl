@@ -357,3 +357,4 @@ late-check-in = Book again and check in
 late-still-free = The check-in was missed, but the place is still free.
 late-taken = The check-in was missed, and somebody else has the place now.
 late-refused = The check-in was missed, and the place cannot be booked again: { $why }
+end-frees-for-waitlist = The place goes back to the waitlist and the front desk at once. The booking counts until { $time }: { $length } in all.

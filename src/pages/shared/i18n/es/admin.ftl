@@ -675,3 +675,4 @@ limit-walls = Un plano puede tener como máximo 160 paredes, todas dentro de sus
 limit-shortest = La reserva más corta no puede superar a la más larga, ni en el espacio ni en ninguna de sus zonas.
 kind-wait-email-due = Correo a una persona en lista de espera
 clear-running = ya ha empezado, así que se mantiene y se avisa al miembro
+clear-ended = ha terminado y aún cuenta para este periodo

@@ -354,3 +354,4 @@ late-check-in = Reservar de nuevo y registrar la llegada
 late-still-free = No se registró la llegada a tiempo, pero el lugar sigue libre.
 late-taken = No se registró la llegada a tiempo y ahora el lugar es de otra persona.
 late-refused = No se registró la llegada a tiempo y no se puede volver a reservar el lugar: { $why }
+end-frees-for-waitlist = El sitio vuelve de inmediato a la lista de espera y a la recepción. La reserva cuenta hasta las { $time }: { $length } en total.

@@ -150,3 +150,4 @@ wait-move = Si para entonces he reservado otro lugar, cambiar esa reserva aquí
 wait-will-move = su otra reserva se cambiará aquí
 wait-will-tell = tiene otra reserva a esa hora, así que solo recibirá un correo
 wait-over = Ya no está en esta lista de espera.
+wait-closed = Cerrado a esta hora. La solicitud sigue en la lista por si vuelve a abrir.

@@ -675,3 +675,4 @@ limit-walls = Un plan peut avoir au plus 160 murs, tous à l’intérieur de ses
 limit-shortest = La réservation la plus courte ne peut pas dépasser la plus longue, ni dans l’espace ni dans l’une de ses zones.
 kind-wait-email-due = E-mail à une personne sur liste d’attente
 clear-running = a commencé et reste donc ; son membre est prévenu
+clear-ended = est terminée et compte encore pour cette période

@@ -357,3 +357,4 @@ late-check-in = Réserver à nouveau et confirmer l’arrivée
 late-still-free = L’arrivée n’a pas été confirmée à temps, mais la place est encore libre.
 late-taken = L’arrivée n’a pas été confirmée à temps, et quelqu’un d’autre a pris la place.
 late-refused = L’arrivée n’a pas été confirmée à temps, et la place ne peut pas être réservée à nouveau : { $why }
+end-frees-for-waitlist = La place revient aussitôt à la liste d’attente et à l’accueil. La réservation compte jusqu’à { $time } : { $length } au total.

@@ -150,3 +150,4 @@ wait-move = Si j’ai réservé une autre place entre-temps, déplacer cette ré
 wait-will-move = votre autre réservation sera déplacée ici
 wait-will-tell = vous avez alors une autre réservation et recevrez donc seulement un e-mail
 wait-over = Vous n’êtes plus sur cette liste d’attente.
+wait-closed = Fermé à ce moment. Vous restez sur la liste en cas de réouverture.
