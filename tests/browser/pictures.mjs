@@ -83,7 +83,7 @@ async function planMeeting(page, title) {
   await page.selectOption("#sheet [name=desk]", room);
   await page.fill("#sheet [name=title]", title);
   await page.selectOption("#sheet [name=every]", "week");
-  for (const name of ["Anna Adams", "Nora Lindqvist"]) {
+  for (const name of ["Anna Adams", "Jonas Weber"]) {
     await page.fill("#sheet [name=attendees]", name);
     await page.getByRole("option", { name }).first().click();
   }
