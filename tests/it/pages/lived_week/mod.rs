@@ -225,7 +225,7 @@ impl<'a> Week<'a> {
 
 async fn live_week(has_whole_days: bool, expected: &[&str]) {
     let seed = std::env::var("MESTO_WEEK_SEED").map_or(2026, |seed| seed.parse().expect("a seed"));
-    println!("MESTO_WEEK_SEED={seed}");
+    eprintln!("MESTO_WEEK_SEED={seed}");
 
     let club = Club::new(&[]).await;
     let mut week = Week::begin(&club, seed, has_whole_days).await;
