@@ -52,7 +52,8 @@ export function fieldsOf(form, button) {
 /** The answer to a form, however long it takes within reason; and whether it had to be asked for again. */
 export async function answer(form, body) {
   let again = false;
-  for (const pause of [...pauses, 0]) {
+  for (let attempt = 0; ; attempt++) {
+    const pause = pauses[attempt];
     const hint = setTimeout(() => say(words.sending, 0), 400);
     let response = null;
     try {
