@@ -69,7 +69,7 @@ export const alone = {
 
     // A search finds him in another tab, and an update leaves the search, his open row and the focus.
     await page.fill("#today-search [name=q]", "walt");
-    await row(page, "Walter").locator("summary").click();
+    await row(page, "Walter").locator("summary").first().click();
     await space.bookGuest("Walt Second");
     await row(page, "Walt Second").waitFor();
     assert.ok(await row(page, "Walter").getByRole("link", { name: "Booking" }).isVisible());

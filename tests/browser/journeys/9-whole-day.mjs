@@ -106,7 +106,7 @@ export const alone = {
     await desk.locator(".toast", { hasText: "checked in" }).waitFor();
     await looked(desk, desktop, "day-today");
     await desk.fill("#today-search [name=q]", "Planning");
-    await desk.locator(`[id="${room.split("/").pop()}"] summary`).click();
+    await desk.locator(`[id="${room.split("/").pop()}"] summary`).first().click();
     await desk.locator(`[id="${room.split("/").pop()}"] a.danger`).click();
     await desk.fill("[name=reason]", "The heating has failed");
     await desk.click("button.danger");
@@ -115,9 +115,9 @@ export const alone = {
     assert.match(await member.innerText("main"), /The heating has failed/);
 
     // The member leaves early, and books tomorrow.
-    await clicks(member, [`form[action$="${first.id}/end"] button`], "ended");
-    const ended = (await bookings()).find((booking) => booking.id === first.id);
-    assert.equal(Date.parse(ended.ends_at), Date.parse(first.starts_at) + 3600 * 1000, "it ends with the running slot");
+    await clicks(member, [`#end-${first.id} > summary`, `form[action$="${first.id}/end"] button`], "ended");
+    const ended = await api("GET", `/bookings/${first.id}`, { token: bearer, at: phone.at });
+    assert.equal(ended.status, "past", "it ends at once");
     await member.goto("/?space=nevsky");
     await member.selectOption("#planner [name=time]", tomorrow.map((time) => time.slice(11)).join("-"));
     await member.check(`#day-${tomorrow[0].slice(0, 10)} input`);
