@@ -22,6 +22,7 @@ use self::{components::share_repeated_parts, error_codes::common_codes};
 use crate::{
     READS_BY_POST,
     problem::Code,
+    webhooks::message::WebhookMessage,
     wire::{FieldErrorBody, ProblemBody},
 };
 
@@ -35,7 +36,7 @@ use crate::{
         license(name = "MIT OR Apache-2.0"),
     ),
     servers((url = "/", description = "This node")),
-    components(schemas(ProblemBody, FieldErrorBody)),
+    components(schemas(ProblemBody, FieldErrorBody, WebhookMessage)),
     security(("bearer" = [])),
     tags(
         (name = "accounts", description = "Registering, signing in and out"),
@@ -86,6 +87,7 @@ pub(super) fn complete(document: Document) -> String {
         }
     }
 
+    document["webhooks"] = webhook_deliveries();
     refer_to_item_schemas(&mut document["components"]["schemas"]);
     let schemas = document["components"]["schemas"].as_object_mut();
     for schema in schemas.into_iter().flat_map(Map::values_mut) {
@@ -95,6 +97,18 @@ pub(super) fn complete(document: Document) -> String {
     // This comes last, because it compares the finished parts.
     share_repeated_parts(&mut document);
     document.to_string()
+}
+
+/// Describes the request that Mesto sends to a webhook's URL.
+fn webhook_deliveries() -> Value {
+    let schema = json!({"$ref": "#/components/schemas/WebhookMessage"});
+    json!({"event": {"post": {
+        "operationId": "receive_event",
+        "summary": "An event, signed as docs/api/webhooks.md describes",
+        "security": [],
+        "requestBody": {"required": true, "content": {"application/json": {"schema": schema}}},
+        "responses": {"2XX": {"description": "Received. After any other status, it is sent again."}},
+    }}})
 }
 
 /// Makes lists refer to their item schema instead of repeating it, so that a generated client uses

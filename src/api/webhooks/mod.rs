@@ -1,5 +1,6 @@
 //! Administrators' endpoints for webhooks.
 
+pub mod message;
 pub mod wire;
 
 use std::sync::Arc;

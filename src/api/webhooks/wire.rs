@@ -36,7 +36,8 @@ pub struct NewWebhookBody {
     #[serde(default)]
     #[schema(example = "nevsky")]
     pub space: Option<String>,
-    /// The event kinds. If omitted or `null`, all kinds, including future ones.
+    /// The event kinds, of those in `EventKind`. If omitted or `null`, it gets the events of spaces, including future kinds. Those about accounts, plans, teams,
+    /// passes, settings and months must be named.
     #[serde(default)]
     #[schema(min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
     pub events: Option<Vec<String>>,
@@ -50,7 +51,7 @@ pub struct WebhookPatch {
     #[serde(default)]
     #[schema(example = "https://example.com/mesto", min_length = 1, max_length = 512)]
     pub url: Option<String>,
-    /// The event kinds; `null` for all.
+    /// The event kinds; `null` for the events of spaces.
     #[serde(default, deserialize_with = "given")]
     #[schema(
         value_type = Option<Vec<String>>,
@@ -101,7 +102,7 @@ pub struct WebhookBody {
     pub space: Option<String>,
     /// The destination URL.
     pub url: String,
-    /// The event kinds; `null` for all.
+    /// The event kinds; `null` for the events of spaces.
     pub events: Option<Vec<&'static str>>,
     /// `active`; `paused` by an administrator; `disabled` by itself, after too many failed attempts or a `410 Gone`.
     #[schema(example = "active")]
@@ -284,7 +285,7 @@ fn parse_url(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
     }
 }
 
-/// Parses the field `events`. Returns `Some(None)`, which means all kinds, if there is no list,
+/// Parses the field `events`. Returns `Some(None)`, which means the default kinds, if there is no list,
 /// and `None` if the list is invalid.
 fn parse_kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<EventKinds>> {
     let Some(names) = names else {

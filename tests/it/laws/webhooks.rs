@@ -4,6 +4,7 @@
 use std::{sync::Arc, time::Duration};
 
 use futures_util::{FutureExt, future::BoxFuture};
+use mesto_api::webhooks::message::WebhookMessage;
 use mesto_service::webhooks::{DeliveryError, Post, WebhookClient, dispatcher::Dispatcher};
 use parking_lot::Mutex;
 use serde_json::Value;
@@ -19,6 +20,7 @@ struct Receiver(Mutex<Vec<Value>>);
 
 impl WebhookClient for Receiver {
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), DeliveryError>> {
+        serde_json::from_str::<WebhookMessage>(&post.body).expect("the documented schema");
         self.0.lock().push(serde_json::from_str(&post.body).expect("JSON"));
         async { Ok(()) }.boxed()
     }
