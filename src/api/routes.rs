@@ -73,6 +73,7 @@ fn table() -> Vec<Operation> {
         // Bookings.
         bookings::booking { create, list, check, show, change, cancel, end }
         statements::waivers { waive, remove }
+        bookings::undo { undo, restore }
         bookings::check_ins { check_in, check_in_at_desk, record_arrival }
 
         // Waitlists.
@@ -83,11 +84,11 @@ fn table() -> Vec<Operation> {
 
         // Groups and series.
         bookings::groups { suggest, create, show, cancel }
-        bookings::series { create, show, change, cancel }
+        bookings::series { create, show, change, cancel, restore }
 
         // Meetings.
         meetings::approval { approve, decline, approve_series, decline_series }
-        meetings::attendees { decline, check_in, respond, arrive }
+        meetings::attendees { show, reply, decline, check_in, respond, arrive }
         bookings::feeds { open_room, close_room, of_room }
         meetings::visitors { create, list, remove, check_in }
         meetings::public_requests { create, confirm, withdraw, check_in }

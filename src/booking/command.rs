@@ -40,7 +40,7 @@ use crate::{
     secret::{KeySecret, PasswordHash, TokenHash},
     spaces::{
         block::BlockDraft,
-        calendar::LocalStart,
+        calendar::{LocalDate, LocalStart},
         layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails},
         removal::{Removal, RemovalTarget},
     },
@@ -403,6 +403,8 @@ pub enum Command {
         from: Option<Instant>,
         /// Only the bookings that start then or earlier.
         until: Added<8, Instant>,
+        /// The first and the last local date of that range, for the dates that are not booked yet.
+        days: Added<10, (LocalDate, LocalDate)>,
     },
     /// The mail outbox and notification preferences.
     Mail(MailCommand),
@@ -540,6 +542,15 @@ pub enum Command {
         placement: Placement,
         /// The version that was placed. Refused as stale if the booking has another.
         placed_from: u32,
+    },
+    /// Rolling a series on, and restoring one.
+    Series { since: Since<10>, command: crate::bookings::series::SeriesCommand },
+    /// [Undoes](crate::bookings::undo) the last move of a booking. The caller who made it.
+    UndoMove {
+        since: Since<10>,
+        booking: BookingId,
+        /// Each booking that moved with it, and its former place.
+        places: Vec<(BookingId, MoveTo)>,
     },
 }
 

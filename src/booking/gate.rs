@@ -253,3 +253,17 @@ pub const KNOWS_FALLBACKS: Gate = Gate(10);
 pub const CLOSING_REACHES_EVERYBODY: Gate = Gate(10);
 /// Whether the statistics leave out offers, requests and undone bookings, which were never certain.
 pub const COUNTS_ONLY_REAL_CANCELLATIONS: Gate = Gate(10);
+/// Whether a series stores its [intent](crate::bookings::series), can roll on, and is sent as one
+/// calendar event for each email.
+pub const STORES_SERIES_INTENT: Gate = Gate(10);
+/// Whether whoever moved a booking can [undo](crate::bookings::undo) that.
+pub const UNDOES_MOVES: Gate = Gate(10);
+/// Whether a move to another day takes back the arrivals of attendees, and a full room keeps only
+/// those from being asked again whom it cannot hold.
+pub const RESETS_ARRIVALS: Gate = Gate(10);
+/// Whether a new title or description is emailed to the booking's own user too.
+pub const EMAILS_OWN_TEXT: Gate = Gate(10);
+/// Whether the link that stopped an address's emails can resume them after its meeting is erased.
+pub const REMEMBERS_OPT_OUT_LINKS: Gate = Gate(10);
+/// Whether an attendee who is listed again keeps their place in the index of their address.
+pub const KEEPS_ATTENDEE_INDEX: Gate = Gate(10);

@@ -485,6 +485,10 @@ pub enum Refusal {
     OverCapacity { capacity: u16 },
     #[error("the month has not ended in every space")]
     MonthNotEnded,
+    #[error(
+        "there is nothing to undo: only the caller's own booking or move of the last two minutes can be, while nothing has changed since"
+    )]
+    TooLateToUndo,
 }
 
 impl Refusal {
@@ -551,6 +555,7 @@ impl Refusal {
             Refusal::ApprovalPending => "approval_pending",
             Refusal::NotPending => "not_pending",
             Refusal::OverCapacity { .. } => "over_capacity",
+            Refusal::TooLateToUndo => "too_late_to_undo",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",

@@ -30,6 +30,7 @@ impl Service {
                 self.resolve_waitlists().await;
                 self.recount_bookings().await;
                 self.review_bookings().await;
+                self.roll_series().await;
                 self.continue_statements().await;
             }
         }

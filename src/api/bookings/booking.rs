@@ -13,7 +13,7 @@ use std::sync::Arc;
 use axum::extract::State;
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId, query::StartCursor};
 use mesto_service::{
-    Indexed,
+    Failure, Indexed,
     bookings::{
         booking::NewDetails, booking_list::ListOrder, channel::Channel, history::Listing,
         shown::ShownBooking,
@@ -265,7 +265,13 @@ pub(crate) async fn show(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let result = app.service.booking(&caller, query.consistency, id).await?;
+    let result = match app.service.booking(&caller, query.consistency, id).await {
+        Err(Failure::NotFound(_)) => {
+            let meeting = app.service.meeting_of_attendee(&caller, query.consistency, id).await?;
+            meeting.map(|meeting| meeting.invitation.shown)
+        }
+        own => own?,
+    };
     Ok(shown(result))
 }
 

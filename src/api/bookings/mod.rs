@@ -6,5 +6,6 @@ pub(crate) mod check_ins;
 pub(crate) mod feeds;
 pub(crate) mod groups;
 pub(crate) mod series;
+pub(crate) mod undo;
 pub(crate) mod waitlist;
 pub mod wire;

@@ -1,13 +1,15 @@
 //! Endpoints for recurring bookings (series).
 
-use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_service::{Consistency, bookings::channel::Channel};
 
 use super::wire::{
     booking::take_address,
-    series::{SeriesBody, SeriesCancelRequest, SeriesChangeRequest, SeriesRequest},
+    series::{
+        SeriesBody, SeriesCancelRequest, SeriesChangeRequest, SeriesRequest, SeriesRestoreRequest,
+    },
 };
 use crate::{
     App,
@@ -19,9 +21,10 @@ use crate::{
 /// Create a recurring booking
 ///
 /// Every day, week or month, on some weekdays, until a date, at most 106 times: all occurrences, or none. Each has the same local time.
+/// With `rolling`, the dates beyond the booking window are booked as it reaches them, and the series needs no end.
 /// On a refusal, `conflicts` lists every occurrence that cannot be booked: `occurrence` (its number from 0), `desk`,
 /// `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To skip occurrences, name their
-/// dates in `except`.
+/// dates in `except`, or set `skip_conflicts`.
 #[utoipa::path(post, path = "/api/v1/bookings/series", tag = "bookings", operation_id = "create_series", request_body = SeriesRequest, responses(
     (status = 201, description = "The series", body = SeriesBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
@@ -33,9 +36,14 @@ pub(crate) async fn create(
     SignedIn(caller): SignedIn,
     Json { mut value, write }: Json<SeriesRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
+    let service = &app.service;
+    if let Some(id) = value.adopted()? {
+        let booking = service.booking(&caller, Consistency::Linearizable, id).await?;
+        value.take_place_of(&booking.value.details);
+    }
+
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
-    let service = &app.service;
     let result = match address {
         Some(address) => service.book_series_for(&caller, &write, &address, wanted).await?,
         None => service.book_series(&caller, &write, Channel::Api, &wanted).await?,
@@ -83,7 +91,7 @@ pub(crate) async fn change(
 /// Cancel the rest of a series
 ///
 /// Cancels the series' bookings that can still be cancelled, either all or those between `from` and `until`. Bookings that have
-/// started or start too soon stay. Cancelling again changes nothing. A single occurrence is cancelled like any booking. The
+/// started or start too soon stay. A rolling series books no later date in that range either. Cancelling again changes nothing. A single occurrence is cancelled like any booking. The
 /// body is optional.
 #[utoipa::path(post, path = "/api/v1/bookings/series/{id}/cancel", tag = "bookings", operation_id = "cancel_series", request_body = Option<SeriesCancelRequest>,
     params(("id" = String, Path, description = "Its id")),
@@ -100,5 +108,29 @@ pub(crate) async fn cancel(
     let JsonOrNothing(request) = request;
     let (id, (from, until)) = (id_in_path(&id, "series")?, request.value.parse()?);
     let result = app.service.cancel_series(&caller, &request.write, id, from, until).await?;
+    Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
+}
+
+/// Restore a cancelled series
+///
+/// Undoes the last cancellation of several dates: they return with their replies, approval and charges, and a rolling series goes on.
+/// For the member who cancelled them, and for staff. Restoring again changes nothing. The body is optional.
+#[utoipa::path(post, path = "/api/v1/bookings/series/{id}/restore", tag = "bookings", operation_id = "restore_series", request_body = Option<SeriesRestoreRequest>,
+    params(("id" = String, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The series as it is now", body = SeriesBody),
+        (status = 403, description = "`forbidden`: somebody else has cancelled it"),
+        (status = 409, description = "`conflicts` with the reason for each occurrence; `upgrade_pending`"),
+))]
+pub(crate) async fn restore(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    JsonOrNothing(request): JsonOrNothing<SeriesRestoreRequest>,
+) -> Result<JsonResponse<SeriesBody>, Problem> {
+    let id = id_in_path(&id, "series")?;
+    let skips = request.value.skip_conflicts;
+    let result =
+        app.service.restore_series(&caller, &request.write, Channel::Api, id, skips).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

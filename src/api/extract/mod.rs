@@ -182,20 +182,23 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let limits = app.service.limits();
-        if is_json(request.headers()) {
-            return read_json(request, limits, limits.body_bytes).await.map(Self);
-        }
-
-        // Under any other media type, the body must be empty, and counts as `{}`.
         let head = write_head(&request)?;
-        if !read(request, limits, limits.body_bytes).await?.is_empty() {
+        let is_declared = is_json(request.headers());
+        let text = read_text(request, limits, limits.body_bytes, Code::MalformedJson).await?;
+
+        // Generated clients declare JSON even when they send no body.
+        if text.is_empty() {
+            return Ok(Self(Json { value: T::default(), write: head.into_write(b"{}") }));
+        }
+        if !is_declared {
             return Err(Problem::new(
                 Code::UnsupportedMediaType,
                 "send the body as application/json",
             ));
         }
 
-        Ok(Self(Json { value: T::default(), write: head.into_write(b"{}") }))
+        let value = parse(text.as_bytes())?;
+        Ok(Self(Json { value, write: head.into_write(canonical(text.as_bytes())?.as_bytes()) }))
     }
 }
 

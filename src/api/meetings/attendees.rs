@@ -3,17 +3,76 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State};
-use mesto_booking::meetings::invitation::LinkAction;
-use mesto_service::{Context, Failure};
+use mesto_booking::meetings::invitation::{LinkAction, Meeting};
+use mesto_service::{Consistency, Context, Failure};
 
-use super::wire::attendance::{AttendanceBody, AttendanceRequest, AttendanceToken};
+use super::wire::attendance::{AttendanceBody, AttendanceRequest, AttendanceToken, ReplyRequest};
 use crate::{
     App,
     bookings::{booking::shown, wire::booking::BookingBody},
-    extract::{Json, NoBody, PathText, PathTexts, SignedIn, StaffMember, id_in_path},
+    extract::{
+        Json, NoBody, NoParameters, PathText, PathTexts, Query, SignedIn, StaffMember, id_in_path,
+    },
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
+
+/// The caller's replies
+///
+/// For a member who is an attendee of this booking: their reply to it, and to the other upcoming dates of its series.
+#[utoipa::path(
+    get,
+    path = "/api/v1/bookings/{id}/attendance",
+    tag = "meetings",
+    operation_id = "show_attendance",
+    params(("id" = String, Path, description = "The booking's id")),
+    responses((status = 200, description = "The caller's invitation", body = AttendanceBody)),
+)]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<AttendanceBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let meeting = app.service.meeting_of_attendee(&caller, query.consistency, id).await?;
+    Ok(JsonResponse::ok(meeting, |meeting| AttendanceBody::of_member(&meeting)))
+}
+
+/// Accept or decline an invitation
+///
+/// For a member who is an attendee of this booking. Replying again changes nothing.
+#[utoipa::path(
+    put,
+    path = "/api/v1/bookings/{id}/attendance",
+    tag = "meetings",
+    operation_id = "set_attendance",
+    request_body = ReplyRequest,
+    params(("id" = String, Path, description = "The booking's id")),
+    responses(
+        (status = 200, description = "The caller's invitation as it is now", body = AttendanceBody),
+        (
+            status = 409,
+            description = "`booking_cancelled`; `already_started`: the meeting is over; \
+                `over_capacity`: a seat that was declined has gone to another",
+        ),
+    ),
+)]
+pub(crate) async fn reply(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: Json<ReplyRequest>,
+) -> Result<JsonResponse<AttendanceBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let response = request.value.parse()?;
+    let read = || app.service.meeting_of_attendee(&caller, Consistency::Linearizable, id);
+
+    let booking = read().await?.value.invitation.shown.details.booking;
+    let dates = if request.value.all_dates { Meeting::of(&booking) } else { Meeting::Booking(id) };
+    app.service.respond(&caller, &request.write, dates, response).await?;
+    Ok(JsonResponse::ok(read().await?, |meeting| AttendanceBody::of_member(&meeting)))
+}
 
 /// Decline an invitation
 ///

@@ -167,6 +167,7 @@ codes! {
     NotPending = "not_pending", CONFLICT, false, "The booking does not await a decision";
     OverCapacity = "over_capacity", CONFLICT, false, "The room is too small";
     MonthNotEnded = "month_not_ended", CONFLICT, false, "The month has not ended in every space";
+    TooLateToUndo = "too_late_to_undo", CONFLICT, false, "This can no longer be undone";
     TeamNameTaken = "team_name_taken", CONFLICT, false, "Another team has this name";
     TeamInUse = "team_in_use", CONFLICT, false, "The team still has members";
     AlreadyInTeam = "already_in_team", CONFLICT, false, "The user is in a team already";

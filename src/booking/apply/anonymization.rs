@@ -93,8 +93,10 @@ impl Applier<'_> {
 
         // A series and a group name a user too, and go with their last booking.
         if let Some(mut series) = booking.series.and_then(|id| keys::SERIES.get(self.store, id))
+            && !series.goes_on()
             && self.are_anonymous(series.bookings())
         {
+            self.erase_series_texts(&series);
             series.user = UserId::NOBODY;
             keys::SERIES.save(self.store, &series);
         }

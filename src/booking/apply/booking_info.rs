@@ -65,6 +65,7 @@ impl Applier<'_> {
 
         keys::booking_info::put(self.store, booking, &BookingInfo::default());
         self.forget_customer_of(booking);
+        self.forget_move(booking.id);
     }
 
     /// Reads a booking that an index or a timer names, and that therefore exists.

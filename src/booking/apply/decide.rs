@@ -40,6 +40,9 @@ impl Applier<'_> {
                 self.restore_booking(booking, &placement, placed_from)
             }
             Command::UndoOwnBooking { booking, .. } => self.undo_own_booking(booking),
+            Command::UndoMove { booking, places, .. } => {
+                self.atomically(|applier| applier.undo_move(booking, &places))
+            }
             Command::UndoBookingAsStaff { booking, .. } => self.undo_booking_as_staff(booking),
 
             // Check-in.
@@ -58,13 +61,28 @@ impl Applier<'_> {
             Command::CancelGroup { group } => self.cancel_group(group),
             Command::CreateSeries { for_user, desk, rule, occurrences, answers, details } => {
                 let answers = answers.into_inner();
-                let details = details.into_inner();
-                self.create_series(for_user, desk, rule, &occurrences, answers, details)
+                let mut details = details.into_inner();
+                let intent = details.as_mut().and_then(|details| details.intent.take());
+                match (details, intent) {
+                    (Some(details), Some(new)) => self.atomically(|applier| {
+                        applier.create_series_with_intent(
+                            for_user,
+                            &occurrences,
+                            answers,
+                            &details,
+                            &new,
+                        )
+                    }),
+                    (details, _) => {
+                        self.create_series(for_user, desk, rule, &occurrences, answers, details)
+                    }
+                }
             }
             Command::ChangeSeries { change, .. } => self.change_series(&change),
-            Command::CancelSeries { series, from, until } => {
-                self.cancel_series(series, from, until.get())
+            Command::CancelSeries { series, from, until, days } => {
+                self.cancel_series(series, from, until.get(), days.get())
             }
+            Command::Series { command, .. } => self.decide_series_command(command),
             Command::BulkCancel { space, bulk_cancel } => self.bulk_cancel(space, &bulk_cancel),
             Command::Import { batch, .. } => self.import_batch(batch),
 

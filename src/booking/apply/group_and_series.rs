@@ -34,6 +34,7 @@ use crate::{
     },
     query,
     reply::{Invalid, Outcome, RecordKind, Refusal},
+    spaces::calendar::LocalDate,
 };
 
 /// A part of a group or series: one booking that is still to be judged.
@@ -173,7 +174,7 @@ impl Applier<'_> {
         Ok(guest.id)
     }
 
-    /// Books one desk for several times, all or none.
+    /// Books one desk for several times, all or none, as a series without an intent.
     pub(super) fn create_series(
         &mut self,
         for_user: Option<UserId>,
@@ -216,17 +217,9 @@ impl Applier<'_> {
         let bookings = self.book_all(space, &parts, &draft)?;
 
         let series = Series {
-            id,
-            space,
-            desk,
-            user,
-            rule,
-            created_at: self.now(),
             size: size_of(&bookings),
             first: Added(first),
-            added: Added(None),
-            changed_from: Default::default(),
-            former_weekdays: Default::default(),
+            ..Series::new(id, (space, desk), user, rule, self.now())
         };
         keys::SERIES.save(self.store, &series);
         Ok(Outcome::Series { series, bookings })
@@ -307,8 +300,7 @@ impl Applier<'_> {
         if conflicts.is_empty() {
             return Ok(booked);
         }
-        limit_reasons(&mut conflicts);
-        Err(Refusal::Conflicts(conflicts))
+        Err(refuse_all(conflicts))
     }
 
     fn admit_part(&self, space: SpaceId, part: &PlannedBooking<'_>) -> Result<Admitted, Refusal> {
@@ -355,9 +347,15 @@ impl Applier<'_> {
         id: SeriesId,
         from: Option<Instant>,
         until: Option<Instant>,
+        days: Option<(LocalDate, LocalDate)>,
     ) -> Result<Outcome, Refusal> {
         let series = self.own_series(id)?;
         let starts = from.unwrap_or(Instant::EPOCH)..=until.unwrap_or(Instant::MAX);
+        if self.is_enabled(gate::STORES_SERIES_INTENT) {
+            return self
+                .atomically(|applier| applier.cancel_series_with_intent(series, starts, days));
+        }
+
         self.cancel_parts(series.user, series.bookings(), |booking| {
             starts.contains(&booking.interval.starts())
         })?;
@@ -371,7 +369,7 @@ impl Applier<'_> {
     }
 
     /// A series that the caller may act on.
-    fn own_series(&self, id: SeriesId) -> Result<Series, Refusal> {
+    pub(super) fn own_series(&self, id: SeriesId) -> Result<Series, Refusal> {
         let authority = self.authority()?;
         keys::SERIES
             .get(self.store, id)
@@ -384,7 +382,7 @@ impl Applier<'_> {
     ///
     /// # Errors
     /// Some bookings are left and none can be cancelled: the refusal for the first of them.
-    fn cancel_parts(
+    pub(super) fn cancel_parts(
         &mut self,
         owner: UserId,
         ids: impl Iterator<Item = BookingId>,
@@ -449,10 +447,11 @@ fn in_order(occurrences: &[Placement]) -> bool {
     occurrences.windows(2).all(|pair| starts(&pair[0]) < starts(&pair[1]))
 }
 
-/// Drops the reasons that would make the stored reply larger than one value of the store.
-fn limit_reasons(conflicts: &mut [Conflict]) {
+/// The refusal of a whole request for these conflicts, without the reasons that would make the
+/// stored reply larger than one value of the store.
+pub(super) fn refuse_all(mut conflicts: Vec<Conflict>) -> Refusal {
     let mut bytes = 0;
-    for conflict in conflicts {
+    for conflict in &mut conflicts {
         if let Refusal::DeskBlocked { reason, .. } = &mut conflict.refusal {
             bytes += reason.as_ref().map_or(0, |reason| reason.as_str().len());
             if bytes > crate::spaces::rules::MAX_REASONS_BYTES {
@@ -460,4 +459,5 @@ fn limit_reasons(conflicts: &mut [Conflict]) {
             }
         }
     }
+    Refusal::Conflicts(conflicts)
 }

@@ -56,11 +56,13 @@ mod reminders;
 mod removal;
 mod rooms;
 mod running;
+mod series;
 mod settings;
 mod statements;
 mod statistics;
 mod timers;
 mod undo;
+mod undo_move;
 mod waitlist;
 mod waitlist_details;
 mod waitlist_fallback;
@@ -85,8 +87,8 @@ use crate::{
     statistics::Month,
     store::StoreMut,
 };
-use meetings::SeriesNotes;
 pub use preview::{Preview, preview, preview_terms, read_after};
+use series::SeriesNotes;
 use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.

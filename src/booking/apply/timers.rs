@@ -14,7 +14,7 @@
 
 use super::Applier;
 use crate::command::Actor;
-use crate::ids::{BookingId, CustomerId, TeamInvitationId, UserId};
+use crate::ids::{BookingId, CustomerId, SeriesId, TeamInvitationId, UserId};
 use crate::instant::Instant;
 use crate::keys;
 use crate::keys::timer::{Timer, TimerKind};
@@ -93,6 +93,8 @@ impl Applier<'_> {
             TimerKind::RecipientsExpire => {
                 keys::RECIPIENTS.delete(self.store, UserId::from_number(timer.id));
             }
+            TimerKind::SeriesExpires => self.expire_series_details(SeriesId::from_number(timer.id)),
+            TimerKind::MoveExpires => self.expire_move(BookingId::from_number(timer.id)),
             TimerKind::VisitorExpires => self.expire_visitor(timer),
             TimerKind::TeamInvitationExpires => {
                 self.remove_team_invitation(TeamInvitationId::from_number(timer.id));

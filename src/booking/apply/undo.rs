@@ -15,7 +15,7 @@ use crate::{
     command::{Placement, UNDO_WITHIN_MS},
     format::Added,
     gate,
-    ids::BookingId,
+    ids::{BookingId, index_of},
     keys,
     ledger::EventKind,
     reply::{Outcome, RecordKind, Refusal},
@@ -72,7 +72,14 @@ impl Applier<'_> {
             }
             self.take_back(booking);
         }
-        Ok(Outcome::Booking(self.stored_booking(id)))
+
+        let booking = self.stored_booking(id);
+        if let Some(series) = booking.series
+            && index_of(series.number()) == index_of(id.number())
+        {
+            self.end_rolling(series);
+        }
+        Ok(Outcome::Booking(booking))
     }
 
     /// Undoes a cancellation. A booking that is not cancelled stays as it is.

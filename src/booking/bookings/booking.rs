@@ -167,6 +167,18 @@ impl Booking {
         if self.is_recurring.is_some() { self.series } else { None }
     }
 
+    /// Whether calendars show it as not certain.
+    #[must_use]
+    pub fn is_tentative(&self) -> bool {
+        self.is_pending() || (self.is_active() && self.unavailable.is_some())
+    }
+
+    /// Whether it is of the kind that can become the first date of a series.
+    #[must_use]
+    pub fn can_repeat(&self) -> bool {
+        self.series.is_none() && self.group.is_none() && !self.is_guest() && self.hold.is_none()
+    }
+
     #[must_use]
     pub fn is_waived(&self) -> bool {
         self.waived_minutes.is_some()

@@ -5,9 +5,14 @@
 //! together.
 //!
 //! The bookings that a group or series is made with are not listed in it: ids of one entry are
-//! numbered in a row, so they are the ones that follow its own id.
+//! numbered in a row, so they are the ones that follow its own id. From format 10, a series has an
+//! [intent](super::series), which lists them.
 
-use super::{booking::Booking, recurrence::Recurrence};
+use super::{
+    booking::Booking,
+    recurrence::Recurrence,
+    series::{Intent, IntentChange, NewIntent},
+};
 use crate::{
     command::{MoveTo, Placement},
     format::Added,
@@ -72,12 +77,13 @@ pub struct Series {
     pub size: u16,
     /// The date from which its rule counts. A series from before format 9 has none.
     pub first: Added<9, LocalDate>,
-    /// The bookings that changes have added.
+    /// The bookings that changes have added. An intent replaces this and the next two.
     pub added: Added<9, Vec<BookingId>>,
     /// The latest time from which it was changed. Added dates continue the bookings from then on.
     pub changed_from: Added<9, Instant>,
     /// The weekdays before their last change, which return if staff do not approve it.
     pub former_weekdays: Added<9, super::recurrence::Weekdays>,
+    pub intent: Added<10, Box<Intent>>,
 }
 
 /// Makes a new series one recurring event, and gives each date these details.
@@ -88,9 +94,10 @@ pub struct SeriesDetails {
     pub title: Option<Title>,
     pub description: Option<Description>,
     pub attendees: Vec<Person>,
+    pub intent: Added<10, Box<NewIntent>>,
 }
 
-/// New weekdays, or a new end.
+/// New weekdays, or a new end, of a series without an intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewDates {
     /// See [`Series::first`].
@@ -121,9 +128,28 @@ pub struct SeriesChange {
     pub dates: Added<9, NewDates>,
     /// The list that was edited into `attendees`. With it, each date gets only the difference.
     pub former_attendees: Added<9, Vec<Person>>,
+    /// It takes the place of `dates`.
+    pub intent: Added<10, Box<IntentChange>>,
 }
 
 impl SeriesChange {
+    /// The bookings that it cancels instead of changing them.
+    #[must_use]
+    pub fn dropped(&self) -> &[BookingId] {
+        match (self.intent.as_ref(), self.dates.as_ref()) {
+            (Some(change), _) => &change.dropped,
+            (None, Some(dates)) => &dates.dropped,
+            (None, None) => &[],
+        }
+    }
+
+    /// The placements of the dates that it adds.
+    pub fn added(&self) -> impl Iterator<Item = Placement> {
+        let of_intent = self.intent.iter().flat_map(|change| &change.added);
+        let of_dates = self.dates.iter().flat_map(|dates| &dates.added);
+        of_intent.map(|new| new.placement).chain(of_dates.copied())
+    }
+
     /// Whether a change from this time on applies to a booking of the series.
     #[must_use]
     pub fn reaches(booking: &Booking, from: Instant, now: Instant) -> bool {
@@ -140,16 +166,58 @@ impl Group {
 }
 
 impl Series {
+    /// A series at a space's desk, without bookings.
+    #[must_use]
+    pub fn new(
+        id: SeriesId,
+        (space, desk): (SpaceId, DeskId),
+        user: UserId,
+        rule: Recurrence,
+        created_at: Instant,
+    ) -> Self {
+        Series {
+            id,
+            space,
+            desk,
+            user,
+            rule,
+            created_at,
+            size: 0,
+            first: Added(None),
+            added: Added(None),
+            changed_from: Added(None),
+            former_weekdays: Added(None),
+            intent: Added(None),
+        }
+    }
+
+    /// Whether the booking window has still to reach some of its dates.
+    #[must_use]
+    pub fn goes_on(&self) -> bool {
+        self.intent.as_ref().is_some_and(|intent| intent.has_undecided_days())
+    }
+
     /// Sorts its bookings by time. They are in order already, unless a change has added some.
     pub(crate) fn sort(&self, bookings: &mut [Booking]) {
-        if self.added.is_some() {
+        let has_added = || {
+            bookings.iter().any(|booking| booking.created_at != self.created_at)
+                || bookings.len() != usize::from(self.size)
+        };
+        if self.added.is_some() || (self.intent.is_some() && has_added()) {
             bookings.sort_by_key(|booking| (booking.interval.starts(), booking.id));
         }
     }
 
-    /// Its bookings, in order of time as it was made, and then the added ones.
+    /// Its bookings, in the order of its rule's dates. Without an intent, added ones come last.
     pub fn bookings(&self) -> impl Iterator<Item = BookingId> + use<> {
-        ids_after(self.id.number(), self.size).chain(self.added.cloned().unwrap_or_default())
+        let ids: Vec<BookingId> = match self.intent.as_ref() {
+            Some(intent) => intent.dates.iter().map(|date| date.booking).collect(),
+            None => {
+                let added = self.added.iter().flatten().copied();
+                ids_after(self.id.number(), self.size).chain(added).collect()
+            }
+        };
+        ids.into_iter()
     }
 }
 

@@ -13,6 +13,7 @@ pub mod nearby;
 pub mod origin;
 pub mod recurrence;
 pub mod review;
+pub mod series;
 pub mod timetable;
 pub mod undo;
 pub mod waitlist;

@@ -27,6 +27,8 @@ pub enum Origin {
     Latecomer {
         by_staff: bool,
     },
+    /// A booking that returns to the place that it has just left.
+    Undo,
     Import,
     /// An imported booking that has ended, at a desk that is out of service now.
     PastImport,
@@ -112,6 +114,7 @@ impl Origin {
             Self::Promotion { by_staff: true } => (all,     Always,  Never,   Never,   false, false,  false),
             Self::Latecomer { by_staff: false } => (late,   Always,  Never,   Never,   true,  false,  false),
             Self::Latecomer { by_staff: true } => (late,    Always,  Never,   Never,   false, false,  false),
+            Self::Undo                         => (late,    Never,   Never,   Never,   false, false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
             Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),
             Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),

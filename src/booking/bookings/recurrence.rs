@@ -1,6 +1,6 @@
 //! Recurrence rules: every N days, weeks or months, on given days, until a date.
 //!
-//! A series stores its rule for display. The proposer computes the dates, which travel in the command.
+//! A rule gives local dates. The proposer turns those into times, which travel in the command.
 //!
 //! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10).
 
@@ -115,10 +115,41 @@ pub struct Recurrence {
     pub interval: u8,
     /// The weekdays on which it occurs.
     pub weekdays: Weekdays,
-    /// The local date of the last occurrence.
+    /// The local date of the last occurrence, or [`LocalDate::LAST`] if there is none.
     pub until: LocalDate,
     /// The day on which its weeks begin, if that is not Monday and makes a difference.
     pub week_start: Added<9, u8>,
+}
+
+impl Recurrence {
+    /// Whether it gives a date, if it counts from `first`. Its end is not looked at.
+    #[must_use]
+    pub fn falls_on(&self, first: LocalDate, date: LocalDate) -> bool {
+        if date < first {
+            return false;
+        }
+
+        let month = |date: LocalDate| u32::from(date.year()) * 12 + u32::from(date.month());
+        let is_on_weekday = self.weekdays.contains(date.weekday());
+        let (steps, is_its_day) = match self.frequency {
+            Frequency::Daily => (date.days_since_epoch() - first.days_since_epoch(), is_on_weekday),
+            Frequency::Weekly => (self.week_of(date) - self.week_of(first), is_on_weekday),
+            Frequency::Monthly(_, day @ MonthDay::Date(_)) => {
+                (month(date) - month(first), day.is(date))
+            }
+            Frequency::Monthly(_, day) => {
+                (month(date) - month(first), is_on_weekday && day.is(date))
+            }
+        };
+        is_its_day && steps.is_multiple_of(self.interval.into())
+    }
+
+    /// The number of a date's week, by the day on which this rule's weeks begin.
+    #[must_use]
+    pub fn week_of(&self, date: LocalDate) -> u32 {
+        // Day 0 is a Thursday, so the Monday ten days before it begins week 0.
+        (date.days_since_epoch() + 10 - u32::from(self.week_start.unwrap_or(0) % 7)) / 7
+    }
 }
 
 /// Writes the RRULE, with `UNTIL` as a local date. The alternate form (`{:#}`) omits `UNTIL`.
@@ -143,7 +174,7 @@ impl fmt::Display for Recurrence {
         if let Some(name) = self.week_start.and_then(|it| DAY_NAMES.get(usize::from(it))) {
             write!(f, ";WKST={name}")?;
         }
-        if f.alternate() {
+        if f.alternate() || self.until == LocalDate::LAST {
             return Ok(());
         }
         let (year, month, day) = (self.until.year(), self.until.month(), self.until.day());

@@ -20,6 +20,8 @@
 //! | `0x30` | [`ledger`] | index 8, ordinal 2 |
 //! | `0x31`, `0x32` | [`wait_details`] | wait 8, and for an attendee their number 2 |
 //! | `0x33`, `0x34` | [`wait_details`] by attendee | user 8 or hash of the address 32, wait 8 |
+//! | `0x36` to `0x38` | [`series_details`] | series 8, number of a part or an attendee 2 |
+//! | `0x39`, `0x3a` | [`series_details`] by attendee | user 8 or hash of the address 32, series 8, number 2 |
 //! | `0x40` | [`stored_reply`] | kind of key 1, generation 4, key 16 |
 //! | `0x51` | [`desk_month`] | space 8, month 4, desk 8 |
 //! | `0x54` | [`notice`] | index 8 |
@@ -52,6 +54,7 @@ pub(crate) mod ledger;
 pub(crate) mod notice;
 pub(crate) mod passwords_off;
 pub(crate) mod pending_work;
+pub(crate) mod series_details;
 pub(crate) mod session_by_token;
 pub(crate) mod settings;
 pub(crate) mod space;

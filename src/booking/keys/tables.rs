@@ -19,6 +19,8 @@ use crate::{
         feed::{Feed, RoomFeed},
         group_and_series::{Group, Series},
         review,
+        series::{Intent, NextRoll},
+        undo::{LastMove, SeriesMove},
         waitlist::Wait,
     },
     branding::{
@@ -217,6 +219,7 @@ pub(crate) const LEFT_TEAMS: Table<(Month, UserId), Vec<(TeamId, Instant)>> = Ta
 
 type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);
+type ByRevisionAndTime = (u64, (Instant, SeriesId));
 type ByEnd = (Instant, BookingId);
 type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
 
@@ -240,6 +243,15 @@ pub(crate) const DISPLAY_UNDO: Table<DeskId, Instant> = Table::new(0xfa);
 pub(crate) const OPENED_DOOR: Index<BookingId> = Index::new(0xfb);
 pub(crate) const GROUP: Table<GroupId, Group> = Table::new(0x27);
 pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
+/// The series with an intent, until their texts are erased.
+pub(crate) const SERIES_OF_USER: Index<(UserId, SeriesId)> = Index::new(0x3b);
+/// The rolling series of a space, by the schedule revision that they have seen, and then by time.
+pub(crate) const NEXT_ROLL: Table<(SpaceId, ByRevisionAndTime), (SeriesId, NextRoll)> =
+    Table::new(0x3c);
+pub(crate) const LAST_MOVE: Table<BookingId, LastMove> = Table::new(0x3d);
+pub(crate) const LAST_SERIES_MOVE: Table<SeriesId, SeriesMove> = Table::new(0x3e);
+/// The intent of a series before that move.
+pub(crate) const FORMER_INTENT: Table<SeriesId, Intent> = Table::new(0x3f);
 pub(crate) const WAIT: Table<WaitId, Wait> = Table::new(0x2c);
 /// Whether an entry was passed over because of its user's bookings. It is tried again when the user
 /// gives one up.
@@ -255,6 +267,8 @@ pub(crate) const ROOM_FEED_BY_TOKEN: Table<TokenHash, RoomFeed> = Table::new(0xf
 pub(crate) const RECIPIENTS: Table<UserId, Vec<([u8; 32], bool)>> = Table::new(0xf6);
 /// The digests of the outside addresses that want no invitations.
 pub(crate) const OPTED_OUT: Index<[u8; 32]> = Index::new(0xf7);
+/// The digest of the address that a link has opted out, by the digest of the link's token.
+pub(crate) const OPT_OUT_LINK: Table<[u8; 32], [u8; 32]> = Table::new(0x41);
 /// The bookings that await approval.
 pub(crate) const PENDING: Index<((), BookingId)> = Index::new(0xc0);
 /// The pending bookings that the public has asked for.

@@ -60,6 +60,10 @@ pub(crate) enum TimerKind {
     VisitorExpires = 51,
     /// Deletes the addresses that count towards a daily limit. The id is the host's.
     RecipientsExpire = 52,
+    /// Erases a series' attendees and parts if their time has come. The id is the series'.
+    SeriesExpires = 53,
+    /// Deletes what was saved for the Undo of a move. The id is the booking's.
+    MoveExpires = 54,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,6 +135,8 @@ fn read(key: &[u8]) -> Timer {
             50 => TimerKind::AttendeesExpire,
             51 => TimerKind::VisitorExpires,
             52 => TimerKind::RecipientsExpire,
+            53 => TimerKind::SeriesExpires,
+            54 => TimerKind::MoveExpires,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -12,10 +12,10 @@ mod walk;
 
 use crate::{
     accounts::identity::AccountEvent,
-    bookings::waitlist::WantedDesks,
+    bookings::{series::CalendarEvent, waitlist::WantedDesks},
     codec,
     command::Actor,
-    format::Since,
+    format::{Added, Since},
     ids::{
         BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, SeriesId, SpaceId, UserId,
         VisitorId, WaitId,
@@ -370,6 +370,8 @@ pub enum EventKind {
         /// The attendee's number; `None` for the series' user.
         number: Option<u16>,
         topic: Topic,
+        /// Without one, the email has the whole series as one event with exceptions.
+        event: Added<10, CalendarEvent>,
     },
     /// An attendee has declined this booking, and perhaps other dates of its series.
     AttendeeDeclined {
@@ -383,6 +385,11 @@ pub enum EventKind {
         wait: WaitId,
         user: UserId,
         news: WaitNews,
+    },
+    /// The user of a booking is to be sent its new title or description.
+    UserEmailDue {
+        since: Since<10>,
+        booking: BookingId,
     },
 }
 
@@ -442,6 +449,7 @@ named! { EventKind:
     EventKind::SeriesEmailDue { .. } => "series_email_due",
     EventKind::AttendeeDeclined { .. } => "attendee_declined",
     EventKind::WaitEmailDue { .. } => "wait_email_due",
+    EventKind::UserEmailDue { .. } => "user_email_due",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(event) => event.what.name(),
@@ -486,6 +494,7 @@ impl EventKind {
                 | EventKind::SeriesEmailDue { .. }
                 | EventKind::AttendeeDeclined { .. }
                 | EventKind::WaitEmailDue { .. }
+                | EventKind::UserEmailDue { .. }
                 | EventKind::Exception { .. }
         )
     }
@@ -543,6 +552,7 @@ impl EventKind {
             | EventKind::SeriesEmailDue { .. }
             | EventKind::AttendeeDeclined { .. }
             | EventKind::Exception { .. }
+            | EventKind::UserEmailDue { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -574,6 +584,7 @@ impl EventKind {
             | EventKind::Exception { booking, .. }
             | EventKind::SeriesEmailDue { booking, .. }
             | EventKind::AttendeeDeclined { booking, .. }
+            | EventKind::UserEmailDue { booking, .. }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

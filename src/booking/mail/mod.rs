@@ -11,8 +11,8 @@
 mod notification;
 
 pub use notification::{
-    Addressee, Notification, Subject, Thread, invitee, notification, notification_of_any_age,
-    subject,
+    Addressee, Notification, Subject, Thread, invitee, is_removal_unsent, notification,
+    notification_of_any_age, part_of, subject,
 };
 
 use crate::{
@@ -86,6 +86,12 @@ impl Topic {
         Topic::Reminder,
         Topic::WaitEnded,
     ];
+
+    /// Whether an email on this topic tells that the booking is gone.
+    #[must_use]
+    pub fn is_removal(self) -> bool {
+        matches!(self, Topic::Cancelled | Topic::NoShow | Topic::HoldExpired)
+    }
 
     /// Its name, in snake case.
     #[must_use]

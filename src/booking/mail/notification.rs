@@ -3,9 +3,12 @@
 use super::{MAX_AGE_MS, Topic};
 use crate::{
     accounts::{account::User, identity::AccountEvent},
-    bookings::booking::Booking,
+    bookings::{
+        booking::Booking,
+        series::{CalendarEvent, PartNews},
+    },
     command::Actor,
-    ids::{BookingId, EmailId, UserId, WaitId},
+    ids::{BookingId, EmailId, SeriesId, UserId, WaitId, index_of},
     instant::Instant,
     keys,
     ledger::{Event, EventKind, WaitNews},
@@ -41,6 +44,8 @@ pub enum Addressee {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Thread {
     pub subject: Subject,
+    /// The part of a series, if the emails have its event.
+    pub part: Option<u16>,
     pub addressee: Addressee,
     pub topic: Topic,
 }
@@ -50,11 +55,13 @@ impl Thread {
     #[must_use]
     pub fn of(kind: &EventKind) -> Option<Self> {
         let (topic, mut subject) = subject(kind)?;
+        let part = part_of(kind).map(|(part, _)| part);
         let addressee = match *kind {
-            EventKind::SeriesEmailDue { series, number, .. } => {
-                // The series' first booking, whose id follows the series' own, stands for the
-                // series.
-                subject = Subject::Booking(BookingId::from_number(series.number() + 1));
+            EventKind::SeriesEmailDue { series, number, event, .. } => {
+                // No booking has the number of a series, so that stands for all its dates.
+                if event.get() != Some(CalendarEvent::Date) {
+                    subject = Subject::Booking(BookingId::from_number(series.number()));
+                }
                 number.map_or(Addressee::User, Addressee::Attendee)
             }
             EventKind::AttendeeDeclined { number, .. } => Addressee::HostOf(number),
@@ -62,7 +69,19 @@ impl Thread {
             EventKind::AttendeeEmailDue { number, .. } => Addressee::Attendee(number),
             _ => Addressee::User,
         };
-        Some(Self { subject, addressee, topic })
+        Some(Self { subject, part, addressee, topic })
+    }
+}
+
+/// The part of a series whose event a record has emailed, and why.
+#[must_use]
+pub fn part_of(kind: &EventKind) -> Option<(u16, PartNews)> {
+    match kind {
+        EventKind::SeriesEmailDue { event, .. } => match event.get()? {
+            CalendarEvent::Part(part, news) => Some((part, news)),
+            CalendarEvent::Date => None,
+        },
+        _ => None,
     }
 }
 
@@ -102,7 +121,10 @@ pub fn notification_of_any_age(
         Subject::Wait(_) => recipient_about_wait(store, event, topic)?,
         Subject::Booking(id) => {
             let booking = keys::BOOKING.get(store, id)?;
-            recipient_about_booking(store, event, topic, addressee, &booking, now)?
+            match part_of(&event.kind) {
+                Some(part) => recipient_about_part(store, topic, addressee, &booking, part)?,
+                None => recipient_about_booking(store, event, topic, addressee, &booking, now)?,
+            }
         }
     };
 
@@ -156,8 +178,21 @@ fn recipient_about_booking(
     booking: &Booking,
     now: Instant,
 ) -> Option<Recipient> {
+    // The own event of a cancelled date is still sent, so that its cancellation finds it.
+    let has_own_event =
+        matches!(event.kind, EventKind::SeriesEmailDue { event, .. } if event.is_some());
+    let precedes_removal = has_own_event
+        && addressee == Addressee::User
+        && !topic.is_removal()
+        && !booking.is_active()
+        && is_removal_unsent(store, booking, now);
+    if precedes_removal {
+        let account = account_to_tell(store, booking.user, topic)?;
+        return Some(Recipient::member(booking.user, address_for(store, account, topic)?));
+    }
+
     // A change needs no email once the booking is cancelled or released, which has its own.
-    let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
+    let is_of_series = has_whole_series(event);
     if topic == Topic::Changed && !booking.is_active() && !is_of_series {
         return None;
     }
@@ -169,8 +204,98 @@ fn recipient_about_booking(
         }
         Addressee::User | Addressee::HostOf(_) => None,
         Addressee::Guest => guest_recipient(store, booking, topic),
-        Addressee::Attendee(number) => attendee_recipient(store, booking, number, topic),
+        Addressee::Attendee(number) => {
+            let meeting =
+                if is_of_series { Meeting::of(booking) } else { Meeting::Booking(booking.id) };
+            let attendee = attendee_to_tell(store, booking, meeting, number, topic)?;
+            attendee_recipient(store, booking, attendee, topic)
+        }
     }
+}
+
+/// Whether the email that tells a booking's user or guest of its end is still to be sent.
+#[must_use]
+pub fn is_removal_unsent(store: &dyn Store, booking: &Booking, now: Instant) -> bool {
+    let is_removal = |event: &Event| {
+        event.kind.booking() == Some(booking.id)
+            && subject(&event.kind).is_some_and(|(topic, _)| topic.is_removal())
+    };
+    let removal = query::events_of_entry(store, booking.index)
+        .filter(is_removal)
+        .filter_map(|event| notification_of_any_age(store, &event, now))
+        .find(|notification| !matches!(notification.addressee, Addressee::Attendee(_)));
+
+    removal.is_some_and(|removal| {
+        removal.email.number() >= query::mail_outbox(store).cursor
+            || query::failed_email(store, removal.email)
+                .is_some_and(|failed| failed.retry_at.is_some())
+    })
+}
+
+/// Whether an event's email has a whole series, as before format 10.
+fn has_whole_series(event: &Event) -> bool {
+    matches!(event.kind, EventKind::SeriesEmailDue { event, .. } if event.is_none())
+}
+
+/// The recipient of an email with the event of a part. One about a change is needed even if its date
+/// has changed again since, because that change may have gone to another event.
+fn recipient_about_part(
+    store: &dyn Store,
+    topic: Topic,
+    addressee: Addressee,
+    booking: &Booking,
+    (part, news): (u16, PartNews),
+) -> Option<Recipient> {
+    let series = keys::SERIES.get(store, booking.series?)?;
+    let intent = series.intent.as_ref()?;
+    intent.part(part)?;
+
+    let number = if let Addressee::Attendee(number) = addressee { Some(number) } else { None };
+    let has_date = |date: &Booking| {
+        let is_invited = |number| {
+            query::recipient(store, date.id, number).is_some_and(|attendee| attendee.is_invited())
+        };
+        date.is_active() && number.is_none_or(is_invited)
+    };
+    let has_later_dates = || {
+        let is_invited = |number| {
+            let listed = query::series_attendee(store, series.id, number);
+            listed.is_some_and(|listed| {
+                listed.attendee.is_invited() && listed.until > intent.booked_until
+            })
+        };
+        intent.has_undecided_days() && number.is_none_or(is_invited)
+    };
+
+    // The change that made this email untrue has one of its own, with the same event.
+    let is_untrue = match topic {
+        Topic::Booked => {
+            !has_date(booking)
+                && !has_later_dates()
+                && !query::dates_of(store, Meeting::of(booking)).iter().any(has_date)
+        }
+        Topic::Cancelled => {
+            let date = intent.date_of(booking.id);
+            news == PartNews::Dates
+                && date.is_some_and(|date| date.is_in_event_of(part))
+                && has_date(booking)
+        }
+        _ => false,
+    };
+    if is_untrue {
+        return None;
+    }
+
+    let Some(number) = number else {
+        let account = account_to_tell(store, series.user, topic)?;
+        return Some(Recipient::member(series.user, address_for(store, account, topic)?));
+    };
+    let attendee = query::recipient(store, booking.id, number)
+        .or_else(|| Some(query::series_attendee(store, series.id, number)?.attendee))?;
+    if is_listed_twice(store, booking, &attendee) {
+        return None;
+    }
+    attendee_recipient(store, booking, attendee, topic)
 }
 
 /// Whether the booking's user gets an email about this event.
@@ -181,15 +306,25 @@ fn is_for_user(
     booking: &Booking,
     now: Instant,
 ) -> bool {
-    if matches!(event.kind, EventKind::SeriesEmailDue { .. }) {
+    if has_whole_series(event) {
         let dates = query::dates_of(store, Meeting::of(booking));
         return is_still_true(topic, booking.is_active(), dates.iter().any(Booking::is_active));
     }
+    if matches!(event.kind, EventKind::SeriesEmailDue { .. }) {
+        return is_still_true(topic, booking.is_active(), booking.is_active());
+    }
 
     // For these topics, one `SeriesEmailDue` covers all dates of a recurring event.
-    let has_series_email = booking.recurring_event().is_some()
-        && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled);
+    let has_series_email =
+        booking.recurring_event().is_some_and(|series| was_in_series(series, event, booking))
+            && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled);
     !has_series_email && is_news_for_user(store, event, topic, booking, now)
+}
+
+/// Whether a booking was a date of its series at an event. One that a series has adopted is older
+/// than the series.
+fn was_in_series(series: SeriesId, event: &Event, booking: &Booking) -> bool {
+    booking.id.number() > series.number() || event.index > index_of(series.number())
 }
 
 fn guest_recipient(store: &dyn Store, booking: &Booking, topic: Topic) -> Option<Recipient> {
@@ -208,10 +343,9 @@ fn guest_recipient(store: &dyn Store, booking: &Booking, topic: Topic) -> Option
 fn attendee_recipient(
     store: &dyn Store,
     booking: &Booking,
-    number: u16,
+    attendee: Attendee,
     topic: Topic,
 ) -> Option<Recipient> {
-    let attendee = attendee_to_tell(store, booking, number, topic)?;
     if let Some(user) = attendee.user {
         // The member's preferences do not apply: they are about the member's own bookings.
         let account = account_to_tell(store, user, topic)?;
@@ -246,26 +380,29 @@ fn address_for(store: &dyn Store, account: User, topic: Topic) -> Option<Email> 
 fn attendee_to_tell(
     store: &dyn Store,
     booking: &Booking,
+    meeting: Meeting,
     number: u16,
     topic: Topic,
 ) -> Option<Attendee> {
     let attendee = keys::ATTENDEE.get(store, (booking.id, number))?;
     let address = attendee.person.email.as_ref()?;
-
-    // An account that is listed under its old and its new address stays invited while either is.
-    let invites_same_account = |other: &Attendee| {
-        other.user.is_some() && other.user == attendee.user && other.is_invited()
-    };
-    if !attendee.is_invited()
-        && keys::ATTENDEE.all_of(store, booking.id).iter().any(invites_same_account)
-    {
+    if is_listed_twice(store, booking, &attendee) {
         return None;
     }
 
     let is_on = attendee.is_invited() && booking.is_active();
-    let dates = query::dates_with(store, Meeting::of(booking), number, address);
+    let dates = query::dates_with(store, meeting, number, address);
     let is_any_on = dates.iter().any(|date| date.attendee.is_invited() && date.booking.is_active());
     is_still_true(topic, is_on, is_any_on).then_some(attendee)
+}
+
+/// Whether an attendee has left a booking that still invites their account under another address.
+fn is_listed_twice(store: &dyn Store, booking: &Booking, attendee: &Attendee) -> bool {
+    let invites_same_account = |other: &Attendee| {
+        other.user.is_some() && other.user == attendee.user && other.is_invited()
+    };
+    !attendee.is_invited()
+        && keys::ATTENDEE.all_of(store, booking.id).iter().any(invites_same_account)
 }
 
 /// The member to whom an event sends an invitation, if they still need one. It has no age limit:
@@ -355,9 +492,9 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
     let of = |topic, booking: &BookingId| Some((topic, Subject::Booking(*booking)));
     match kind {
         EventKind::Booked { booking, .. } => of(Topic::Booked, booking),
-        EventKind::Moved { booking, .. } | EventKind::PlaceChanged { booking } => {
-            of(Topic::Changed, booking)
-        }
+        EventKind::Moved { booking, .. }
+        | EventKind::PlaceChanged { booking }
+        | EventKind::UserEmailDue { booking, .. } => of(Topic::Changed, booking),
         EventKind::Cancelled { booking, .. } => of(Topic::Cancelled, booking),
         EventKind::NoShow { booking, .. } => of(Topic::NoShow, booking),
         EventKind::Promoted { booking, .. } => of(Topic::Promoted, booking),

@@ -6,7 +6,7 @@
 
 use crate::{
     accounts::{account::User, unproven::is_stranger},
-    format::AddedFlag,
+    format::{Added, AddedFlag},
     ids::UserId,
     instant::Instant,
     named::named,
@@ -118,6 +118,18 @@ impl Attendee {
             && (self.state != Attendance::Removed || self.had_declined.is_some())
     }
 
+    /// Whether they are sent the emails about a booking of this host, who has emails of their own.
+    pub(crate) fn gets_emails(&self, host: UserId) -> bool {
+        self.person.email.is_some() && self.user.map_or(self.emailed, |user| user != host)
+    }
+
+    /// Sets the reply of an attendee who has not been removed.
+    pub(crate) fn set_response(&mut self, response: Option<Response>) {
+        let has_declined = response == Some(Response::Declined);
+        self.state = if has_declined { Attendance::Declined } else { Attendance::Invited };
+        self.accepted = Added((response == Some(Response::Accepted)).then_some(()));
+    }
+
     /// `None` before a reply.
     #[must_use]
     pub fn response(&self) -> Option<Response> {
@@ -141,6 +153,32 @@ pub(crate) fn find_listed<'a>(
             && person.email.is_none()
     };
     listed.into_iter().find(|attendee| attendee.person.is(person) && !is_gone(attendee))
+}
+
+/// The people that a list is to have after an edit.
+///
+/// If the edit names the `former` list that it began with, only its difference from `wanted` is
+/// applied. So a person who was added to or removed from this list alone stays so.
+pub(crate) fn edited_list(
+    present: impl Iterator<Item = Person>,
+    former: Option<&[Person]>,
+    mut wanted: Vec<Person>,
+) -> Vec<Person> {
+    let Some(former) = former else {
+        return wanted;
+    };
+
+    // Keep the people whom the edit neither changes, adds nor removes.
+    let is_untouched = |person: &Person| match wanted.iter().find(|new| new.is(person)) {
+        Some(new) => former.contains(new),
+        None => !former.iter().any(|old| old.is(person)),
+    };
+    let mut people = Vec::from_iter(present.filter(is_untouched));
+
+    // Then add those whom it changes or adds.
+    wanted.retain(|person| !former.contains(person));
+    people.append(&mut wanted);
+    people
 }
 
 /// The account that gets a person's invitation; `None` for an outsider.

@@ -53,6 +53,11 @@ impl InvitationToken {
         blake3::hash(&expected.mac) == blake3::hash(&self.mac)
     }
 
+    /// The key under which the token is remembered without being stored.
+    pub(crate) fn digest(self) -> [u8; 32] {
+        blake3::derive_key("mesto 2026 digest of an invitation's token", &self.to_bytes())
+    }
+
     #[must_use]
     pub fn to_bytes(self) -> Vec<u8> {
         let (kind, id) = match self.meeting {

@@ -118,6 +118,8 @@ pub enum MeetingCommand {
         series: SeriesId,
         dates: Dates,
         decision: Decision,
+        /// The decision also holds for the dates up to this one that are booked later.
+        later_until: Added<10, crate::spaces::calendar::LocalDate>,
     },
     /// Replies to an invitation. The member who is invited.
     Respond {

@@ -1,5 +1,5 @@
-//! Charges as they were before a change of terms, a waiver or a cancellation, so that an Undo
-//! restores them exactly.
+//! Charges as they were before a change of terms, a waiver, a move or a cancellation, so that an
+//! Undo restores them exactly.
 //!
 //! Settling again would not do that: who pays depends on the order in which things happened. A
 //! change saves the days of its member, and of the colleagues who take over time that the team gets
@@ -11,7 +11,8 @@ use super::{
     terms::Terms,
 };
 use crate::{
-    ids::{BookingId, PassId, UserId},
+    format::Since,
+    ids::{BookingId, PassId, SeriesId, UserId},
     instant::{HOUR_MS, Instant},
     statistics::Month,
 };
@@ -37,6 +38,19 @@ pub(crate) enum SavedAction {
     NewTerms,
     Waiver(BookingId),
     Cancellation(BookingId),
+    SeriesCancellation(Since<10>, SeriesId),
+    /// The moves of the log entry with this index.
+    Moves(Since<10>, u64),
+}
+
+impl SavedAction {
+    pub(crate) fn series_cancellation(series: SeriesId) -> Self {
+        Self::SeriesCancellation(Since, series)
+    }
+
+    pub(crate) fn moved(index: u64) -> Self {
+        Self::Moves(Since, index)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

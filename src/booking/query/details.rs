@@ -1,4 +1,5 @@
-//! What a reader may see of a booking. Its texts leave the domain only through [`booking_details`].
+//! What a reader may see of a booking. Its texts leave the domain only through [`booking_details`]
+//! and [`part_details`].
 
 use crate::{
     accounts::unproven::is_stranger,
@@ -8,6 +9,7 @@ use crate::{
         info::{BookingInfo, StoredGuest},
     },
     command::Actor,
+    format::Added,
     ids::index_of,
     keys,
     meetings::{
@@ -92,6 +94,46 @@ pub fn booking_details(
     booking: Booking,
     reader: DetailsReader,
 ) -> Option<BookingDetails> {
+    let info = keys::booking_info::get(store, &booking);
+    let attendees = reader.has_account().then(|| super::attendees(store, &booking));
+    details_of(store, booking, info, attendees.unwrap_or_default(), reader)
+}
+
+/// As [`booking_details`], with the texts and the attendees that a part of the booking's series
+/// gives to its dates. The booking need not be stored.
+#[must_use]
+pub fn part_details(
+    store: &dyn Store,
+    mut booking: Booking,
+    part: u16,
+    reader: DetailsReader,
+) -> Option<BookingDetails> {
+    let series = booking.series?;
+    let text = keys::series_details::text(store, series, part);
+    let info = BookingInfo {
+        title: text.title,
+        description: text.description,
+        answers: Added(Some(text.answers)),
+        ..BookingInfo::default()
+    };
+
+    let mut attendees = Vec::new();
+    if reader.has_account() {
+        let listed = keys::series_details::attendees(store, series).into_iter();
+        let present = listed.filter(|listed| listed.covers(booking.local.date));
+        attendees.extend(present.map(|listed| listed.attendee));
+    }
+    booking.info = Added(Some(()));
+    details_of(store, booking, info, attendees, reader)
+}
+
+fn details_of(
+    store: &dyn Store,
+    booking: Booking,
+    info: BookingInfo,
+    mut attendees: Vec<Attendee>,
+    reader: DetailsReader,
+) -> Option<BookingDetails> {
     use Audience::{Attendee, Colleague, Guest, Holder};
 
     let desk = super::desk(store, booking.desk)?;
@@ -110,10 +152,8 @@ pub fn booking_details(
         former_answers: _,
         language,
         has_more: _,
-    } = keys::booking_info::get(store, &booking);
+    } = info;
 
-    let has_account = matches!(reader, DetailsReader::Account(_) | DetailsReader::Proposer { .. });
-    let mut attendees = if has_account { super::attendees(store, &booking) } else { Vec::new() };
     let bulk_notice = if booking.cancelled_at.is_some() {
         keys::notice::get(store, booking.index, booking.id)
     } else {
@@ -169,6 +209,10 @@ pub fn booking_details(
 }
 
 impl DetailsReader {
+    fn has_account(self) -> bool {
+        matches!(self, Self::Account(_) | Self::Proposer { .. })
+    }
+
     fn audience(self, store: &dyn Store, booking: &Booking, attendees: &[Attendee]) -> Audience {
         match self {
             Self::Account(actor) => audience_of_account(store, actor, booking, attendees),

@@ -32,17 +32,19 @@ pub struct DoorRights {
 }
 
 impl DoorRights {
-    /// The bookings whose Undo ends when the person comes in. An invitation counts only if nothing
-    /// else admits the person.
+    /// The bookings that let the person in. An invitation counts only if nothing else admits them.
+    fn used(&self) -> impl Iterator<Item = &Booking> {
+        let meetings = self.visited_meetings().iter().map(|(booking, _)| booking);
+        self.bookings.iter().chain(meetings)
+    }
+
+    /// The bookings whose Undo, or that of their move, ends when the person comes in.
     #[must_use]
     pub fn undoable(&self, view: View<'_>) -> Vec<BookingId> {
-        let meetings = self.visited_meetings().iter().map(|(booking, _)| booking);
-        self.bookings
-            .iter()
-            .chain(meetings)
-            .filter(|booking| undo::is_open(view, booking))
-            .map(|booking| booking.id)
-            .collect()
+        let can_be_undone = |booking: &&Booking| {
+            undo::is_open(view, booking) || keys::LAST_MOVE.get(view.store, booking.id).is_some()
+        };
+        self.used().filter(can_be_undone).map(|booking| booking.id).collect()
     }
 
     /// The meetings at which coming in is an arrival. An invitation must not tell its organiser

@@ -50,6 +50,19 @@ pub fn may_follow_room(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
     account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
 }
 
+/// Returns the bookings of a host's guests that hold a desk in a window, at most `limit`.
+#[must_use]
+pub fn guests_within(
+    store: &dyn Store,
+    host: UserId,
+    window: Interval,
+    limit: usize,
+) -> Vec<BookingId> {
+    let guests = keys::guest_of_host::ending_after(store, host, window.starts(), limit);
+    let within = guests.iter().filter(|stay| stay.interval.overlaps(window));
+    within.map(|stay| stay.booking).collect()
+}
+
 /// Returns a user's bookings that overlap a window, in order of start: those that hold a desk, and
 /// those of the newest cancelled bookings that would have. `limit` applies separately to the user's
 /// own bookings, those of their guests, and the cancelled ones.
@@ -61,14 +74,12 @@ pub fn bookings_within(
     limit: usize,
 ) -> Vec<Booking> {
     let stays = keys::user_timetable::from_day(store, user, window.starts().day(), limit);
-    let guests = keys::guest_of_host::ending_after(store, user, window.starts(), limit);
-    let guests = guests.iter().filter(|stay| stay.interval.overlaps(window));
     let held: BTreeSet<BookingId> = stays
         .iter()
         .filter(|stay| stay.interval.overlaps(window))
         .take(limit)
         .map(|stay| stay.booking)
-        .chain(guests.map(|stay| stay.booking))
+        .chain(guests_within(store, user, window, limit))
         .collect();
 
     let status = Some(BookingStatus::Cancelled);

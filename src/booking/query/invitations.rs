@@ -109,18 +109,17 @@ pub fn invitation_token(
     Some(InvitationToken::new(&secret, Meeting::of(booking), attendee.number, address))
 }
 
-/// Whether a member has accepted their invitation to a booking.
-#[must_use]
-pub fn has_accepted(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
-    super::attendees(store, booking)
-        .iter()
-        .any(|attendee| attendee.user == Some(user) && attendee.accepted.is_some())
-}
-
 /// Whether an outside address wants no invitations.
 #[must_use]
 pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
     keys::OPTED_OUT.contains(store, digest(address))
+}
+
+/// Whether the address that this link has opted out still is; `None` if it has opted out none.
+#[must_use]
+pub fn is_opted_out_by(store: &dyn Store, token: InvitationToken) -> Option<bool> {
+    let address = keys::OPT_OUT_LINK.get(store, token.digest())?;
+    Some(keys::OPTED_OUT.contains(store, address))
 }
 
 /// Whether outsiders may be sent a host's own text. Anybody can register, so only staff may send

@@ -16,7 +16,7 @@ use crate::{
     keys,
     meetings::{
         approval::{MAX_PUBLIC_REQUESTS, MAX_REQUESTS_PER_ADDRESS},
-        attendee::Attendee,
+        attendee::{Attendance, Attendee},
         device::Device,
         visitor::Visitor,
     },
@@ -69,6 +69,28 @@ pub fn attended_by(
     before: Option<BookingId>,
     limit: usize,
 ) -> Page<Booking, BookingId> {
+    let mut page = listing_attendee(store, user, before, limit);
+    page.items.retain(|booking| is_invited(store, booking, user));
+    page
+}
+
+/// A member's record on the list of a booking, unless they were removed. After a change of address
+/// they can have two, and the one that is invited counts.
+#[must_use]
+pub fn own_attendee(store: &dyn Store, booking: &Booking, user: UserId) -> Option<Attendee> {
+    let listed = attendees(store, booking).into_iter();
+    let own = listed.filter(|one| one.user == Some(user) && one.state != Attendance::Removed);
+    own.max_by_key(Attendee::is_invited)
+}
+
+/// As [`attended_by`], with the bookings that the user has declined or was removed from.
+#[must_use]
+pub fn listing_attendee(
+    store: &dyn Store,
+    user: UserId,
+    before: Option<BookingId>,
+    limit: usize,
+) -> Page<Booking, BookingId> {
     let limit = limit.clamp(1, MAX_ATTENDED);
 
     // One id beyond the limit shows whether another page follows.
@@ -79,7 +101,7 @@ pub fn attended_by(
     let items = ids
         .into_iter()
         .filter_map(|id| super::booking(store, id))
-        .filter(|booking| booking.user != user && is_invited(store, booking, user))
+        .filter(|booking| booking.user != user)
         .collect();
     Page { items, next }
 }

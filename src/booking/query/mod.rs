@@ -22,6 +22,7 @@ mod memberships;
 mod people;
 mod presence;
 mod public;
+mod series;
 mod spaces;
 mod sso;
 mod sso_lifetime;
@@ -41,7 +42,7 @@ pub use bookings::{
     series, stays,
 };
 pub use closed_wait::is_wait_blocked;
-pub use details::{BookingDetails, DetailsReader, booking_details};
+pub use details::{BookingDetails, DetailsReader, booking_details, part_details};
 pub use door::{DoorRights, door_rights};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry,
@@ -49,14 +50,14 @@ pub use events::{
 };
 pub use fallback::{Fallback, fallback};
 pub use feeds::{
-    blocks_of_desk, bookings_within, changed_at, feed, feed_by_token, may_follow_room,
-    room_feed_by_token, room_feeds,
+    blocks_of_desk, bookings_within, changed_at, feed, feed_by_token, guests_within,
+    may_follow_room, room_feed_by_token, room_feeds,
 };
 pub use history::{history, is_history_indexed};
 pub use invitation_outlook::{InvitationOutlook, invitation_outlooks, picked_members};
 pub use invitations::{
-    InvitedDate, dates_of, dates_with, has_accepted, has_opted_out, invitation, invitation_token,
-    is_trusted_host, may_send_own_text, recipient,
+    InvitedDate, dates_of, dates_with, has_opted_out, invitation, invitation_token,
+    is_opted_out_by, is_trusted_host, may_send_own_text, recipient,
 };
 pub use listing::{
     BookingFilter, StartCursor, UserCursor, UserFilter, bookings_by_start, bookings_newest,
@@ -67,7 +68,8 @@ pub(crate) use meetings::invited;
 pub use meetings::{
     MAX_ATTENDED, attended_by, attendee, attendees, booking_of_request, check_extension,
     check_request, device, device_by_token, devices, is_invited, is_kept_for_teams,
-    is_open_to_requests, may_extend, visitor, visitors_of, visitors_within,
+    is_open_to_requests, listing_attendee, may_extend, own_attendee, visitor, visitors_of,
+    visitors_within,
 };
 pub use memberships::{
     booked_in_month_ms, desks_of_owner, former_members, has_charges, invitations_of_team,
@@ -77,6 +79,7 @@ pub use memberships::{
 pub use people::{Presence, people};
 pub use presence::is_present_beside;
 pub use public::PublicStore;
+pub use series::{next_roll, series_attendee, series_attendees, series_record, series_text};
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, former_layouts,

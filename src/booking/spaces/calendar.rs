@@ -34,6 +34,14 @@ pub struct LocalDate {
 pub struct DateError;
 
 impl LocalDate {
+    /// The last day of the calendar. As the end of a period, it stands for "no end".
+    pub const LAST: LocalDate = LocalDate { year: 9999, month: 12, day: 31 };
+
+    /// This date and all after it.
+    pub fn onwards(self) -> impl Iterator<Item = LocalDate> {
+        std::iter::successors(Some(self), |date| date.plus_days(1))
+    }
+
     /// Makes a date from its parts.
     ///
     /// # Errors

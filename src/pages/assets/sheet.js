@@ -196,7 +196,9 @@ export function enhance(form, listener) {
   });
   form.addEventListener("change", ({ target }) => {
     // A date that is being typed passes through years such as 0002.
-    const isIncomplete = target instanceof HTMLInputElement && target.type === "date" && !/^[1-9]/.test(target.value);
+    const isDate = target instanceof HTMLInputElement && target.type === "date";
+    const isCleared = isDate && !target.required && target.value === "";
+    const isIncomplete = isDate && !isCleared && !/^[1-9]/.test(target.value);
     if (target === typingField(form) || isIncomplete) return;
     // The answer may have no field for people, as for a desk.
     if (target instanceof HTMLSelectElement) commitTyped(form);

@@ -7,7 +7,7 @@ use mesto_booking::{
     bookings::booking::{Booking, BookingStatus},
 };
 use mesto_service::{
-    Caller, Consistency,
+    Caller, Consistency, Failure,
     bookings::my_bookings::BookingWithPlace,
     spaces::day::{Day, WhichDay},
 };
@@ -18,7 +18,10 @@ use super::{
 };
 use crate::{
     PageResult,
-    meetings::details::{self, Asked},
+    meetings::{
+        details::{self, Asked},
+        meeting_page,
+    },
     shared::{
         calls::read,
         context::PageContext,
@@ -31,8 +34,12 @@ use crate::{
 pub(crate) async fn show(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let read =
-        read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
+    let read = match read(|consistency| ctx.service().booking_with_place(&caller, consistency, id))
+        .await
+    {
+        Err(Failure::NotFound(_)) => return meeting_page::show(&ctx, id).await,
+        own => own?,
+    };
     let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
 

@@ -19,6 +19,7 @@ use crate::{
         context::PageContext,
         form::Form,
         layout::{NavItem, Page},
+        notice::Notice,
     },
 };
 
@@ -169,7 +170,8 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
 pub(super) fn done(ctx: &PageContext, shown: ShownGroup, what: &str) -> Response {
     let page = format!("/groups/{}", shown.group.id);
     let bookings = Vec::from_iter(shown.bookings.into_iter().map(|seat| seat.details.booking));
-    done_to_several(ctx, &page, &bookings, what, &format!("done-group-{what}"))
+    let notice = Notice::new(ctx.locale.t(&format!("done-group-{what}")));
+    done_to_several(ctx, &page, &bookings, what, notice)
 }
 
 fn group_id(text: &str) -> Result<GroupId, Failure> {

@@ -26,19 +26,20 @@ pub(crate) fn done(ctx: &PageContext, booking: &Booking, what: &str, waited: boo
     let notice = Notice::new(text).named(what).about(booking).waited(waited);
     let notice = match what {
         "booked" if undo::is_single(booking) => undo::offer(ctx, notice, booking),
+        "moved" => undo::offer_moving_back(ctx, notice, booking),
         "cancelled" => undo::offer_restoring(ctx, notice, booking),
         _ => notice,
     };
     with_promotions(ctx, notice, booking).at(ctx, &page, "")
 }
 
-/// Redirects to the page of a series or a group with these bookings. `message_id` words `what`.
+/// Redirects to the page of a series or a group with these bookings. `notice` words `what`.
 pub(super) fn done_to_several(
     ctx: &PageContext,
     page: &str,
     bookings: &[Booking],
     what: &str,
-    message_id: &str,
+    notice: Notice,
 ) -> Response {
     let now = Instant::from_ms(ctx.service().now_ms());
     let is_cancellation = matches!(what, "cancelled" | "partly");
@@ -51,10 +52,13 @@ pub(super) fn done_to_several(
         bookings.iter().find(|booking| booking.is_active() && booking.interval.ends() > now)
     };
 
-    let notice = Notice::new(ctx.locale.t(message_id)).named(what);
+    let notice = notice.named(what);
     let notice = match subject {
         Some(booking) if is_cancellation => with_promotions(ctx, notice.about(booking), booking),
-        Some(booking) if what == "booked" => undo::offer(ctx, notice, booking),
+        Some(_) if what == "booked" => {
+            let upcoming = bookings.iter().filter(|booking| booking.interval.ends() > now);
+            undo::offer_for_new(ctx, notice, upcoming)
+        }
         Some(booking) => notice.about(booking),
         None if is_cancellation => notice,
         None => return without_message(page, what),

@@ -14,6 +14,7 @@ mod picture;
 pub(crate) mod running;
 pub(crate) mod series_change;
 pub(crate) mod series_page;
+pub(crate) mod series_rolling;
 pub(crate) mod sheet;
 pub(crate) mod terms;
 pub(crate) mod title;

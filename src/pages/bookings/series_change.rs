@@ -1,4 +1,5 @@
-//! `POST /series/{id}/change`, for a series' page from before the booking sheet changed series.
+//! `POST /series/{id}/change`: the buttons of a series' page that put a date back or continue it, and
+//! the form that this page had before the booking sheet changed series.
 
 use axum::extract::Path;
 use mesto_api::{
@@ -25,13 +26,16 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         start_time: form.optional("start_time"),
         // A time input cannot say 24:00.
         end_time: form.optional("end_time").map(|it| it.replace("00:00", "24:00")),
-        until: form.optional("until"),
+        until: form.optional("until").map(Some),
+        rolling: form.has("rolling").then_some(true),
+        include: form.all("include").to_vec(),
         weekdays: Some(weekdays)
             .filter(|it| !it.is_empty() && it.join(" ") != form.text("was_weekdays")),
         description: is_edited("description").then(|| form.optional("description")),
         attendees: (is_edited("attendees") || form.optional("colleague").is_some()).then(Vec::new),
         title: form.optional("title").map(Some),
         answers: crate::meetings::questions::changed(&form),
+        ..SeriesChangeRequest::default()
     };
     let changed = async {
         let mut edit = request.parse()?;

@@ -8,20 +8,26 @@ use mesto_api::{
 };
 use mesto_booking::{
     Instant,
-    bookings::recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
+    bookings::{booking::Booking, group_and_series::Series, recurrence::Recurrence},
     ids::SeriesId,
     spaces::calendar::LocalDate,
 };
 use mesto_service::{
     Failure, RefusedPart,
-    bookings::{my_bookings::BookingWithPlace, series::ShownSeries, series_change::Bound},
+    bookings::{
+        my_bookings::BookingWithPlace, recurrence::rule_message, series::ShownSeries,
+        series_change::Bound,
+    },
 };
 
 use super::{
     group_page::is_open,
     messages::done_to_several,
-    row,
-    sheet::{in_the_way, later_dates},
+    row, series_rolling,
+    sheet::{
+        in_the_way,
+        later_dates::{self, Scope},
+    },
 };
 use crate::{
     PageError, PageResult,
@@ -36,8 +42,12 @@ use crate::{
         layout::{NavItem, Page},
         links,
         locale::Locale,
+        notice::Notice,
     },
 };
+
+/// How many past dates the page lists before the others are folded away.
+const PAST_DATES_SHOWN: usize = 3;
 
 /// A form that was refused.
 struct Refused<'a> {
@@ -60,15 +70,33 @@ pub(crate) fn done(ctx: &PageContext, series: SeriesId, what: &str, is_pending: 
     };
 
     let bookings = ctx.caller().map(|caller| ctx.service().local_series_bookings(caller, series));
-    let page = format!("/series/{series}");
-    done_to_several(ctx, &page, &bookings.unwrap_or_default(), what, &message_id)
+    let bookings = bookings.unwrap_or_default();
+    let mut notice = Notice::new(ctx.locale.t(&message_id));
+
+    let stored = ctx.caller().and_then(|caller| ctx.service().local_series(caller, series));
+    let can_restore =
+        |stored: Series| series_rolling::can_restore(ctx, &stored, &Vec::from_iter(&bookings));
+    if matches!(what, "cancelled" | "partly") && stored.is_some_and(can_restore) {
+        notice = notice.undo(series_rolling::restore_path(series), []);
+    } else if what == "changed" {
+        notice = offer_moving_back(ctx, notice, &bookings);
+    }
+    done_to_several(ctx, &format!("/series/{series}"), &bookings, what, notice)
+}
+
+/// Adds Undo to the message about a change of a series, if that has only moved some of these dates.
+pub(super) fn offer_moving_back(ctx: &PageContext, notice: Notice, bookings: &[Booking]) -> Notice {
+    match bookings.iter().max_by_key(|booking| booking.index) {
+        Some(changed) => super::undo::offer_moving_back(ctx, notice, changed),
+        None => notice,
+    }
 }
 
 async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let found = read(|consistency| service.series(&caller, consistency, id)).await?;
-    let ShownSeries { series, bookings, .. } = found.indexed.value;
+    let ShownSeries { series, bookings, time_zone } = found.indexed.value;
     let placed = service.with_places(bookings).await?;
 
     let now = Instant::from_ms(service.now_ms());
@@ -78,6 +106,11 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
 
     let locale = &ctx.locale;
     let next = open.first().map(|placed| &placed.shown.details);
+    let all = Vec::from_iter(placed.iter().map(|placed| &placed.shown.details.booking));
+    let is_over = |placed: &&BookingWithPlace| placed.shown.details.booking.interval.ends() <= now;
+    let (mut earlier, mut listed): (Vec<_>, Vec<_>) = placed.iter().partition(is_over);
+    listed.splice(..0, earlier.drain(earlier.len().saturating_sub(PAST_DATES_SHOWN)..));
+
     let main = html! {
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }
@@ -86,16 +119,31 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
         }
         @if let Some(refused) = refused { (refusal(ctx, refused)) }
 
-        @if let Some(next) = next {
+        (series_rolling::state(ctx, &series))
+
+        @if next.is_some() || series.goes_on() {
             div.series-edit {
-                a.button href=(later_dates::link(next.booking.id)) { (locale.t("series-change")) }
+                @if let Some(link) = change_link(&series, &open) {
+                    a.button href=(link) { (locale.t("series-change")) }
+                }
                 (holiday_form(ctx, id, refused))
             }
         }
-        ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
+        (series_rolling::gaps(ctx, &series, &all, dates::local_date(now, &time_zone)))
+
+        @if !earlier.is_empty() {
+            details.card {
+                summary { (locale.t_with("series-earlier", &[("count", earlier.len().into())])) }
+                ol.bookings { @for placed in earlier { (row(ctx, placed, now)) } }
+            }
+        }
+        ol.bookings { @for placed in listed { (row(ctx, placed, now)) } }
 
         div.actions {
-            @if cancellable > 0 {
+            (series_rolling::restore_button(ctx, &series, &all))
+            @if series.goes_on() {
+                (cancel_form(ctx, id, None, &locale.t("series-end")))
+            } @else if cancellable > 0 {
                 @let label = locale.t_with("series-cancel", &[("count", cancellable.into())]);
                 (cancel_form(ctx, id, None, &label))
             }
@@ -106,6 +154,25 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
     let status = refused.map(|refused| refused.problem.code().status()).unwrap_or_default();
     let page = Page::new(locale.t("series"), NavItem::Bookings, main).status(status);
     Ok(page.at_index(found.indexed.index, found.stale).show(ctx))
+}
+
+/// The sheet that changes all upcoming dates. It begins with a date that is as the series says,
+/// because its place is given to the others.
+fn change_link(series: &Series, open: &[&BookingWithPlace]) -> Option<String> {
+    let is_usual = |booking: &&Booking| {
+        let own =
+            series.intent.as_ref().and_then(|intent| Some((intent, intent.date_of(booking.id)?)));
+        own.is_none_or(|(intent, own)| {
+            intent.part_on(own.date).template.describes(own.date, booking)
+        })
+    };
+
+    let mut bookings = open.iter().map(|placed| &placed.shown.details.booking);
+    let first = bookings.clone().next()?;
+    Some(match bookings.find(is_usual) {
+        Some(usual) if usual.id != first.id => later_dates::link(usual.id, Scope::All),
+        _ => later_dates::link(first.id, Scope::Later),
+    })
 }
 
 /// Says why a form was refused, with the dates that are in the way.
@@ -180,7 +247,12 @@ async fn cancel_dates(
         let mut dates = all.clone().map(|details| {
             dates::local_date(details.booking.interval.starts(), &details.time_zone)
         });
-        if !dates.any(|date| (first..=last).contains(&date)) {
+        let gaps = series.series.intent.iter().flat_map(|intent| &intent.gaps);
+        let is_within = |date: LocalDate| (first..=last).contains(&date);
+        let is_later = series.series.intent.as_ref().is_some_and(|intent| {
+            intent.is_rolling && last >= intent.until && intent.last_cancellation.is_some()
+        });
+        if !is_later && !dates.by_ref().chain(gaps.map(|gap| gap.date)).any(is_within) {
             return Err(Failure::field("/until", "no_dates", "the series has no date then"));
         }
     }
@@ -217,27 +289,24 @@ pub(super) async fn refusal_page(
 }
 
 /// When it repeats, in words.
-fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
-    let days = rule.weekdays.iter().map(|day| locale.t(&format!("weekday-{}-short", day + 1)));
-    let days: Vec<String> = days.collect();
-    let (every, day) = match rule.frequency {
-        Frequency::Weekly => ("series-weekly", 0),
-        Frequency::Daily if rule.weekdays == Weekdays::ALL => ("series-daily", 0),
-        Frequency::Daily => ("series-daily-on", 0),
-        Frequency::Monthly(_, MonthDay::Date(day)) => ("series-monthly", day),
-        Frequency::Monthly(_, MonthDay::Weekday(nth)) => ("series-monthly-on", nth),
-    };
+pub(crate) fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
+    let name = |day: u8| locale.t(&format!("weekday-{}-short", day + 1));
+    let days = Vec::from_iter(rule.weekdays.iter().map(name));
     let months = locale.t_with("series-months", &[("count", rule.interval.into())]);
-    locale.t_with(
-        every,
-        &[
-            ("count", rule.interval.into()),
-            ("months", months.into()),
-            ("day", day.max(0).into()),
-            ("days", days.join(", ").into()),
-            ("until", locale.short_date(rule.until).into()),
-        ],
-    )
+    let (id, day) = rule_message(rule);
+    let values = [
+        ("count", rule.interval.into()),
+        ("months", months.into()),
+        ("day", day.into()),
+        ("days", days.join(", ").into()),
+    ];
+
+    let words = locale.t_with(id, &values);
+    if rule.until == LocalDate::LAST {
+        return words;
+    }
+    let until = ("until", locale.short_date(rule.until).into());
+    locale.t_with("series-rule-until", &[("rule", words.into()), until])
 }
 
 /// Renders the button that cancels all upcoming occurrences, or those from a given one on.

@@ -1,14 +1,15 @@
-//! The Undo of a booking that the visitor has just made, or has cancelled.
+//! The Undo of a booking that the visitor has just made, moved or cancelled.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `app.js` and `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_booking::{Instant, Refusal, bookings::booking::Booking};
+use mesto_booking::{Instant, Refusal, bookings::booking::Booking, ids::index_of};
+use mesto_service::Failure;
 
 use crate::{
     PageError, PageResult,
-    shared::{calls::with_retries, context::PageContext, form::Form, notice::Notice},
+    shared::{calls::with_retries, context::PageContext, errors, form::Form, notice::Notice},
     spaces::booking_id,
 };
 
@@ -49,6 +50,54 @@ pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Not
         Some(deadline) => notice.undo_until(path(booking), deadline),
         None => notice,
     }
+}
+
+/// As [`offer`], for the bookings of a new series or group. A booking that has become the first
+/// date is older than the others, and stays.
+pub(super) fn offer_for_new<'a>(
+    ctx: &PageContext,
+    notice: Notice,
+    bookings: impl Iterator<Item = &'a Booking>,
+) -> Notice {
+    let is_new = |booking: &&Booking| {
+        booking
+            .series
+            .is_none_or(|series| index_of(series.number()) <= index_of(booking.id.number()))
+    };
+    match bookings.filter(|booking| booking.is_active()).find(is_new) {
+        Some(new) => offer(ctx, notice, new),
+        None => notice,
+    }
+}
+
+/// Adds Undo to the message which says that this booking was moved, if the visitor can undo that.
+pub(super) fn offer_moving_back(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
+    match move_deadline(ctx, booking) {
+        Some(deadline) => {
+            notice.undo_until(format!("/bookings/{}/undo-move", booking.id), deadline)
+        }
+        None => notice,
+    }
+}
+
+pub(super) fn move_deadline(ctx: &PageContext, booking: &Booking) -> Option<Instant> {
+    ctx.service().move_undo_deadline(ctx.caller()?, booking)
+}
+
+pub(crate) async fn move_back(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = booking_id(&id)?;
+    let write = form.write();
+
+    let notice = match with_retries(|| ctx.service().undo_move(&caller, &write, id)).await {
+        Ok(_) => Notice::new(ctx.locale.t("undo-move-done")),
+        Err(failure @ Failure::Refused(_)) => {
+            let why = errors::title(&ctx.locale, &failure.into());
+            Notice::refusal(ctx.locale.t_with("undo-move-refused", &[("why", why.into())]))
+        }
+        Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
+    };
+    Ok(notice.back(&ctx, &format!("/bookings/{id}")))
 }
 
 fn restore_path(booking: &Booking) -> String {

@@ -61,8 +61,7 @@ pub(super) fn label(
             } else {
                 "taken"
             };
-            let invitation = || booking.is_mine.then(|| "/bookings#invitations".to_owned());
-            (class, booking.open.map(|(id, _)| format!("/bookings/{id}")).or_else(invitation))
+            (class, booking.open.map(|(id, _)| format!("/bookings/{id}")))
         }
     };
 

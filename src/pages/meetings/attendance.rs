@@ -54,6 +54,17 @@ pub(crate) async fn act(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
+/// Stops an address's emails for a mail program (RFC 8058). Its request has no form token, and must
+/// not be redirected. The link's token is all the proof that the page asks for, too.
+pub(crate) async fn unsubscribe(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+    let token = links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default();
+    let stop = || ctx.service().use_invitation(&ctx.context, &token, LinkAction::SetEmails(false));
+    match with_retries(stop).await {
+        Ok(_) | Err(Failure::Refused(_)) => page(&ctx, &token, None).await,
+        Err(failure) => Err(failure.into()),
+    }
+}
+
 /// Renders the page of a token. `refused` is the refusal of the form that was just sent.
 async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageResult {
     // No form may name a page whose address has the token.

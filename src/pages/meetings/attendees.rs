@@ -13,7 +13,7 @@ use mesto_booking::{
         attendee::{Attendee, Response},
         invitation::Meeting,
     },
-    query::MAX_ATTENDED,
+    query::{BookingDetails, MAX_ATTENDED},
 };
 use mesto_service::{Failure, bookings::history::Listing, meetings::attendees::Invitation};
 
@@ -108,20 +108,13 @@ fn invitation_row(
     let title = details.title.iter().map(ToString::to_string);
     let title_and_organiser = Vec::from_iter(title.chain(invitation.organiser.clone())).join(" · ");
 
-    let button = |action: &str, id: &str, series: Option<SeriesId>| {
-        html! {
-            form method="post" action={ "/bookings/" (booking.id) "/" (action) } data-send {
-                (ctx.hidden_fields())
-                @if let Some(series) = series { input type="hidden" name="series" value=(series); }
-                button.quiet aria-label={ (locale.t(id)) ": " (when) } { (locale.t(id)) }
-            }
-        }
-    };
+    let has_accepted = invitation.response == Some(Response::Accepted);
+    let button = |action, id, series| reply_button(ctx, details, action, id, series);
 
     html! {
         li {
             div.user-text {
-                strong { (when) }
+                a href={ "/bookings/" (booking.id) } { strong { (when) } }
                 " · " (details.desk_label)
                 @if booking.is_pending() { " " span.tag.waiting { (locale.t("status-pending")) } }
                 (crate::bookings::unavailable_tag(ctx, booking))
@@ -130,14 +123,14 @@ fn invitation_row(
                 @if let Some((_, count)) = series {
                     div.fine { (locale.t_with("invitation-dates", &[("count", count.into())])) }
                 }
-                @if invitation.has_accepted { div.fine { (locale.t("invitation-accepted")) } }
+                @if has_accepted { div.fine { (locale.t("invitation-accepted")) } }
                 a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download {
                     (locale.t("add-to-calendar"))
                 }
             }
 
             div.actions {
-                @if !invitation.has_accepted && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES)
+                @if !has_accepted && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES)
                 {
                     @let label = if series.is_some() { "accept-all" } else { "accept" };
                     (button("accept", label, series.map(|(id, _)| id)))
@@ -145,6 +138,25 @@ fn invitation_row(
                 (button("decline", "decline", None))
                 @if let Some((id, _)) = series { (button("decline", "decline-all", Some(id))) }
             }
+        }
+    }
+}
+
+/// The button with the message `id`, which posts a reply to one date, or to all of its `series`.
+pub(super) fn reply_button(
+    ctx: &PageContext,
+    details: &BookingDetails,
+    action: &str,
+    id: &str,
+    series: Option<SeriesId>,
+) -> Markup {
+    let words = ctx.locale.t(id);
+    let when = ctx.interval(details.booking.interval, &details.time_zone);
+    html! {
+        form method="post" action={ "/bookings/" (details.booking.id) "/" (action) } data-send {
+            (ctx.hidden_fields())
+            @if let Some(series) = series { input type="hidden" name="series" value=(series); }
+            button.quiet.accept[action == "accept"] aria-label={ (words) ": " (when) } { (words) }
         }
     }
 }

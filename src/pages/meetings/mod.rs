@@ -6,6 +6,7 @@ pub(crate) mod attendees;
 pub(crate) mod details;
 pub(crate) mod display;
 pub(crate) mod linked_text;
+pub(crate) mod meeting_page;
 pub(crate) mod pasted_people;
 pub(crate) mod people_list;
 pub(crate) mod public;

@@ -15,6 +15,7 @@ use mesto_booking::{
         token::{ApiToken, OneTimeToken},
         unproven::is_stranger,
     },
+    bookings::booking::Booking,
     bookings::dry_run::check_registration,
     ids::UserId,
     mail::Preferences,
@@ -79,6 +80,8 @@ pub struct AccountExport {
     pub team_invitations: Vec<TeamInvitation>,
     /// The newest meetings that the user is invited to.
     pub attending: Vec<ShownBooking>,
+    /// Likewise, those that they have declined.
+    pub declined: Vec<ShownBooking>,
     pub visitors: Vec<ShownVisitor>,
     pub desks: Vec<AssignedDesk>,
     /// Bookings, newest first.
@@ -423,12 +426,15 @@ impl Service {
 /// Collects the data stored about a user, except for the bookings.
 fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
     // Invitations go to an address, so they are hidden from a user who must still verify it.
-    let attended = query::attended_by(view.store, user.id, None, query::MAX_ATTENDED).items;
-    let attending = if view.caller.is_some_and(|caller| caller.is_stranger) {
-        Vec::new()
-    } else {
-        attended.iter().map(|booking| view.show(booking, Actor::Member(user.id))).collect()
-    };
+    let mut listing = query::listing_attendee(view.store, user.id, None, query::MAX_ATTENDED).items;
+    let own = |booking: &Booking| query::own_attendee(view.store, booking, user.id);
+    let is_hidden = view.caller.is_some_and(|caller| caller.is_stranger);
+    listing.retain(|booking| !is_hidden && own(booking).is_some());
+    let is_invited = |booking: &Booking| own(booking).is_some_and(|own| own.is_invited());
+    let (attending, declined): (Vec<_>, Vec<_>) = listing.into_iter().partition(is_invited);
+    let reader = Actor::Member(user.id);
+    let show = |booking: &Booking| view.show(booking, reader);
+
     let team_invitations = match &user.email {
         Some(email) if !is_stranger(view.store, &user) => {
             query::team_invitations_to(view.store, email)
@@ -450,7 +456,8 @@ fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
         plan: query::plan_of_user(view.store, user.id),
         passes: query::passes(view.store, user.id),
         team: user.team().and_then(|id| query::team(view.store, id)).map(|team| team.name),
-        attending,
+        attending: attending.iter().map(show).collect(),
+        declined: declined.iter().map(show).collect(),
         visitors: query::visitors_of(view.store, user.id)
             .into_iter()
             .filter_map(|visitor| visitors::shown(view, visitor))

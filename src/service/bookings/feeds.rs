@@ -13,9 +13,10 @@ use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
     Actor, Command, Instant, Interval,
     accounts::{account::User, unproven::is_stranger},
-    bookings::booking::Booking,
-    ids::{BookingId, DeskId},
+    bookings::{booking::Booking, group_and_series::Series},
+    ids::{BookingId, DeskId, UserId},
     instant::DAY_MS,
+    meetings::attendee::Attendee,
     query::{self, BookingDetails},
     secret::TokenHash,
     spaces::{
@@ -28,7 +29,8 @@ use sha2::{Digest, Sha256};
 use super::{
     booking::visible_booking,
     ical::{EventStatus, IcalCalendar, IcalEvent, Method},
-    series_event::recurring_event,
+    series_event::PartDates,
+    whole_series_event::recurring_event,
 };
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
@@ -184,9 +186,13 @@ fn calendar_of_booking(
     let booking = visible_booking(view, id).or_else(|failure| attended(view, id).ok_or(failure))?;
     let event = event_for(view, &booking, caller.actor());
 
-    // The emails have the whole series, and a file with one date would add that date again.
+    // The file has the same event as the emails, or it would add the date a second time.
     let series = booking.recurring_event().and_then(|series| query::series(view.store, series));
     let events = match series {
+        Some((series, _)) if series.intent.is_some() => {
+            let of_part = part_of_booking(view, &series, &booking, caller.user);
+            vec![of_part.map_or(event.clone(), |dates| dates.event(view, event))]
+        }
         Some((series, dates)) => {
             let may_see = |date: &&Booking| {
                 visible_booking(view, date.id).is_ok() || attended(view, date.id).is_some()
@@ -203,6 +209,23 @@ fn calendar_of_booking(
     };
 
     Ok(IcalCalendar { name: "Mesto".to_owned(), method: Some(Method::Publish), events })
+}
+
+/// The dates that a user has in the recurring event of a booking, unless it has an event of its own.
+fn part_of_booking<'a>(
+    view: &ReadView<'_>,
+    series: &'a Series,
+    booking: &Booking,
+    user: UserId,
+) -> Option<PartDates<'a>> {
+    let date = series.intent.as_ref()?.date_of(booking.id).filter(|date| !date.has_own_event)?;
+    let attendee = match visible_booking(view, booking.id) {
+        Ok(_) => None,
+        Err(_) => {
+            Some(query::own_attendee(view.store, booking, user).filter(Attendee::is_invited)?)
+        }
+    };
+    PartDates::of(view, series, date.part?, attendee.as_ref())
 }
 
 /// The calendar of a user's own bookings, and of the meetings that they attend.
@@ -254,7 +277,7 @@ pub(crate) fn event_of(
     let place = [room, Some(space_name.clone()), hall, address.map(String::from)];
     let summary = texts.into_iter().chain([format!("{label}, {space_name}")]);
 
-    let status = if booking.is_pending() || (booking.is_active() && booking.unavailable.is_some()) {
+    let status = if booking.is_tentative() {
         EventStatus::Tentative
     } else if booking.is_active() {
         EventStatus::Confirmed

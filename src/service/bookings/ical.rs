@@ -16,11 +16,11 @@ use jiff::{
 };
 use mesto_booking::{Instant, Interval, instant::DAY_MS};
 
+use super::ical_time_zone::observances;
 use crate::json::timestamp;
 
 /// The longest line, in octets, its end not counted.
 const LINE_OCTETS: usize = 75;
-const YEAR_MS: u64 = 366 * DAY_MS;
 
 /// A calendar of events.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,8 +64,8 @@ pub enum Recurring {
         first: DateTime,
         /// An RRULE without its end.
         rule: String,
-        /// The last start that the rule gives.
-        until: Instant,
+        /// No occurrence starts after this time.
+        until: Option<Instant>,
         skipped: Vec<DateTime>,
         added: Vec<DateTime>,
     },
@@ -216,8 +216,11 @@ impl IcalWriter {
         if let Some(Recurring::Rule { zone, first, rule, until, skipped, added }) = &event.recurring
         {
             self.local("DTSTART", zone, *first);
-            self.local("DTEND", zone, zone.to_datetime(timestamp(event.interval.ends())));
-            self.line("RRULE", &format!("{rule};UNTIL={}", utc(*until)));
+            let length =
+                timestamp(event.interval.ends()).duration_since(timestamp(event.interval.starts()));
+            self.local("DTEND", zone, first.saturating_add(length));
+            let end = until.map(|until| format!(";UNTIL={}", utc(until))).unwrap_or_default();
+            self.line("RRULE", &format!("{rule}{end}"));
             for at in skipped {
                 self.local("EXDATE", zone, *at);
             }
@@ -238,26 +241,21 @@ impl IcalWriter {
         self.line(&format!("{name};TZID={}", zone.iana_name().unwrap_or("UTC")), &wall_clock(at));
     }
 
-    /// The offsets of a zone, for the longest time that a series around `start` can last.
+    /// The offsets of a zone, from shortly before `start` on.
     fn time_zone(&mut self, zone: &TimeZone, start: Instant) {
-        let from = timestamp(start.minus_ms(YEAR_MS));
-        let until = timestamp(start.plus_ms(2 * YEAR_MS));
-        let changes =
-            zone.following(from).map(|change| change.timestamp()).take_while(|at| *at < until);
-
         self.line("BEGIN", "VTIMEZONE");
         self.line("TZID", zone.iana_name().unwrap_or("UTC"));
 
-        let mut before = zone.to_offset(from);
-        for at in std::iter::once(from).chain(changes) {
-            let info = zone.to_offset_info(at);
-            let kind = if info.dst().is_dst() { "DAYLIGHT" } else { "STANDARD" };
+        for observance in observances(zone, timestamp(start.minus_ms(DAY_MS))) {
+            let kind = if observance.is_daylight { "DAYLIGHT" } else { "STANDARD" };
             self.line("BEGIN", kind);
-            self.line("DTSTART", &wall_clock(before.to_datetime(at)));
-            self.line("TZOFFSETFROM", &utc_offset(before));
-            self.line("TZOFFSETTO", &utc_offset(info.offset()));
+            self.line("DTSTART", &wall_clock(observance.starts));
+            self.line("TZOFFSETFROM", &utc_offset(observance.before));
+            self.line("TZOFFSETTO", &utc_offset(observance.after));
+            if let Some(rule) = &observance.rule {
+                self.line("RRULE", rule);
+            }
             self.line("END", kind);
-            before = info.offset();
         }
 
         self.line("END", "VTIMEZONE");

@@ -1,7 +1,7 @@
 //! Bookings as this node has them, for the message about a write that it has just applied.
 
 use mesto_booking::{
-    bookings::booking::Booking,
+    bookings::{booking::Booking, group_and_series::Series},
     ids::{BookingId, SeriesId},
     query,
 };
@@ -14,6 +14,13 @@ impl Service {
     pub fn local_booking(&self, caller: &Caller, id: BookingId) -> Option<Booking> {
         let read = self.read_local(|view| query::booking(view.store, id));
         read.ok()?.value.filter(|booking| is_visible(caller, booking))
+    }
+
+    /// A series of the caller's, or of a space that they manage.
+    #[must_use]
+    pub fn local_series(&self, caller: &Caller, id: SeriesId) -> Option<Series> {
+        let read = self.read_local(|view| query::series_record(view.store, id));
+        read.ok()?.value.filter(|series| series.user == caller.user || caller.manages(series.space))
     }
 
     /// As [`Self::local_booking`], for the bookings of a series.

@@ -1,11 +1,13 @@
-//! Recurrence rules of a series: the supported subset of RRULE (RFC 5545, section 3.3.10), and the local dates on which a rule
-//! falls. The `rrule` library parses and expands the rules; this module limits what they may say.
+//! Recurrence rules of a series, as requested: the supported subset of RRULE (RFC 5545, section
+//! 3.3.10). The `rrule` library parses a rule, and this module limits what it may say.
 //!
-//! Supported: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST`, and `COUNT` or `UNTIL` as a date
-//! or in UTC; and `FREQ=MONTHLY` with one `BYMONTHDAY`, or one `BYDAY` with a number or a `BYSETPOS`. A first date that matches none of the weekdays is skipped, and `COUNT` counts the booked occurrences.
+//! | `FREQ` | with |
+//! |---|---|
+//! | `DAILY`, `WEEKLY` | `BYDAY` without numbers, `WKST` |
+//! | `MONTHLY` | one `BYMONTHDAY`, or one `BYDAY` with a number or a `BYSETPOS` |
 //!
-//! The library works in UTC here, where every date has a midnight. [`crate::spaces::schedule`] converts those dates to instants
-//! in a space, with the same time-zone data as everything else.
+//! Each takes `INTERVAL`, and `COUNT` or `UNTIL` as a date or in UTC. A first date that matches none
+//! of the weekdays is skipped.
 
 use std::str::FromStr;
 
@@ -20,7 +22,7 @@ use rrule::{NWeekday, RRule, Tz, Unvalidated};
 
 /// The most days, weeks or months from one time to the next.
 pub const MAX_INTERVAL: u8 = 52;
-/// How many days after the first date a rule may reach: as far as any space takes bookings.
+/// How many days after the first date a rule may reach, unless it rolls on: as far as any space takes bookings.
 pub const MAX_SPAN_DAYS: u32 = 366;
 
 /// In a [`MonthDay`] of a pattern: the day that the first date has.
@@ -49,7 +51,9 @@ pub enum RuleError {
     )]
     Unsupported,
     /// Neither `COUNT` nor `UNTIL`, or both.
-    #[error("a rule ends by COUNT or by UNTIL, and by one of them only")]
+    #[error(
+        "a rule ends by COUNT or by UNTIL, and by one of them only; with `rolling` it needs neither"
+    )]
     Endless,
 }
 
@@ -62,6 +66,8 @@ pub enum Ends {
     On(LocalDate),
     /// With the last occurrence that starts at or before this time.
     At(Instant),
+    /// It has no end, which only a rolling series may.
+    Never,
 }
 
 /// A recurrence pattern, as requested.
@@ -142,53 +148,18 @@ impl Pattern {
         Frequency::Monthly(Since, day)
     }
 
-    fn monthly_dates(self, first: LocalDate, day: MonthDay) -> Vec<LocalDate> {
-        let month = |date: LocalDate| u32::from(date.year()) * 12 + u32::from(date.month());
-        let weekdays = self.weekdays.unwrap_or(Weekdays::ALL);
-        (0..=MAX_SPAN_DAYS)
-            .map_while(|days| first.plus_days(days))
-            .filter(|date| (month(*date) - month(first)).is_multiple_of(self.interval.into()))
-            .filter(|date| day.is(*date) && weekdays.contains(date.weekday()))
-            .collect()
-    }
-
-    /// The local dates on which it falls from the first on, in order and without regard to how it ends: none after
-    /// [`MAX_SPAN_DAYS`].
+    /// The local dates on which it falls from the first on, in order and without regard to how it
+    /// ends: none after [`MAX_SPAN_DAYS`].
     #[must_use]
     pub fn dates(self, first: LocalDate) -> Vec<LocalDate> {
-        let midnight = i64::from(first.days_since_epoch()) * DAY_SECONDS;
-        let day = |after: u32| {
-            DateTime::from_timestamp(midnight + i64::from(after) * DAY_SECONDS, 0)
-                .map(|day| day.with_timezone(&Tz::UTC))
-        };
-        let Some((begins, ends)) = day(0).zip(day(MAX_SPAN_DAYS)) else {
-            return Vec::new();
-        };
-        // The library asks for the end only on dates that its filters let pass, and steps on for thousands of years where they let
-        // none: every seventh day is never another weekday. So it filters weeks, each of which has its weekdays, and no days.
-        let (frequency, weekdays) = match self.frequency_from(first) {
-            Frequency::Monthly(_, day) => return self.monthly_dates(first, day),
-            Frequency::Daily => (rrule::Frequency::Daily, None),
-            Frequency::Weekly => (rrule::Frequency::Weekly, self.weekdays),
-        };
-        let weekdays = weekdays.into_iter().flat_map(Weekdays::iter);
-        let weekdays = weekdays.filter_map(|day| Weekday::try_from(day).ok());
-        let rule = RRule::new(frequency)
-            .interval(self.interval.into())
-            .week_start(self.week_start)
-            .by_weekday(weekdays.map(NWeekday::Every).collect())
-            .until(ends);
-        let Ok(midnights) = rule.build(begins) else {
-            return Vec::new();
-        };
-        let date = |at: DateTime<Tz>| {
-            let after = (at.timestamp() - midnight) / DAY_SECONDS;
-            first.plus_days(u32::try_from(after).ok()?)
-        };
-        let dates = midnights.into_iter().map_while(date);
-        let days = self.weekdays.unwrap_or(Weekdays::ALL);
-        let dates = dates.filter(|date| days.contains(date.weekday()));
-        dates.collect()
+        self.dates_within(first, MAX_SPAN_DAYS).collect()
+    }
+
+    /// As [`Self::dates`], for this many days after the first.
+    pub fn dates_within(self, first: LocalDate, days: u32) -> impl Iterator<Item = LocalDate> {
+        let rule = self.between(first, LocalDate::LAST);
+        let span = first.onwards().zip(0..=days).map(|(date, _)| date);
+        span.filter(move |date| rule.falls_on(first, *date))
     }
 }
 
@@ -197,6 +168,17 @@ impl FromStr for Pattern {
     type Err = RuleError;
 
     fn from_str(text: &str) -> Result<Pattern, RuleError> {
+        let pattern = Pattern::parse_with_open_end(text)?;
+        if pattern.ends == Ends::Never { Err(RuleError::Endless) } else { Ok(pattern) }
+    }
+}
+
+impl Pattern {
+    /// Parses an RRULE that need not have an end.
+    ///
+    /// # Errors
+    /// The text is no rule, or not a supported one.
+    pub fn parse_with_open_end(text: &str) -> Result<Pattern, RuleError> {
         if text.len() > MAX_RULE_BYTES {
             return Err(RuleError::TooLong);
         }
@@ -224,7 +206,8 @@ impl FromStr for Pattern {
         let ends = match (rule.get_count(), rule.get_until()) {
             (Some(count), None) => Ends::Count(count),
             (None, Some(until)) => ends_at(until, ends_with_date)?,
-            _ => return Err(RuleError::Endless),
+            (None, None) => Ends::Never,
+            (Some(_), Some(_)) => return Err(RuleError::Endless),
         };
         let interval = u8::try_from(rule.get_interval()).map_err(|_| RuleError::Interval)?;
         let (frequency, weekdays) = match rule.get_freq() {
@@ -234,6 +217,19 @@ impl FromStr for Pattern {
         };
         let week_start = rule.get_week_start();
         Ok(Pattern { week_start, ..Pattern::new(frequency, interval, weekdays, ends)? })
+    }
+}
+
+/// The Fluent message that words a rule, in the pages and in emails, and its variable `day`: the
+/// date or the week in the month, or 0 for the last.
+#[must_use]
+pub fn rule_message(rule: &Recurrence) -> (&'static str, i8) {
+    match rule.frequency {
+        Frequency::Weekly => ("series-weekly", 0),
+        Frequency::Daily if rule.weekdays == Weekdays::ALL => ("series-daily", 0),
+        Frequency::Daily => ("series-daily-on", 0),
+        Frequency::Monthly(_, MonthDay::Date(day)) => ("series-monthly", day.max(0)),
+        Frequency::Monthly(_, MonthDay::Weekday(nth)) => ("series-monthly-on", nth.max(0)),
     }
 }
 

@@ -8,16 +8,14 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Placement,
+    Command, Instant,
     bookings::{
         booking::{Booking, BookingStatus},
-        group_and_series::{MAX_OCCURRENCES, Series, SeriesDetails, max_occurrences},
+        group_and_series::{MAX_OCCURRENCES, Series},
         info::NewInfo,
+        series::{self, Intent},
     },
-    format::Added,
-    gate,
-    ids::{DeskId, SeriesId, UserId, index_of},
-    instant::DAY_MS,
+    ids::{BookingId, DeskId, SeriesId, UserId, index_of},
     query::{self, DetailsReader},
     spaces::calendar::LocalDate,
     text::TimeZoneName,
@@ -26,20 +24,19 @@ use mesto_booking::{
 use super::{
     booking::forbidden_first,
     channel::Channel,
-    group_and_series::{PreparedCommand, RequestedPart, may_see},
-    placement::{beyond_the_calendar, interval},
-    recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
+    group_and_series::{RequestedPart, may_see},
+    recurrence::Pattern,
     series_change::own_series,
+    series_new::prepare_series,
     shown::ShownBooking,
 };
 use crate::{
     Caller, Consistency, Failure, FieldError, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
     fairness::WorkKind,
-    meetings::questions::{Asking, GivenAnswers},
-    spaces::schedule::Schedule,
+    meetings::questions::GivenAnswers,
     text::Expected,
-    write::outcome,
+    write::{Scheduled, outcome},
 };
 
 /// A series to be made.
@@ -61,6 +58,21 @@ pub struct NewSeries {
     pub answers: GivenAnswers,
     /// The title, description and attendees of every booking.
     pub info: NewInfo,
+    /// Whether dates beyond the booking window are booked as the window reaches them.
+    pub is_rolling: bool,
+    /// Whether a date that is refused is skipped, instead of refusing all.
+    pub skips_conflicts: bool,
+    pub adopts: Option<Adoption>,
+}
+
+/// A single booking that becomes the first date of a new series.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Adoption {
+    pub booking: BookingId,
+    /// Refused if the booking's version differs.
+    pub expected_version: Option<u32>,
+    /// Whether a detail that the request leaves empty is the booking's.
+    pub keeps_details: bool,
 }
 
 /// A series as it is shown.
@@ -68,7 +80,7 @@ pub struct NewSeries {
 pub struct ShownSeries {
     pub series: Series,
     pub time_zone: TimeZoneName,
-    /// Its bookings, in order of time as it was made.
+    /// Its bookings, in order of time as it was made. A long series has only the newest.
     pub bookings: Vec<ShownBooking>,
 }
 
@@ -82,7 +94,7 @@ impl ShownSeries {
 }
 
 impl Service {
-    /// Books a desk for every time, or none.
+    /// Books a desk for every time, or none, unless the request skips conflicts.
     ///
     /// # Errors
     /// Returns the conflicts of all occurrences, or the reason why the command could not be decided.
@@ -131,6 +143,24 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("series"))
     }
 
+    /// Proposes a command about existing dates, which `prepare` builds from the newest state. A
+    /// refusal explains each conflict by the parts that `prepare` returns.
+    pub(super) async fn propose_dates(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        channel: Channel,
+        prepare: impl Fn(&ReadView<'_>) -> Result<(Command, Vec<RequestedPart>), Failure>,
+    ) -> Result<Proposed, Failure> {
+        let attempt =
+            || async { self.read_own(caller, Consistency::Linearizable, &prepare).await?.value };
+        let Scheduled { prepared, decided } =
+            self.propose_booking(caller, write, channel, attempt).await;
+
+        let parts = prepared.unwrap_or_default();
+        decided.map_err(|failure| self.explain_conflicts(failure, caller, "occurrence", &parts))
+    }
+
     pub(crate) async fn show_series(
         &self,
         caller: &Caller,
@@ -161,102 +191,13 @@ impl Service {
     }
 }
 
-fn prepare_series(
-    view: &ReadView<'_>,
-    caller: &Caller,
-    channel: Channel,
-    wanted: &NewSeries,
-) -> Result<PreparedCommand, Failure> {
-    let desk = query::desk(view.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
-    let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
-    let space = space.for_zone(query::zone_rules(view.store, &desk).as_ref());
-    let schedule = Schedule::of(&space)?;
-    let slot_end = || schedule.slot_end(wanted.starts_at);
-    let ends_at = wanted.ends_at.unwrap_or_else(slot_end);
-    let span = interval(wanted.starts_at, ends_at, "/ends_at")?;
-    if span.length_ms() > u64::from(MAX_SPAN_DAYS) * DAY_MS {
-        let why = "this is the end of the first booking, not of the series; it is too long after the start";
-        return Err(Failure::field("/ends_at", "out_of_range", why));
+/// The intent of a series. One from before format 10 has it derived.
+pub(crate) fn intent_of(view: &ReadView<'_>, series: &Series) -> Intent {
+    if let Some(intent) = series.intent.as_deref() {
+        return intent.clone();
     }
-    let first = schedule.date_of(wanted.starts_at);
-    let first = first.ok_or_else(beyond_the_calendar)?;
-    let times = times(&schedule, first, wanted, max_occurrences(view.format))?;
-    let mut occurrences: Vec<Placement> = Vec::with_capacity(times.len());
-    for starts_at in times {
-        let span = interval(starts_at, schedule.same_end(span, starts_at), "/ends_at")?;
-        occurrences.push(super::placement::place_in(view.format, &schedule, span)?);
-    }
-    let asking = Asking::of(channel, caller, wanted.user, space.id);
-    let answers = asking.stored(space.details.questions(), &wanted.answers)?;
-    let last = occurrences.last().map(|placement| placement.local.date);
-    let part = |placement: &Placement| RequestedPart {
-        desk: wanted.desk,
-        when: Some((placement.interval, space.details.time_zone.clone())),
-        for_user: wanted.user,
-        is_anothers: false,
-        moving: None,
-    };
-    // An older format refuses details, and says that it must be upgraded.
-    let has_details =
-        gate::HAS_SERIES_DETAILS.is_enabled(view.format) || wanted.info != NewInfo::default();
-    let details = has_details.then(|| SeriesDetails {
-        first,
-        title: wanted.info.title.clone(),
-        description: wanted.info.description.cloned(),
-        attendees: wanted.info.attendees.cloned().unwrap_or_default(),
-    });
-    Ok(PreparedCommand {
-        wanted: occurrences.iter().map(part).collect(),
-        command: Command::CreateSeries {
-            for_user: wanted.user,
-            desk: wanted.desk,
-            rule: wanted.pattern.between(first, last.unwrap_or(first)),
-            occurrences,
-            answers,
-            details: Added(details),
-        },
-    })
-}
-
-/// When the series starts, each time; never none, and never more than a series has.
-fn times(
-    schedule: &Schedule<'_>,
-    first: LocalDate,
-    wanted: &NewSeries,
-    max: usize,
-) -> Result<Vec<Instant>, Failure> {
-    let out_of_range = |detail: String| Failure::field(wanted.end_field, "out_of_range", detail);
-    let (count, last) = match wanted.pattern.ends() {
-        Ends::Count(count) => (usize::try_from(count).unwrap_or(usize::MAX), None),
-        Ends::On(date) => (usize::MAX, Some(date)),
-        Ends::At(moment) => (usize::MAX, schedule.date_of(moment)),
-    };
-    let furthest = first.plus_days(MAX_SPAN_DAYS);
-    if last.is_some_and(|last| furthest.is_some_and(|furthest| last > furthest)) {
-        return Err(out_of_range(format!(
-            "a series ends {MAX_SPAN_DAYS} days after it begins at the latest"
-        )));
-    }
-    let dates = wanted.pattern.dates(first);
-    if last.is_none() && dates.len() < count {
-        return Err(out_of_range(format!("that many take more than {MAX_SPAN_DAYS} days")));
-    }
-    let is_before_the_end = |starts_at: &Instant| match wanted.pattern.ends() {
-        Ends::At(moment) => *starts_at <= moment,
-        Ends::Count(_) | Ends::On(_) => true,
-    };
-    let dates = dates.into_iter().take(count);
-    let dates = dates.take_while(|date| last.is_none_or(|last| *date <= last));
-    let times = dates
-        .filter(|date| !wanted.except.contains(date))
-        .filter_map(|date| schedule.same_time_on(date, wanted.starts_at))
-        .filter(is_before_the_end);
-    let times: Vec<Instant> = times.take(max + 1).collect();
-    match times.len() {
-        0 => Err(out_of_range("there is no such date until then".to_owned())),
-        count if count <= max => Ok(times),
-        _ => Err(too_many_dates(wanted.end_field, max)),
-    }
+    let bookings = query::series(view.store, series.id).map(|(_, bookings)| bookings);
+    series::derive(view.store, series, &bookings.unwrap_or_default(), view.now).intent
 }
 
 /// The failure for a series with more than `max` dates to come.

@@ -1,16 +1,20 @@
-//! Changing a series, and cancelling a range of its dates.
+//! Changing a series from a date on.
+
+use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Actor, Command, Instant, Interval, Placement,
+    Command, Instant, Interval, Placement,
     bookings::{
         booking::Booking,
         group_and_series::{NewDates, Series, SeriesChange},
-        recurrence::Weekdays,
+        recurrence::{Recurrence, Weekdays},
+        series::{self, Intent, IntentChange, NewDate, PartText, Template},
     },
     command::MoveTo,
     format::{Added, Since},
-    ids::{DeskId, SeriesId},
-    instant::{DAY_MS, HOUR_MS},
+    gate,
+    ids::{BookingId, DeskId, SeriesId},
+    instant::{DAY_MS, MINUTE_MS},
     meetings::{attendee::Person, question::Answer},
     query::{self, BookingDetails},
     spaces::calendar::LocalDate,
@@ -21,8 +25,9 @@ use super::{
     channel::Channel,
     group_and_series::{RequestedPart, may_see},
     placement::{beyond_the_calendar, for_move, interval, place_in, space_at},
-    series::ShownSeries,
-    series_dates::Present,
+    series::{ShownSeries, intent_of},
+    series_dates::{DatePlan, OVERNIGHT_MINUTES_MAX, Planner, interval_on},
+    series_roll::place_date,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
@@ -32,7 +37,6 @@ use crate::{
         local_time::LocalTime,
         schedule::{Schedule, at_clock},
     },
-    write::Scheduled,
 };
 
 /// One end of a range of a series' bookings. It is part of the range.
@@ -88,15 +92,53 @@ pub struct SeriesEdit {
     /// See [`SeriesChange::former_attendees`].
     pub former_attendees: Option<Vec<Person>>,
     pub weekdays: Option<Weekdays>,
-    /// The last date. Later bookings are cancelled, and missing ones are added.
+    /// The last date, or [`LocalDate::LAST`] for none. Later bookings are cancelled, and missing
+    /// ones are added.
     pub until: Option<LocalDate>,
+    pub rolling: Option<bool>,
+    /// Dates to leave out, whether they are booked or not.
+    pub except: BTreeSet<LocalDate>,
+    /// Dates to book after all, which were left out, skipped or cancelled.
+    pub include: BTreeSet<LocalDate>,
+    /// Whether a date that is refused is skipped, instead of refusing all.
+    pub skips_conflicts: bool,
+    /// The booking from which a person has made the edit, and the day that they have given it.
+    pub edited_from: Option<(BookingId, LocalDate)>,
 }
 
-/// The longest booking that an end before its start is taken to mean. A longer one is a mistyped time.
-const OVERNIGHT_MS_MAX: u64 = 12 * HOUR_MS;
+impl SeriesEdit {
+    /// Whether it may add dates.
+    pub(super) fn changes_dates(&self) -> bool {
+        self.weekdays.is_some()
+            || self.until.is_some()
+            || self.rolling.is_some()
+            || !self.include.is_empty()
+    }
+
+    /// Whether only a series with an intent can take it.
+    fn needs_intent(&self) -> bool {
+        self.rolling.is_some()
+            || self.until == Some(LocalDate::LAST)
+            || self.skips_conflicts
+            || !self.except.is_empty()
+            || !self.include.is_empty()
+    }
+}
+
+/// A booking's place in its series.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DateInSeries {
+    pub series: Series,
+    /// The date of the rule that it stands for.
+    pub date: LocalDate,
+    /// The rule, the desk and the times of that date's part.
+    pub template: Template,
+    /// The texts of that part.
+    pub text: PartText,
+}
 
 impl Service {
-    /// Changes every upcoming booking of a series, or none.
+    /// Changes every upcoming booking of a series, or none, unless the edit skips conflicts.
     ///
     /// # Errors
     /// Returns the conflicts of all occurrences, or the reason why the command could not be decided.
@@ -111,22 +153,16 @@ impl Service {
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
-        let prepare = || async {
-            let read = self.read_own(caller, Consistency::Linearizable, |view| {
-                prepare(view, caller, channel, series, edit)
-            });
-            read.await?.value
+        let prepare = |view: &ReadView<'_>| {
+            let (change, parts) = prepare(view, caller, channel, series, edit)?;
+            Ok((Command::ChangeSeries { since: Since, change }, parts))
         };
-        let Scheduled { prepared, decided } =
-            self.propose_booking(caller, write, channel, prepare).await;
-        let parts = prepared.unwrap_or_default();
-        let proposed = decided
-            .map_err(|failure| self.explain_conflicts(failure, caller, "occurrence", &parts))?;
+        let proposed = self.propose_dates(caller, write, channel, prepare).await?;
         self.show_series(caller, proposed).await
     }
 
-    /// The dates that the changed part of a series would have, in order, as this node knows it. The
-    /// booking rules are not checked.
+    /// The dates that the changed part of a series would have booked, in order, as this node knows
+    /// it. The booking rules are not checked.
     ///
     /// # Errors
     /// Fails if the series is not the caller's, or the edit yields no such dates.
@@ -137,51 +173,36 @@ impl Service {
         edit: &SeriesEdit,
     ) -> Result<Vec<LocalDate>, Failure> {
         let plan = |view: &ReadView<'_>| prepare(view, caller, Channel::Api, series, edit);
-        let (command, _) = self.read_own(caller, Consistency::LOCAL, plan).await?.value?;
-        let Command::ChangeSeries { change, .. } = command else {
-            return Err(crate::failure::unexpected());
-        };
+        let (change, _) = self.read_own(caller, Consistency::LOCAL, plan).await?.value?;
 
-        let new_dates = change.dates.as_ref();
-        let is_dropped = |id| new_dates.is_some_and(|dates| dates.dropped.contains(id));
-        let kept = change.moves.iter().filter(|(id, _)| !is_dropped(id));
-        let added = new_dates.into_iter().flat_map(|dates| &dates.added);
-
-        let placements = kept.map(|(_, to)| &to.placement).chain(added);
+        let kept = change.moves.iter().filter(|(id, _)| !change.dropped().contains(id));
+        let placements = kept.map(|(_, to)| to.placement).chain(change.added());
         let mut dates = Vec::from_iter(placements.map(|placement| placement.local.date));
         dates.sort_unstable();
         Ok(dates)
     }
 
-    /// Cancels the bookings of a series within a range that can still be given up; cancelling twice changes nothing.
+    /// A booking's place in its series; `None` if the caller cannot change that series.
     ///
     /// # Errors
-    /// Fails if it is not the caller's or none can be given up.
-    #[crate::boxed]
-    pub async fn cancel_series(
+    /// The state cannot be read.
+    pub async fn date_in_series(
         &self,
         caller: &Caller,
-        write: &Write,
-        series: SeriesId,
-        from: Option<Bound>,
-        until: Option<Bound>,
-    ) -> Result<Indexed<ShownSeries>, Failure> {
-        let write = &self.write_in_turn(caller, write, WorkKind::Exempt).await?;
+        consistency: Consistency,
+        booking: &Booking,
+    ) -> Result<Indexed<Option<DateInSeries>>, Failure> {
+        self.read_own(caller, consistency, |view| {
+            let (series, ..) = own_series(view, booking.series?).ok()?;
+            let intent = intent_of(view, &series);
+            let own = intent.date_of(booking.id)?;
+            let part = own.part.and_then(|number| intent.part(number));
+            let part = part.unwrap_or(intent.part_on(own.date));
 
-        let read = self.read_own(caller, Consistency::Linearizable, |view| {
-            let (.., zone) = own_series(view, series)?;
-            let (from, until) = (from.map(|it| it.first(&zone)), until.map(|it| it.last(&zone)));
-            if until.is_some() && until < from {
-                return Err(Failure::field(
-                    "/until",
-                    "out_of_range",
-                    "it must not be before `from`",
-                ));
-            }
-            Ok(Command::CancelSeries { series, from, until: Added(until) })
-        });
-        let proposed = self.propose_or_replay(caller.actor(), write, read.await?.value).await?;
-        self.show_series(caller, proposed).await
+            let text = text_of(view, &series, part.number);
+            Some(DateInSeries { date: own.date, template: part.template, text, series })
+        })
+        .await
     }
 }
 
@@ -200,122 +221,212 @@ pub(super) fn own_series(
     find().ok_or(Failure::NotFound("series"))
 }
 
+/// The first date of a series' rules that starts at this time or later, or any day between that and
+/// the one before.
+pub(super) fn first_date_from(
+    view: &ReadView<'_>,
+    intent: &Intent,
+    zone: &TimeZoneName,
+    at: Instant,
+) -> LocalDate {
+    let date = LocalTime::of(at, zone).date;
+    let time = interval_on(view, &intent.part_on(date).template, date);
+    if time.is_ok_and(|time| time.starts() < at) { date.plus_days(1).unwrap_or(date) } else { date }
+}
+
+/// The texts of a part. Those of a series without an intent are its most usual date's.
+fn text_of(view: &ReadView<'_>, series: &Series, part: u16) -> PartText {
+    let Some(model) = model_of(view, series, part) else {
+        return query::series_text(view.store, series.id, part);
+    };
+    let details = view.details(&model, mesto_booking::Actor::Operator);
+    PartText { title: details.title, description: details.description, answers: details.answers }
+}
+
+/// The most usual date of a part, for a series without an intent.
+fn model_of(view: &ReadView<'_>, series: &Series, part: u16) -> Option<Booking> {
+    if series.intent.is_some() {
+        return None;
+    }
+    let (_, bookings) = query::series(view.store, series.id)?;
+    let mut models = series::derive(view.store, series, &bookings, view.now).models;
+    models.truncate(usize::from(part) + 1);
+    models.pop()
+}
+
 fn prepare(
     view: &ReadView<'_>,
     caller: &Caller,
     channel: Channel,
     id: SeriesId,
     edit: &SeriesEdit,
-) -> Result<(Command, Vec<RequestedPart>), Failure> {
-    let (series, all, zone) = own_series(view, id)?;
-    let from = edit.from.map_or(Instant::EPOCH, |it| it.first(&zone));
-    let reached =
-        Vec::from_iter(all.iter().filter(|it| SeriesChange::reaches(it, from, view.now)).cloned());
-    let only_extends = *edit
-        == SeriesEdit { from: edit.from, until: edit.until, ..SeriesEdit::default() }
-        && edit.until.is_some();
-    let former = Vec::from_iter(all.iter().filter(|it| it.is_active() && only_extends));
-    let changes_dates = edit.weekdays.is_some() || edit.until.is_some();
-    let usual = (reached.first().filter(|_| !changes_dates))
-        .or_else(|| most_usual(view, &series, &Vec::from_iter(&reached)))
-        .or_else(|| most_usual(view, &series, &former))
-        .ok_or_else(|| {
-            Failure::field(
-                "/from",
-                "out_of_range",
-                "the series has no upcoming booking from then on",
-            )
-        })?;
-    if edit.until.is_some_and(|it| Bound::On(it).last(&zone) < from) {
+) -> Result<(SeriesChange, Vec<RequestedPart>), Failure> {
+    let (series, mut reached, zone) = own_series(view, id)?;
+    let old = intent_of(view, &series);
+    let from = edit.from.map_or(Instant::EPOCH, |bound| bound.first(&zone));
+    let any_date = reached.last().cloned().ok_or(Failure::NotFound("series"))?;
+    reached.retain(|booking| SeriesChange::reaches(booking, from, view.now));
+
+    let from_date = first_date_from(view, &old, &zone, from.max(view.now.plus_ms(1)));
+    let goes_on = old.has_undecided_days() && from_date <= old.until;
+    let extends = edit.until.is_some() || edit.rolling.is_some() || !edit.include.is_empty();
+    if reached.is_empty() && !goes_on && !extends {
+        let why = "the series has no upcoming booking from then on";
+        return Err(Failure::field("/from", "out_of_range", why));
+    }
+    if edit.until.is_some_and(|until| Bound::On(until).last(&zone) < from) {
         return Err(Failure::field("/until", "out_of_range", "it must not be before `from`"));
     }
-    let start_on = |date| {
-        at_clock(&zone, date, edit.start_minute.unwrap_or(usual.local.minute))
-            .filter(|it| *it > view.now)
+    if let Some(desk) = edit.desk {
+        check_may_see_desk(view, desk, any_date.desk)?;
+    }
+
+    // Plan the parts and the dates.
+    let text = text_of(view, &series, old.part_on(from_date).number);
+    let mut model = view.details(&any_date, caller.actor());
+    model.booking.desk = old.part_on(from_date).template.desk;
+    model.answers.clone_from(&text.answers);
+    let answers =
+        answers_of(view, caller, channel, &model, edit)?.filter(|new| *new != text.answers);
+    let changes_text = answers.is_some()
+        || edit.title.as_ref().is_some_and(|title| *title != text.title)
+        || edit.description.as_ref().is_some_and(|description| *description != text.description);
+
+    let bookings = query::series(view.store, id).map(|(_, all)| all).unwrap_or_default();
+    let reached = &reached;
+    let planner = Planner {
+        view,
+        old: &old,
+        bookings: &bookings,
+        reached,
+        edit,
+        from: from_date,
+        changes_text,
     };
-    let plan =
-        Present { series: &series, all: &all, reached: &reached }.plan(edit, from, start_on)?;
-    let part =
-        |booking: &Booking, (placement, zone): &(Placement, TimeZoneName), moving| RequestedPart {
-            desk: edit.desk.unwrap_or(booking.desk),
-            when: Some((placement.interval, zone.clone())),
-            for_user: Some(series.user),
-            is_anothers: false,
-            moving,
-        };
-    let (mut moves, mut parts, mut answers, mut has_changed) =
-        (Vec::new(), Vec::new(), Vec::new(), false);
-    for booking in &reached {
-        let date = plan.as_ref().and_then(|it| it.moved.get(&booking.id).copied());
-        let to = destination(view, booking, edit, date)?;
-        let placement = for_move(view, booking, edit.desk.unwrap_or(booking.desk), to.0)?;
+    let plan = planner.plan()?;
+
+    // Place them.
+    let mut change = SeriesChange {
+        series: id,
+        from,
+        moves: Vec::new(),
+        title: edit.title.clone(),
+        answers: Added(answers_of_dates(view, caller, channel, reached, edit)?),
+        description: Added(edit.description.clone()),
+        attendees: Added(edit.attendees.clone()),
+        dates: Added(None),
+        former_attendees: Added(edit.former_attendees.clone()),
+        intent: Added(None),
+    };
+    let (added, parts) = place_dates(view, &series, &plan, reached, edit, &mut change.moves)?;
+
+    if gate::STORES_SERIES_INTENT.is_enabled(view.format) || edit.needs_intent() {
+        let DatePlan { intent, dropped, .. } = plan;
+        let skips_conflicts = edit.skips_conflicts;
+        let wanted =
+            IntentChange { intent, from: from_date, answers, dropped, added, skips_conflicts };
+        change.intent = Added(Some(Box::new(wanted)));
+    } else if edit.changes_dates() {
+        change.dates = Added(Some(as_new_dates(view, &series, plan, reached, &added, any_date.id)));
+    }
+    Ok((change, parts))
+}
+
+/// Places the bookings that a change reaches into `moves`. Returns the added dates, and all dates as
+/// the parts of a request.
+fn place_dates(
+    view: &ReadView<'_>,
+    series: &Series,
+    plan: &DatePlan,
+    reached: &[Booking],
+    edit: &SeriesEdit,
+    moves: &mut Vec<(BookingId, MoveTo)>,
+) -> Result<(Vec<NewDate>, Vec<RequestedPart>), Failure> {
+    let part = |desk: DeskId, placement: &Placement, moving| {
+        let zone = space_at(view, desk)?.details.time_zone.clone();
+        let when = Some((placement.interval, zone));
+        let for_user = Some(series.user);
+        Ok::<_, Failure>(RequestedPart { desk, when, for_user, is_anothers: false, moving })
+    };
+
+    let mut parts = Vec::new();
+    for booking in reached {
+        let desk = edit.desk.unwrap_or(booking.desk);
+        let to = destination(view, booking, edit, plan.moved.get(&booking.id).copied())?;
+        let placement = for_move(view, booking, desk, to)?;
         moves.push((
             booking.id,
             MoveTo { desk: edit.desk, placement, placed_from: booking.version },
         ));
-        parts.push(part(booking, &to, Some(booking.id)));
-        if edit.answers.is_some() || edit.desk.is_some() {
-            let old = view.details(booking, caller.actor());
-            let new = answers_of(view, caller, channel, &old, edit)?;
-            has_changed |= new != old.answers;
-            answers.push(new);
-        }
+        parts.push(part(desk, &to, Some(booking.id))?);
     }
-    let mut dates = None;
-    if let Some(plan) = plan {
-        let staying = Vec::from_iter(reached.iter().filter(|it| !plan.dropped.contains(&it.id)));
-        let (template, mut added) =
-            (most_usual(view, &series, &staying).unwrap_or(usual), Vec::new());
-        for date in plan.added {
-            let to = destination(view, template, edit, Some(date))?;
-            parts.push(part(template, &to, None));
-            added.push(to.0);
-        }
-        dates = Some(NewDates {
-            first: plan.first,
-            rule: plan.rule,
-            dropped: plan.dropped,
-            template: template.id,
-            added,
-        });
+
+    let mut added = Vec::new();
+    for date in &plan.added {
+        let new = place_date(view, &plan.intent, *date)?;
+        parts.push(part(plan.intent.part_on(*date).template.desk, &new.placement, None)?);
+        added.push(new);
     }
-    if answers.iter().all(|it| Some(it) == answers.first()) {
-        answers.truncate(1);
-    }
-    let change = SeriesChange {
-        answers: Added(has_changed.then_some(answers)),
-        series: id,
-        from,
-        moves,
-        title: edit.title.clone(),
-        description: Added(edit.description.clone()),
-        attendees: Added(edit.attendees.clone()),
-        dates: Added(dates),
-        former_attendees: Added(edit.former_attendees.clone()),
-    };
-    Ok((Command::ChangeSeries { since: Since, change }, parts))
+    Ok((added, parts))
 }
 
-/// The booking that added dates continue: of those since the last change of the series, the last with the most common place,
-/// title and people.
-fn most_usual<'a>(
+/// A plan as format 9 takes it. Added dates copy a booking there.
+fn as_new_dates(
     view: &ReadView<'_>,
     series: &Series,
-    bookings: &[&'a Booking],
-) -> Option<&'a Booking> {
-    let is_recent = |it: &&Booking| Some(it.interval.starts()) >= series.changed_from.get();
-    let has_recent = bookings.iter().any(is_recent);
-    let shape = |it: &'a Booking| {
-        let BookingDetails { title, attendees, .. } = view.details(it, Actor::Member(it.user));
-        let invited = attendees.iter().filter(|it| it.is_invited());
-        let invited = Vec::from_iter(invited.map(|it| it.number));
-        (it, (it.desk, it.local.minute, it.interval.length_ms(), title, invited))
-    };
-    let all = Vec::from_iter(
-        bookings.iter().copied().filter(|it| !has_recent || is_recent(it)).map(shape),
-    );
-    let usual = all.iter().max_by_key(|(_, one)| all.iter().filter(|(_, it)| it == one).count());
-    usual.map(|(it, _)| *it)
+    plan: DatePlan,
+    reached: &[Booking],
+    added: &[NewDate],
+    any_date: BookingId,
+) -> NewDates {
+    let last = plan.intent.last_part().template;
+    let model = model_of(view, series, u16::MAX).map(|model| model.id);
+    let staying = reached.iter().map(|booking| booking.id).filter(|id| !plan.dropped.contains(id));
+    let template = staying.max_by_key(|id| Some(*id) == model).or(model).unwrap_or(any_date);
+
+    NewDates {
+        first: last.first,
+        rule: Recurrence { until: plan.intent.until, ..last.rule },
+        dropped: plan.dropped,
+        template,
+        added: added.iter().map(|new| new.placement).collect(),
+    }
+}
+
+/// The answers of each booking, or one list for all; `None` if the edit changes none.
+fn answers_of_dates(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    channel: Channel,
+    bookings: &[Booking],
+    edit: &SeriesEdit,
+) -> Result<Option<Vec<Vec<Answer>>>, Failure> {
+    if edit.answers.is_none() && edit.desk.is_none() {
+        return Ok(None);
+    }
+
+    let mut lists = Vec::new();
+    let mut has_changed = false;
+    for booking in bookings {
+        let old = view.details(booking, caller.actor());
+        let new = answers_of(view, caller, channel, &old, edit)?.unwrap_or_default();
+        has_changed |= new != old.answers;
+        lists.push(new);
+    }
+
+    if lists.iter().all(|list| Some(list) == lists.first()) {
+        lists.truncate(1);
+    }
+    Ok(has_changed.then_some(lists))
+}
+
+/// A member whose address is unverified must not tell a private space's desk from a missing one.
+fn check_may_see_desk(view: &ReadView<'_>, desk: DeskId, present: DeskId) -> Result<(), Failure> {
+    let is_stranger = view.caller.is_some_and(|caller| caller.is_stranger);
+    if space_at(view, desk)?.is_private() && desk != present && is_stranger {
+        return Err(Failure::NotFound("desk"));
+    }
+    Ok(())
 }
 
 /// A booking's answers after the change. A program replaces them. A form adds those that the new desk asks for, because each date
@@ -326,13 +437,17 @@ fn answers_of(
     channel: Channel,
     old: &BookingDetails,
     edit: &SeriesEdit,
-) -> Result<Vec<Answer>, Failure> {
+) -> Result<Option<Vec<Answer>>, Failure> {
+    if edit.answers.is_none() && edit.desk.is_none() {
+        return Ok(None);
+    }
+
     let desk = edit.desk.unwrap_or(old.booking.desk);
     let space = space_at(view, desk)?;
     let asking = Asking::of(channel, caller, Some(old.booking.user), space.id);
     let questions = space.details.questions();
     if let Some(given) = edit.answers.as_ref().filter(|_| edit.replaces_answers) {
-        return resolve(questions, given, asking);
+        return resolve(questions, given, asking).map(Some);
     }
     let (given, asking) =
         (edit.answers.clone().unwrap_or_default(), asking.optional_for_api(view.format));
@@ -342,7 +457,7 @@ fn answers_of(
     };
     let kept = Vec::from_iter(old.answers.iter().filter(is_kept).cloned());
     answers.splice(..0, kept);
-    Ok(answers)
+    Ok(Some(answers))
 }
 
 /// The place of a booking after the edit, on its own date or on another.
@@ -351,13 +466,9 @@ fn destination(
     booking: &Booking,
     edit: &SeriesEdit,
     date: Option<LocalDate>,
-) -> Result<(Placement, TimeZoneName), Failure> {
+) -> Result<Placement, Failure> {
     let (desk, mut old) = (edit.desk.unwrap_or(booking.desk), booking.interval);
     let space = space_at(view, desk)?;
-    // A member whose address is unverified must not tell a private space's desk from a missing one.
-    if space.is_private() && desk != booking.desk && view.caller.is_some_and(|it| it.is_stranger) {
-        return Err(Failure::NotFound("desk"));
-    }
     let (schedule, zone) = (Schedule::of(&space)?, &space.details.time_zone);
     if let Some(date) = date {
         let starts = schedule.same_time_on(date, old.starts());
@@ -376,14 +487,13 @@ fn destination(
             _ => {
                 let last = LocalTime::of_end(old.ends(), zone).date;
                 let (ends_at, next_day) = (at(last, minute)?, at(last, minute + 24 * 60)?);
-                let is_overnight =
-                    ends_at <= starts_at && next_day.ms_since(starts_at) <= OVERNIGHT_MS_MAX;
+                let is_overnight = ends_at <= starts_at
+                    && next_day.ms_since(starts_at) <= u64::from(OVERNIGHT_MINUTES_MAX) * MINUTE_MS;
                 if is_overnight { next_day } else { ends_at }
             }
         },
         (Some(_), None) => schedule.moved_end(old, starts_at),
         (None, None) => old.ends(),
     };
-    let placement = place_in(view.format, &schedule, interval(starts_at, ends_at, "/end_time")?)?;
-    Ok((placement, zone.clone()))
+    place_in(view.format, &schedule, interval(starts_at, ends_at, "/end_time")?)
 }

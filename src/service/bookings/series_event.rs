@@ -1,131 +1,274 @@
-//! A series as one recurring event (RFC 5545), from the dates that one person has.
+//! A part of a series as one recurring event (RFC 5545), with the dates that one person has.
 //!
-//! It is worked out anew for every email, and replaces the whole event in the person's calendar. So emails can be merged or lost, and
-//! the last one is still right. The most common time and text make the rule. A booking that differs is an exception: of the
-//! occurrence on its own date, or else of the nearest one that no booking has.
+//! It is written anew for every email, and replaces the event in the person's calendar. So emails
+//! can be merged or lost, and the last one is still right.
+//!
+//! It has only what Outlook's documentation lists (MS-OXCICAL): one rule, and excluded dates.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
-use jiff::{
-    civil::{Date, DateTime, Time},
-    tz::TimeZone,
-};
+use jiff::{civil::DateTime, tz::TimeZone};
 use mesto_booking::{
-    Instant, Interval, bookings::group_and_series::Series, query, spaces::calendar::LocalDate,
+    Instant, Interval,
+    bookings::{
+        booking::Booking,
+        group_and_series::Series,
+        recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
+        series::{Intent, Part, SeriesAttendee, Template},
+    },
+    format::Added,
+    meetings::attendee::Attendee,
+    query,
+    spaces::calendar::{LocalDate, LocalStart},
 };
 
 use super::{
     feeds::uid,
     ical::{EventStatus, IcalEvent, Recurring},
-    recurrence::Pattern,
+    series_dates::interval_on,
 };
-use crate::{ReadView, json::timestamp};
+use crate::ReadView;
 
-/// The parts of a series' event, the rule first. `dates` are the events of the person's active bookings; without any, the result is
-/// `fallback` as the cancelled series.
-pub(crate) fn recurring_event(
+/// For how long an event without an end excludes the last days of short months.
+const SHORT_MONTHS_DAYS: u32 = 3 * 366;
+
+/// The dates of one part that one person has.
+pub(crate) struct PartDates<'a> {
+    series: &'a Series,
+    intent: &'a Intent,
+    part: &'a Part,
+    /// The booked ones, in order.
+    booked: Vec<(LocalDate, Booking)>,
+    /// The first and the last of the undecided days.
+    undecided: Option<(LocalDate, LocalDate)>,
+}
+
+impl<'a> PartDates<'a> {
+    /// The dates of an attendee, or else of the series' user. `None` if there is no such part.
+    pub(crate) fn of(
+        view: &ReadView<'_>,
+        series: &'a Series,
+        number: u16,
+        attendee: Option<&Attendee>,
+    ) -> Option<Self> {
+        let intent = series.intent.as_deref()?;
+        let part = intent.part(number)?;
+        let in_series = attendee.and_then(|attendee| invited_to_series(view, series, attendee));
+
+        let has = |date: LocalDate, booking: &Booking| {
+            let Some(attendee) = attendee else {
+                return true;
+            };
+            match query::recipient(view.store, booking.id, attendee.number) {
+                Some(listed) => listed.is_invited() && listed.person.email == attendee.person.email,
+                // The attendees of a past date are erased in time.
+                None => {
+                    booking.interval.ends() <= view.now
+                        && in_series.as_ref().is_some_and(|listed| listed.covers(date))
+                }
+            }
+        };
+        let in_event = intent.dates.iter().filter(|date| date.is_in_event_of(number));
+        let booked = in_event
+            .filter(|date| part.template.falls_on(date.date))
+            .filter_map(|date| Some((date.date, query::booking(view.store, date.booking)?)))
+            .filter(|(date, booking)| booking.is_active() && has(*date, booking))
+            .collect();
+
+        let undecided = match (intent.undecided_days(part), attendee, &in_series) {
+            (days, None, _) => days,
+            (Some((first, last)), _, Some(own)) => Some((first.max(own.from), last.min(own.until))),
+            _ => None,
+        };
+        Some(Self { series, intent, part, booked, undecided })
+    }
+
+    pub(crate) fn template(&self) -> &Template {
+        &self.part.template
+    }
+
+    fn is_undecided(&self, date: LocalDate) -> bool {
+        self.undecided.is_some_and(|(first, last)| (first..=last).contains(&date))
+            && !self.intent.is_decided(date)
+    }
+
+    fn first_undecided(&self) -> Option<LocalDate> {
+        let (first, last) = self.undecided?;
+        let mut dates = self.intent.dates_from(first).take_while(|date| *date <= last);
+        dates.find(|date| self.is_undecided(*date))
+    }
+
+    /// The last day of the event, which is [`LocalDate::LAST`] if it has no end.
+    pub(crate) fn last_day(&self) -> Option<LocalDate> {
+        let last_undecided = self.first_undecided().and(self.undecided).map(|(_, last)| last);
+        self.booked.last().map(|(date, _)| *date).max(last_undecided)
+    }
+
+    pub(crate) fn has_upcoming(&self, now: Instant) -> bool {
+        self.booked.iter().any(|(_, booking)| booking.interval.ends() > now)
+            || self.first_undecided().is_some()
+    }
+
+    /// The date that stands for the event: the next one, or else the last.
+    pub(crate) fn example(&self, view: &ReadView<'_>) -> Option<Example> {
+        let mut booked = self.booked.iter().map(|(_, booking)| booking);
+        if let Some(next) = booked.clone().find(|booking| booking.interval.ends() > view.now) {
+            return Some(Example::Booked(next.clone()));
+        }
+        match self.first_undecided() {
+            Some(date) => self.future_booking(view, date).map(Example::Undecided),
+            None => booked.next_back().cloned().map(Example::Booked),
+        }
+    }
+
+    /// The booking that a date is to get. It borrows the id of another date.
+    fn future_booking(&self, view: &ReadView<'_>, date: LocalDate) -> Option<Booking> {
+        let template = &self.part.template;
+        let other = query::booking(view.store, self.intent.dates.last()?.booking)?;
+        let desk = query::desk(view.store, template.desk)?;
+
+        Some(Booking {
+            space: desk.space,
+            hall: desk.hall,
+            desk: desk.id,
+            kind: desk.kind,
+            user: self.series.user,
+            interval: interval_on(view, template, date).ok()?,
+            local: LocalStart::new(date, template.start_minute),
+            cancelled_at: None,
+            released_at: None,
+            check_in: None,
+            approval: Added(None),
+            approved_as: Added(None),
+            unavailable: Added(None),
+            whole_slots: Added(None),
+            ..other
+        })
+    }
+
+    /// The event, with the texts of `example`. Without any date it is cancelled.
+    pub(crate) fn event(&self, view: &ReadView<'_>, example: IcalEvent) -> IcalEvent {
+        let Series { id, created_at, .. } = *self.series;
+        let mut event = IcalEvent {
+            uid: match self.part.number {
+                0 => uid(id, created_at),
+                number => uid(format_args!("{id}-{number}"), created_at),
+            },
+            sequence: self.intent.sequence,
+            created_at,
+            status: EventStatus::Cancelled,
+            ..example
+        };
+
+        if let Some((interval, recurring)) = self.recurrence(view) {
+            let is_tentative = self.part.is_tentative && self.has_upcoming(view.now);
+            event.status =
+                if is_tentative { EventStatus::Tentative } else { EventStatus::Confirmed };
+            event.interval = interval;
+            event.recurring = Some(recurring);
+        }
+        event
+    }
+
+    /// The first occurrence, and the rule.
+    fn recurrence(&self, view: &ReadView<'_>) -> Option<(Interval, Recurring)> {
+        let template = &self.part.template;
+        let space = query::desk(view.store, template.desk)
+            .and_then(|desk| query::space(view.store, desk.space))?;
+        let zone = TimeZone::get(space.details.time_zone.as_str()).ok()?;
+
+        let first_booked = self.booked.first().map(|(date, _)| *date);
+        let first = first_booked.into_iter().chain(self.first_undecided()).min()?;
+        let last = self.last_day()?;
+        let starts = interval_on(view, template, first).ok()?.starts();
+        let until = match last {
+            LocalDate::LAST => None,
+            last => Some(interval_on(view, template, last).ok()?.starts()),
+        };
+
+        let rule = for_outlook(template.rule);
+        let at_start = |date| local_time(date, template.start_minute);
+        let excluded = self.excluded(&rule, first, last);
+        let length_ms = u64::from(template.minutes) * mesto_booking::instant::MINUTE_MS;
+        let recurring = Recurring::Rule {
+            first: at_start(first)?,
+            zone,
+            rule: format!("{rule:#}"),
+            until,
+            skipped: excluded.into_iter().filter_map(at_start).collect(),
+            added: Vec::new(),
+        };
+        Some((Interval::new(starts, starts.plus_ms(length_ms)).ok()?, recurring))
+    }
+
+    /// The days from `first` to `last` on which a calendar would show `rule`, but the person has no
+    /// date.
+    fn excluded(&self, rule: &Recurrence, first: LocalDate, last: LocalDate) -> Vec<LocalDate> {
+        let booked = BTreeSet::from_iter(self.booked.iter().map(|(date, _)| *date));
+        let has = |date: LocalDate| {
+            self.part.template.falls_on(date) && (booked.contains(&date) || self.is_undecided(date))
+        };
+
+        // Outlook moves a day that a month lacks to that month's last day.
+        let month_end = match rule.frequency {
+            Frequency::Monthly(since, MonthDay::Date(day @ 29..)) => {
+                let frequency = Frequency::Monthly(since, MonthDay::Date(MonthDay::LAST));
+                Some((Recurrence { frequency, ..*rule }, day.unsigned_abs()))
+            }
+            _ => None,
+        };
+        let is_shown = |date: LocalDate| {
+            rule.falls_on(first, date)
+                || month_end.is_some_and(|(end, day)| date.day() < day && end.falls_on(first, date))
+        };
+
+        // After the last decision, the person has every date.
+        let intent = self.intent;
+        let decided = [
+            intent.dates.last().map(|date| date.date),
+            intent.gaps.last().map(|gap| gap.date),
+            self.undecided.map(|(first, _)| first),
+            month_end.and(intent.booked_until.plus_days(SHORT_MONTHS_DAYS)),
+        ];
+        let horizon = decided.into_iter().flatten().fold(intent.booked_until, LocalDate::max);
+        let days = first.onwards().take_while(|day| *day <= last.min(horizon));
+        days.filter(|day| is_shown(*day) && !has(*day)).collect()
+    }
+}
+
+pub(crate) enum Example {
+    Booked(Booking),
+    /// The booking is not stored, and has the texts of its part.
+    Undecided(Booking),
+}
+
+/// An attendee as their series lists them, unless they have declined all of it.
+fn invited_to_series(
     view: &ReadView<'_>,
     series: &Series,
-    dates: Vec<IcalEvent>,
-    fallback: IcalEvent,
-) -> Vec<IcalEvent> {
-    let all = Vec::from_iter(series.bookings().filter_map(|id| query::booking(view.store, id)));
-    // Every change of a date raises its version, and no date leaves its series.
-    let sequence = all.iter().fold(0, |sum: u32, it| sum.saturating_add(it.version));
-    let changed_at = dates.iter().map(|it| it.changed_at).fold(fallback.changed_at, Instant::max);
-    let zone = query::space(view.store, series.space)
-        .and_then(|it| TimeZone::get(it.details.time_zone.as_str()).ok());
-    let parts = zone.and_then(|zone| parts(series, &zone, dates, view.now));
-    let mut parts =
-        parts.unwrap_or_else(|| vec![IcalEvent { status: EventStatus::Cancelled, ..fallback }]);
-    for part in &mut parts {
-        (part.uid, part.created_at) = (uid(series.id, series.created_at), series.created_at);
-        (part.sequence, part.changed_at) = (sequence, changed_at);
-    }
-    parts
+    attendee: &Attendee,
+) -> Option<SeriesAttendee> {
+    query::series_attendee(view.store, series.id, attendee.number).filter(|listed| {
+        listed.attendee.is_invited() && listed.attendee.person.email == attendee.person.email
+    })
 }
 
-fn civil(date: LocalDate) -> Option<Date> {
-    Date::new(date.year().cast_signed(), date.month().cast_signed(), date.day().cast_signed()).ok()
-}
-
-fn instant(zone: &TimeZone, at: DateTime) -> Option<Instant> {
-    Some(Instant::from_ms(zone.to_timestamp(at).ok()?.as_millisecond().try_into().ok()?))
-}
-
-/// Whether two events differ in nothing but their date.
-fn are_alike(zone: &TimeZone, a: &IcalEvent, b: &IcalEvent) -> bool {
-    let time = |it: &IcalEvent| {
-        (zone.to_datetime(timestamp(it.interval.starts())).time(), it.interval.length_ms())
-    };
-    time(a) == time(b)
-        && (&a.summary, &a.location, &a.description) == (&b.summary, &b.location, &b.description)
-        && (a.status, a.is_busy, &a.parties) == (b.status, b.is_busy, &b.parties)
-}
-
-/// Whether the clocks change so near an event that calendar programs might disagree about its time.
-fn is_at_clock_change(zone: &TimeZone, interval: Interval) -> bool {
-    let around = interval.widened(2 * mesto_booking::instant::HOUR_MS);
-    zone.to_offset(timestamp(around.starts())) != zone.to_offset(timestamp(around.ends()))
-}
-
-fn parts(
-    series: &Series,
-    zone: &TimeZone,
-    mut dates: Vec<IcalEvent>,
-    now: Instant,
-) -> Option<Vec<IcalEvent>> {
-    dates.sort_by_key(|it| it.interval);
-    let local = |it: &IcalEvent| zone.to_datetime(timestamp(it.interval.starts()));
-    let upcoming = dates.iter().position(|it| it.interval.ends() > now).unwrap_or(0);
-    let alike =
-        |one: &&IcalEvent| dates[upcoming..].iter().filter(|it| are_alike(zone, one, it)).count();
-    let usual = dates[upcoming..].iter().rev().max_by_key(alike)?.clone();
-    let time: Time = local(&usual).time();
-    let by_rule =
-        Pattern::from(series.rule).dates(series.first.get()?).into_iter().filter_map(civil);
-    let mut occurrences: BTreeMap<Date, Option<IcalEvent>> =
-        by_rule.map(|date| (date, None)).collect();
-    let (mut moved, mut added) = (Vec::new(), Vec::new());
-    for event in dates {
-        match occurrences.get_mut(&local(&event).date()) {
-            Some(free @ None) => *free = Some(event),
-            _ => moved.push(event),
+/// A rule that Outlook takes, with at least the dates of this one. Its daily rules have no weekdays.
+pub(super) fn for_outlook(rule: Recurrence) -> Recurrence {
+    match rule.frequency {
+        Frequency::Daily if rule.weekdays == Weekdays::ALL => rule,
+        Frequency::Daily if rule.interval == 1 => {
+            Recurrence { frequency: Frequency::Weekly, ..rule }
         }
+        Frequency::Daily => Recurrence { weekdays: Weekdays::ALL, ..rule },
+        Frequency::Weekly | Frequency::Monthly(..) => rule,
     }
-    for event in moved {
-        let (date, free) =
-            (local(&event).date(), occurrences.iter_mut().filter(|(_, it)| it.is_none()));
-        match free.min_by_key(|(it, _)| date.duration_since(**it).abs()) {
-            Some((_, free)) => *free = Some(event),
-            None => added.push((local(&event), event)),
-        }
-    }
-    let used = || occurrences.iter().filter(|(_, it)| it.is_some()).map(|(date, _)| *date);
-    let (first, last) = (used().next()?, used().next_back()?);
-    let skipped = occurrences.range(first..=last).filter(|(_, it)| it.is_none());
-    let starts = instant(zone, first.to_datetime(time))?;
-    let rule = IcalEvent {
-        interval: Interval::new(starts, starts.plus_ms(usual.interval.length_ms())).ok()?,
-        recurring: Some(Recurring::Rule {
-            zone: zone.clone(),
-            first: first.to_datetime(time),
-            rule: format!("{:#}", series.rule),
-            until: instant(zone, last.to_datetime(time))?,
-            skipped: skipped.map(|(date, _)| date.to_datetime(time)).collect(),
-            added: added.iter().map(|(at, _)| *at).collect(),
-        }),
-        ..usual
-    };
-    let booked =
-        occurrences.into_iter().filter_map(|(date, it)| Some((date.to_datetime(time), it?)));
-    let differs = |(at, it): &(DateTime, IcalEvent)| {
-        local(it) != *at || !are_alike(zone, it, &rule) || is_at_clock_change(zone, it.interval)
-    };
-    let exceptions = booked.filter(differs).chain(added);
-    let exceptions = exceptions.map(|(at, it)| IcalEvent {
-        recurring: Some(Recurring::Exception(zone.clone(), at)),
-        ..it
-    });
-    Some(std::iter::once(rule.clone()).chain(exceptions).collect())
+}
+
+fn local_time(date: LocalDate, minute: u16) -> Option<DateTime> {
+    let hour = i8::try_from(minute / 60).ok()?;
+    let minute = i8::try_from(minute % 60).ok()?;
+    let year = date.year().cast_signed();
+    DateTime::new(year, date.month().cast_signed(), date.day().cast_signed(), hour, minute, 0, 0)
+        .ok()
 }

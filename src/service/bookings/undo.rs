@@ -1,7 +1,7 @@
-//! Undo: restoring a cancelled booking, and taking back a check-in or a new booking.
+//! Undo: restoring a cancelled booking, and taking back a check-in, a move or a new booking.
 
 use mesto_booking::{
-    Command, Instant,
+    Command, Instant, Refusal,
     bookings::{booking::Booking, info::NewInfo, undo},
     format::Since,
     gate,
@@ -11,13 +11,14 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{NewBooking, NewDetails},
+    booking::{NewBooking, NewDetails, visible_booking},
     channel::Channel,
-    placement::place_on,
+    placement::{for_move, place_on},
     proposal::RequestedBooking,
+    series_cancel::place_again,
     shown::ShownBooking,
 };
-use crate::{Caller, Failure, Indexed, ReadView, Service, Write};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, Write};
 
 impl Service {
     /// Takes a check-in back, for staff.
@@ -58,6 +59,78 @@ impl Service {
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::UndoOwnBooking { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
+    }
+
+    /// Undoes the caller's last move of a booking, with the dates that moved with it. Doing it again
+    /// changes nothing.
+    ///
+    /// # Errors
+    /// Refused if it is too late, or if the former place is taken by now.
+    #[crate::boxed]
+    pub async fn undo_move(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        id: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let prepare = |view: &ReadView<'_>| {
+            let booking = visible_booking(view, id)?;
+            let moves = undo::moves_by(view.judged(), caller.actor(), &booking)
+                .map_err(|refusal| Failure::refused(refusal, view.index))?;
+            let former = Vec::from_iter(moves.into_iter().map(|last| last.before));
+
+            let (mut places, parts) = place_again(view, &former)?;
+            for ((_, to), before) in places.iter_mut().zip(&former) {
+                to.placement = for_move(view, before, before.desk, to.placement)?;
+            }
+            Ok((Command::UndoMove { since: Since, booking: id, places }, parts))
+        };
+
+        // The charges return to what they were, so nothing needs a new consent.
+        let proposed = self.propose_dates(caller, write, Channel::Api, prepare).await?;
+        self.show(caller.actor(), proposed).await
+    }
+
+    /// Undoes what the caller has just done to a booking: its last move, or else making it.
+    ///
+    /// # Errors
+    /// Refused if it is too late.
+    #[crate::boxed]
+    pub async fn undo(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        id: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let read = self.read_own(caller, Consistency::Linearizable, |view| {
+            let booking = query::booking(view.store, id).ok_or(Failure::NotFound("booking"))?;
+            if !undo::is_maker(view.store, caller.actor(), id) {
+                visible_booking(view, id)?;
+            }
+            Ok::<_, Failure>((undo::has_just_moved(view.store, &booking), booking))
+        });
+        let (has_moved, booking) = read.await?.value?;
+        if has_moved {
+            return self.undo_move(caller, write, id).await;
+        }
+
+        match self.undo_own_booking(caller, write, id).await {
+            Err(Failure::Refused(refused)) if refused.refusal == Refusal::Forbidden => {
+                // Undoing it again changes nothing.
+                if booking.never_stood.is_some() {
+                    return self.booking(caller, Consistency::LOCAL, id).await;
+                }
+                Err(Failure::refused(Refusal::TooLateToUndo, refused.index))
+            }
+            result => result,
+        }
+    }
+
+    /// Until when the caller can undo the last move of a booking, as this node knows.
+    #[must_use]
+    pub fn move_undo_deadline(&self, caller: &Caller, booking: &Booking) -> Option<Instant> {
+        let read = self.read_local(|view| undo::moves_by(view.judged(), caller.actor(), booking));
+        read.ok()?.value.ok()?.first().map(undo::LastMove::deadline)
     }
 
     /// Until when the caller can [undo] a booking, as this node knows.

@@ -7,7 +7,7 @@ use std::iter;
 
 use mesto_booking::{
     Actor, Command, Envelope, Reply,
-    bookings::{group_and_series::SeriesChange, info::NewInfo},
+    bookings::{group_and_series::SeriesChange, info::NewInfo, series::SeriesCommand},
     codec,
     ids::{BookingId, UserId},
     meetings::{
@@ -40,9 +40,11 @@ impl Service {
         let work = match &envelope.command {
             Command::CreateSeries { .. }
             | Command::ChangeSeries { .. }
+            | Command::Series { .. }
             | Command::CreateGroup { .. } => Some(WorkKind::Large),
             Command::CancelSeries { .. }
             | Command::CancelGroup { .. }
+            | Command::UndoMove { .. }
             | Command::UndoOwnBooking { .. } => Some(WorkKind::Exempt),
             Command::CreateBookingWithInfo { .. }
             | Command::SetTitle { .. }
@@ -125,6 +127,9 @@ fn units_by_date(view: &ReadView<'_>, command: &Command) -> Vec<usize> {
             vec![units(size(&(answers, details)), attendees); occurrences.len()]
         }
         Command::ChangeSeries { change, .. } => changed_series(view, change),
+        Command::Series { command: SeriesCommand::Restore { dates, .. }, .. } => {
+            dates.iter().map(|(id, _)| changed_booking(view, *id, 0, None)).collect()
+        }
         Command::CreateGroup { seats, answers } => vec![units(size(answers), 0); seats.len()],
         Command::CreateBookingWithInfo { info, .. }
         | Command::Statement { command: StatementCommand::Book { info: Some(info), .. }, .. } => {
@@ -189,11 +194,17 @@ fn changed_series(view: &ReadView<'_>, change: &SeriesChange) -> Vec<usize> {
     let changed = change.moves.iter().map(|(id, _)| changed_booking(view, *id, text_bytes, people));
     let mut dates = Vec::from_iter(changed);
 
-    // An added date copies its template, whose text the command does not carry.
-    if let Some(new) = change.dates.as_ref() {
-        let text_bytes = text_bytes + stored_bytes(view, new.template);
-        let each = changed_booking(view, new.template, text_bytes, people);
-        dates.extend(iter::repeat_n(each, new.added.len()));
+    // An added date gets stored texts, which the command does not carry. So will a date that is
+    // booked later, but the system pays for that.
+    let last_date = change.intent.as_ref().and_then(|new| new.intent.dates.last());
+    let model =
+        change.dates.as_ref().map(|new| new.template).or(last_date.map(|date| date.booking));
+    if let Some(model) = model {
+        let each = changed_booking(view, model, text_bytes + stored_bytes(view, model), people);
+        dates.extend(iter::repeat_n(each, change.added().count()));
+    }
+    if dates.is_empty() {
+        dates.push(units(text_bytes, people.map_or(0, <[Person]>::len)));
     }
     dates
 }

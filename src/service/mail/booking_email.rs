@@ -3,28 +3,40 @@
 
 use mesto_booking::{
     Actor, Instant, Interval,
-    bookings::{booking::Booking, review::Unavailable},
+    bookings::{
+        booking::Booking,
+        recurrence::Recurrence,
+        review::Unavailable,
+        series::{PartNews, SkipReason, StopReason},
+    },
     gate,
     ids::WaitId,
     ledger::{EndOfWait, Event, EventKind, WaitNews},
-    mail::{Addressee, Notification, Subject, Topic, notification_of_any_age},
-    meetings::{approval::Approval, attendee::Attendee},
+    mail::{Addressee, Notification, Subject, Topic, notification_of_any_age, part_of},
+    meetings::{
+        approval::Approval,
+        attendee::{Attendance, Attendee},
+    },
     query,
     settings::Language,
-    spaces::layout::{DeskKind, Hall},
+    spaces::{
+        calendar::LocalDate,
+        layout::{DeskKind, Hall},
+    },
     text::TimeZoneName,
 };
 
 use super::{
-    booking_event::{Date, EventRecipient},
-    booking_rows::{rows, series_rows},
+    booking_event::{Date, EventRecipient, stamped},
+    booking_rows::rows,
     i18n::Texts,
     plan::{Recipient, StatedOrigin, language_of},
     quoting::{Quoted, UserText, host_name},
+    series_email::affected,
 };
 use crate::{
     ReadView,
-    bookings::{ical, recurrence::Pattern},
+    bookings::{ical, series::intent_of},
     meetings::invitation_link,
 };
 
@@ -41,7 +53,6 @@ pub(super) struct BookingEmail {
     pub(super) at: Instant,
     /// The name in the greeting.
     pub(super) name: Option<Quoted>,
-    pub(super) topic: Topic,
     /// The URL of the booking's page, or of an attendee's invitation.
     pub(super) link: Option<String>,
     pub(super) about: About,
@@ -50,6 +61,8 @@ pub(super) struct BookingEmail {
 /// The booking or waitlist entry, as the recipient may know it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct About {
+    /// The topic as it is true now.
+    pub(super) topic: Topic,
     pub(super) wording: Wording,
     pub(super) approval: Option<Approval>,
     pub(super) cause: Option<ChangeReason>,
@@ -66,6 +79,17 @@ pub(super) enum ChangeReason {
     Place,
     /// A change that waited was declined or has expired.
     NotApproved,
+    /// The recurring event of a series has changed as a whole, or dates have left it.
+    SeriesUpdated,
+    DateSkipped,
+    SeriesStopped,
+}
+
+impl ChangeReason {
+    /// Whether its email is about the series, and not about the date that stands for it.
+    pub(super) fn names_no_date(self) -> bool {
+        matches!(self, Self::DateSkipped | Self::SeriesStopped)
+    }
 }
 
 /// Selects among the texts of a topic.
@@ -111,6 +135,15 @@ pub(super) enum EmailDetail {
     /// A date of a series with a desk or a time of its own.
     OtherDate(String, Interval),
     CancelledDate(Interval),
+    /// A date of a series that was left out, or skipped for this reason.
+    Gap(LocalDate, Option<SkipReason>),
+    /// The rule of a recurring event, and its last day.
+    Repeats(Recurrence, LocalDate),
+    Stopped(StopReason),
+    /// The desk and the time before a move.
+    Former(String, Interval),
+    /// The note that a calendar program's reply reaches nobody.
+    ReplyByLink,
     Guest(Quoted),
     GuestNotEmailed,
     Pending,
@@ -141,11 +174,15 @@ impl BookingEmail {
             Subject::Booking(id) => {
                 let booking = query::booking(view.store, id)?;
                 let attendee = match notification.addressee {
-                    Addressee::Attendee(number) => Some(query::recipient(view.store, id, number)?),
+                    Addressee::Attendee(number) => Some(attendee_of(view, &booking, number)?),
                     _ => None,
                 };
-                let link =
-                    link_to(view, origin, &booking, notification.addressee, attendee.as_ref());
+                let link = match part_of(&event.kind).zip(booking.series) {
+                    Some(((_, news), series)) if news != PartNews::Dates && attendee.is_none() => {
+                        Some(format!("{}/series/{series}", origin.public_url.trim_end_matches('/')))
+                    }
+                    _ => link_to(view, origin, &booking, notification.addressee, attendee.as_ref()),
+                };
 
                 // Only an attendee is told the host, and can reply to them.
                 let mut host = None;
@@ -179,11 +216,13 @@ impl BookingEmail {
 
                 // A request from the public has a language of its own.
                 language = date.details.language.unwrap_or(language);
-                (about_booking(&viewer, event, &notification, &date)?, link, reply_to)
+                (about_booking(&viewer, event, &notification, date)?, link, reply_to)
             }
-            Subject::Wait(wait) => {
-                (about_wait(view, event, wait)?, link_to_fallback(origin, event), None)
-            }
+            Subject::Wait(wait) => (
+                about_wait(view, event, wait, notification.topic)?,
+                link_to_fallback(origin, event),
+                None,
+            ),
         };
 
         // A person who registers another's address must not be able to send them text through the
@@ -198,11 +237,19 @@ impl BookingEmail {
             language,
             at: event.at,
             name: account.and_then(|user| UserText::new(user.display_name?, true).quote(true)),
-            topic: notification.topic,
             link,
             about,
         })
     }
+}
+
+/// The attendee of a booking, or else of the later dates of its series. Such a person is no attendee
+/// of this booking, and sees none of its texts.
+fn attendee_of(view: &ReadView<'_>, booking: &Booking, number: u16) -> Option<Attendee> {
+    query::recipient(view.store, booking.id, number).or_else(|| {
+        let listed = query::series_attendee(view.store, booking.series?, number)?;
+        Some(Attendee { state: Attendance::Removed, ..listed.attendee })
+    })
 }
 
 /// The link of an email: an attendee's invitation, or the booking's page for its user. Other
@@ -268,13 +315,12 @@ fn about_booking(
     viewer: &EventRecipient<'_>,
     event: &Event,
     notification: &Notification,
-    date: &Date,
+    mut date: Date,
 ) -> Option<About> {
     let view = viewer.view;
-    let booking = &date.details.booking;
-    let topic = notification.topic;
+    let mut topic = notification.topic;
     let wording = match notification.addressee {
-        Addressee::User if booking.is_guest() => Wording::ToHost,
+        Addressee::User if date.details.booking.is_guest() => Wording::ToHost,
         Addressee::User if event.actor != Actor::Member(notification.user) => Wording::ByAnother,
         Addressee::User | Addressee::HostOf(_) => Wording::Own,
         Addressee::Guest => Wording::ToGuest,
@@ -289,28 +335,75 @@ fn about_booking(
     } else {
         Vec::new()
     };
-    let cause = change_reason(&entry_events, booking, wording);
+    let mut cause = change_reason(&entry_events, &date.details.booking, wording);
 
-    let dates =
-        if booking.recurring_event().is_some() { viewer.dates_beside(date) } else { Vec::new() };
-    let mut rows = rows(viewer, event, topic, cause, date);
-    if is_of_series
-        && let Some((series, _)) = booking.series.and_then(|id| query::series(view.store, id))
+    let series = date.details.booking.recurring_event();
+    let series = series.and_then(|id| query::series_record(view.store, id));
+    let dates = if series.is_some() { viewer.dates_beside(&date) } else { Vec::new() };
+    let mut series_rows = Vec::new();
+
+    let events = match (&series, part_of(&event.kind)) {
+        (Some(series), Some((number, news))) => {
+            let intent = series.intent.as_deref()?;
+            let part = viewer.part_event(series, number, &date)?;
+            if topic != Topic::Booked && !viewer.has_upcoming(series, &date, &dates) {
+                topic = Topic::Cancelled;
+            }
+
+            // News of the whole part are told by its next date.
+            if news == PartNews::Dates {
+                series_rows.push(affected(&entry_events, &dates));
+            } else {
+                cause = series_reason(news, topic);
+                date = part.example.unwrap_or(date);
+            }
+            if news == PartNews::Stopped && wording != Wording::ToAttendee {
+                series_rows.extend(intent.stopped.map(EmailDetail::Stopped));
+            }
+
+            series_rows.extend(part.repeats);
+            series_rows.extend(viewer.series_rows(intent, &dates));
+            vec![stamped(part.event, view)]
+        }
+        (Some(series), None) if is_of_series => {
+            let reached = if series.intent.is_some() { &[][..] } else { &dates };
+            series_rows.push(affected(&entry_events, reached));
+            series_rows.extend(viewer.series_rows(&intent_of(view, series), &dates));
+            viewer.events(event, topic, &date, &dates)
+        }
+        _ => viewer.events(event, topic, &date, &dates),
+    };
+
+    let mut rows = rows(viewer, event, topic, cause, &date);
+    rows.append(&mut series_rows);
+    if wording == Wording::ToAttendee
+        && !topic.is_removal()
+        && gate::HAS_ATTENDEE_REPLIES.is_enabled(view.format)
     {
-        let rule_dates = Pattern::from(series.rule).dates(series.first.get()?);
-        rows.extend(series_rows(view.now, &entry_events, &dates, &rule_dates));
+        rows.push(EmailDetail::ReplyByLink);
     }
 
+    let booking = &date.details.booking;
     let desk = query::desk(view.store, booking.desk)?;
     let hall = query::hall(view.store, desk.hall)?;
     Some(About {
+        topic,
         wording,
         approval: booking.approval.get(),
         cause,
         place: place(view, &hall, desk.label.to_string(), desk.kind(), booking.interval)?,
         rows,
-        events: viewer.events(event, topic, date, &dates),
+        events,
     })
+}
+
+fn series_reason(news: PartNews, topic: Topic) -> Option<ChangeReason> {
+    match news {
+        PartNews::Stopped => Some(ChangeReason::SeriesStopped),
+        PartNews::Skipped => Some(ChangeReason::DateSkipped),
+        PartNews::Updated if topic == Topic::Changed => Some(ChangeReason::SeriesUpdated),
+        PartNews::Updated | PartNews::Dates => None,
+    }
 }
 
 /// The cause of a change, if the records of its log entry show one that has its own text.
@@ -350,7 +443,7 @@ fn place(
 }
 
 /// The subject of a waitlist entry: a desk, a zone or a hall.
-fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About> {
+fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId, topic: Topic) -> Option<About> {
     let joined = query::event_of_wait(view.store, wait)?;
     let EventKind::WaitJoined { interval, wanted, .. } = joined.kind else {
         return None;
@@ -387,6 +480,7 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
     };
 
     Some(About {
+        topic,
         wording,
         approval: None,
         cause: None,

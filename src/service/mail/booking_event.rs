@@ -6,7 +6,7 @@ use mesto_booking::{
     bookings::booking::Booking,
     ids::{UserId, index_of},
     ledger::Event,
-    mail::{Addressee, Topic, notification_of_any_age},
+    mail::{Addressee, Topic, is_removal_unsent},
     meetings::{
         approval::Approval,
         attendee::{Attendance, Attendee},
@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     ReadView,
-    bookings::{feeds::event_of, ical, series_event::recurring_event},
+    bookings::{feeds::event_of, ical, whole_series_event::recurring_event},
 };
 
 /// The recipient of an email about a booking.
@@ -68,14 +68,33 @@ impl EventRecipient<'_> {
 
     /// A booking with the details and the calendar event that this recipient may see.
     pub(super) fn date(&self, booking: &Booking, attendee: Option<Attendee>) -> Date {
-        let reader = match &attendee {
+        let details = self.view.details(booking, self.reader(attendee.as_ref()));
+        self.with_event(details, attendee)
+    }
+
+    /// As [`Self::date`], for a date of a part that is not booked yet.
+    pub(super) fn date_of_part(
+        &self,
+        booking: Booking,
+        part: u16,
+        attendee: Option<Attendee>,
+    ) -> Option<Date> {
+        let details =
+            query::part_details(self.view.store, booking, part, self.reader(attendee.as_ref()))?;
+        Some(self.with_event(details, attendee))
+    }
+
+    fn reader(&self, attendee: Option<&Attendee>) -> DetailsReader {
+        match attendee {
             Some(attendee) if attendee.state == Attendance::Removed => DetailsReader::Outsider,
             Some(_) => DetailsReader::Invitee { is_verified: self.is_verified },
             None if self.addressee == Addressee::Guest => DetailsReader::Guest,
             None => Actor::Member(self.user).into(),
-        };
-        let details = self.view.details(booking, reader);
+        }
+    }
 
+    fn with_event(&self, details: BookingDetails, attendee: Option<Attendee>) -> Date {
+        let booking = &details.booking;
         let title = details.title.clone().and_then(|text| self.quote(booking, text));
         let description = details.description.clone().and_then(|text| self.quote(booking, text));
 
@@ -139,9 +158,19 @@ impl EventRecipient<'_> {
             ..date.event.clone()
         };
 
-        if let Some((series, _)) =
-            booking.recurring_event().and_then(|id| query::series(self.view.store, id))
+        let series =
+            booking.recurring_event().and_then(|id| query::series_record(self.view.store, id));
+        if let Some(series) = &series
+            && let Some(intent) = series.intent.as_ref()
         {
+            // An email about one date, such as a reminder, has the event that holds this date.
+            let own = intent.date_of(booking.id).filter(|own| !own.has_own_event);
+            if let Some(own) = own {
+                let part = own.part.unwrap_or(intent.part_on(own.date).number);
+                let of_part = self.part_event(series, part, date).map(|part| part.event);
+                return Vec::from_iter(of_part.map(|event| stamped(event, self.view)));
+            }
+        } else if let Some(series) = series {
             let on = dates
                 .iter()
                 .filter(|other| other.is_in_calendar())
@@ -149,26 +178,31 @@ impl EventRecipient<'_> {
             return recurring_event(self.view, &series, on.collect(), current);
         }
 
-        if booking.is_active() || is_removal(topic) {
+        if booking.is_active() || topic.is_removal() {
             return vec![current];
         }
         Vec::from_iter(before_removal(self.view, cause, booking, current))
     }
 }
 
-/// Whether a booking's texts are by proven authors. The authors are its user, and the account that
-/// made it.
+/// A part's event with the time at which it is written, since many dates go into it.
+pub(super) fn stamped(event: ical::IcalEvent, view: &ReadView<'_>) -> ical::IcalEvent {
+    ical::IcalEvent { changed_at: view.stamped, ..event }
+}
+
+/// Whether a booking's texts are by proven authors. The authors are its user, and the accounts that
+/// made it and its series.
 pub(crate) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
     let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
     let made = events.find(|event| event.kind.booking() == Some(booking.id));
     let maker = made.as_ref().and_then(cause_of);
-    let authors = maker.into_iter().chain([booking.user]);
-    authors.filter_map(|id| query::user(view.store, id)).all(|author| is_proven(&author))
-}
+    let maker_of_series = booking.series.and_then(|series| {
+        let mut events = query::events_of_entry(view.store, index_of(series.number()));
+        events.find_map(|event| cause_of(&event))
+    });
 
-/// Whether an email on this topic tells that the booking is gone.
-pub(super) fn is_removal(topic: Topic) -> bool {
-    matches!(topic, Topic::Cancelled | Topic::NoShow | Topic::HoldExpired)
+    let authors = maker.into_iter().chain(maker_of_series).chain([booking.user]);
+    authors.filter_map(|id| query::user(view.store, id)).all(|author| is_proven(&author))
 }
 
 /// The event of an invitation to a booking that has ended since. It is sent one version back if the
@@ -179,22 +213,11 @@ fn before_removal(
     booking: &Booking,
     current: ical::IcalEvent,
 ) -> Option<ical::IcalEvent> {
-    let removal = query::events_of_entry(view.store, booking.index)
-        .filter(|other| other.kind.booking() == Some(booking.id))
-        .filter_map(|other| notification_of_any_age(view.store, &other, view.now))
-        .find(|notification| {
-            is_removal(notification.topic)
-                && !matches!(notification.addressee, Addressee::Attendee(_))
-        })?;
-
-    let is_unsent = removal.email.number() >= query::mail_outbox(view.store).cursor
-        || query::failed_email(view.store, removal.email)
-            .is_some_and(|failed| failed.retry_at.is_some());
-    let is_request = booking.approval.is_some_and(|approval| approval != Approval::Approved);
-    if !is_unsent {
+    if !is_removal_unsent(view.store, booking, view.now) {
         return None;
     }
 
+    let is_request = booking.approval.is_some_and(|approval| approval != Approval::Approved);
     Some(ical::IcalEvent {
         status: if is_request {
             ical::EventStatus::Tentative

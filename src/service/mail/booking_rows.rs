@@ -1,23 +1,19 @@
 //! Chooses the rows of an email about a booking: the details that its recipient is told, in order.
 
 use mesto_booking::{
-    Actor, Instant,
+    Actor,
     bookings::booking::Booking,
     ledger::{Event, EventKind},
     mail::{Addressee, Topic},
     memberships::balance,
     query,
-    spaces::calendar::LocalDate,
 };
 
 use super::{
     booking_email::{ChangeReason, EmailDetail},
-    booking_event::{Date, EventRecipient, is_removal},
+    booking_event::{Date, EventRecipient},
     quoting::{Quoted, name_of},
 };
-
-/// The most dates of a series that an email lists as different, and as cancelled.
-const LISTED_DATES_MAX: usize = 10;
 
 /// The rows about one date.
 pub(super) fn rows(
@@ -32,7 +28,7 @@ pub(super) fn rows(
     let booking = &details.booking;
     let to_user = viewer.addressee == Addressee::User;
     let to_attendee = matches!(viewer.addressee, Addressee::Attendee(_));
-    let is_removal = is_removal(topic);
+    let is_removal = topic.is_removal();
     let mut rows = Vec::new();
 
     // What the booking is for, and who takes part.
@@ -52,7 +48,12 @@ pub(super) fn rows(
         query::space(store, booking.space).and_then(|space| space.details.address.into_inner());
     rows.extend([EmailDetail::Desk, EmailDetail::Hall]);
     rows.extend(address.map(|address| EmailDetail::Address(address.into())));
-    rows.push(EmailDetail::Time);
+    if !cause.is_some_and(ChangeReason::names_no_date) {
+        rows.push(EmailDetail::Time);
+    }
+    if topic == Topic::Changed && cause.is_none() {
+        rows.extend(former_place(viewer, event, booking));
+    }
     if to_user
         && let Some(label) = &details.approved_label
         && let Some(approved) = booking.approved_as.as_ref()
@@ -90,6 +91,23 @@ pub(super) fn rows(
     }
 
     rows
+}
+
+/// The desk and the time that the email's log entry has moved a booking from.
+fn former_place(
+    viewer: &EventRecipient<'_>,
+    event: &Event,
+    booking: &Booking,
+) -> Option<EmailDetail> {
+    let store = viewer.view.store;
+    query::events_of_entry(store, event.index).find_map(|other| match other.kind {
+        EventKind::Moved { booking: id, from_desk, from, .. }
+            if id == booking.id && (from_desk, from) != (booking.desk, booking.interval) =>
+        {
+            Some(EmailDetail::Former(query::desk(store, from_desk)?.label.to_string(), from))
+        }
+        _ => None,
+    })
 }
 
 /// Adds the notes for a host whose guest or attendees have an address, but were not emailed.
@@ -149,57 +167,4 @@ fn reason(viewer: &EventRecipient<'_>, event: &Event, date: &Date) -> Option<Quo
     } else {
         Some(Quoted::trusted(notice))
     }
-}
-
-/// The rows about a series: how many dates the log entry has changed, and every date that is
-/// unusual now, because this email may have taken the place of earlier ones.
-///
-/// `dates` are those that the recipient has or had, by start. `rule_dates` are the days that the
-/// series' rule yields.
-pub(super) fn series_rows(
-    now: Instant,
-    entry_events: &[EventKind],
-    dates: &[Date],
-    rule_dates: &[LocalDate],
-) -> Vec<EmailDetail> {
-    let is_affected = |date: &&Date| {
-        entry_events.iter().any(|kind| kind.booking() == Some(date.details.booking.id))
-    };
-    let mut rows = vec![EmailDetail::Affected(dates.iter().filter(is_affected).count())];
-
-    let upcoming = || dates.iter().filter(|date| date.event.interval.ends() > now);
-    let booked = Vec::from_iter(upcoming().filter(|date| date.is_in_calendar()));
-    let last_start = booked.last().map(|date| date.event.interval.starts());
-    rows.extend(last_start.map(|start| EmailDetail::Dates(booked.len(), start)));
-
-    // A date is unusual if it is off the rule, or lacks the most common desk, time of day and
-    // length.
-    let shape = |date: &Date| {
-        let booking = &date.details.booking;
-        (booking.desk, booking.local.minute, date.event.interval.length_ms())
-    };
-    let usual = booked
-        .iter()
-        .map(|date| shape(date))
-        .max_by_key(|candidate| booked.iter().filter(|date| shape(date) == *candidate).count());
-    let is_off_rule = |date: &Date| !rule_dates.contains(&date.details.booking.local.date);
-    let unusual = booked.iter().filter(|date| Some(shape(date)) != usual || is_off_rule(date));
-    rows.extend(unusual.take(LISTED_DATES_MAX).map(|date| {
-        EmailDetail::OtherDate(date.details.desk_label.to_string(), date.event.interval)
-    }));
-
-    // Cancelled dates after the last booked one are not listed: the `Dates` row says where the
-    // series ends.
-    let is_booked = |day| booked.iter().any(|date| date.details.booking.local.date == day);
-    let cancelled = upcoming().filter(|date| {
-        !is_booked(date.details.booking.local.date)
-            && Some(date.event.interval.starts()) < last_start
-    });
-    rows.extend(
-        cancelled
-            .take(LISTED_DATES_MAX)
-            .map(|date| EmailDetail::CancelledDate(date.event.interval)),
-    );
-
-    rows
 }

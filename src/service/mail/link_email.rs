@@ -201,6 +201,7 @@ fn pass_summary(texts: &Texts, pass: &Pass) -> String {
 fn staff_request(view: &ReadView<'_>, booking: BookingId, user: UserId) -> Option<Addressed> {
     let booking = query::booking(view.store, booking).filter(Booking::is_active)?;
     let (id, path) = match (booking.is_pending(), booking.approved_as.as_ref()) {
+        (true, None) if booking.series.is_some() => ("staff-series", "/admin/requests".to_owned()),
         (true, None) => ("staff-request", "/admin/requests".to_owned()),
         (true, Some(_)) => ("staff-change", "/admin/requests".to_owned()),
         (false, _) => {

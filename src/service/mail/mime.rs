@@ -70,6 +70,7 @@ fn headers(email: &Email, from: &Mailbox) -> Result<MessageBuilder, SendError> {
     }
     if let Some(url) = &email.unsubscribe {
         builder = builder.raw_header(header("List-Unsubscribe", &format!("<{url}>")));
+        builder = builder.raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
     }
 
     Ok(builder

@@ -34,6 +34,7 @@ mod queue;
 mod quoting;
 mod render;
 mod security_email;
+mod series_email;
 mod smtp;
 mod smtp_options;
 mod smtp_reply;

@@ -5,8 +5,13 @@
 
 use maud::html;
 use mesto_booking::{
-    Instant, Interval, bookings::review::Unavailable, mail::Topic, meetings::approval::Approval,
-    settings::Language, spaces::calendar::LocalDate, text::TimeZoneName,
+    Instant, Interval,
+    bookings::{recurrence::Recurrence, review::Unavailable},
+    mail::Topic,
+    meetings::approval::Approval,
+    settings::Language,
+    spaces::calendar::LocalDate,
+    text::TimeZoneName,
 };
 
 use super::{
@@ -16,7 +21,11 @@ use super::{
     quoting::Quoted,
 };
 use crate::{
-    bookings::ical::{EventStatus, IcalCalendar, IcalEvent, Method},
+    bookings::{
+        ical::{EventStatus, IcalCalendar, IcalEvent, Method},
+        recurrence::rule_message,
+    },
+    meetings::invitation_link,
     spaces::local_time::{IntervalFormat, LocalTime},
 };
 
@@ -31,8 +40,9 @@ impl BookingEmail {
         let summary = of_kind(&format!("{topic}{variant}"));
         let greeting = texts.greeting(self.name.as_ref().map(Quoted::as_str));
 
-        // A recipient without an account opts out on the page of their link.
-        let unsubscribe = if self.has_account { None } else { self.link.clone() };
+        // A recipient without an account opts out with the token of their link.
+        let link = if self.has_account { None } else { self.link.as_deref() };
+        let unsubscribe = link.map(invitation_link::as_unsubscribe_link);
         let footer =
             texts.format(self.footer_id(unsubscribe.is_some()), [("brand", brand.name().into())]);
 
@@ -108,6 +118,9 @@ impl BookingEmail {
             }
         }
 
+        if self.about.cause.is_some_and(ChangeReason::names_no_date) {
+            return format!("{title}: {meeting}{desk}");
+        }
         format!("{title}: {meeting}{desk}, {when}{dates}")
     }
 
@@ -146,6 +159,17 @@ impl BookingEmail {
                 ("row-other-date", format!("{label}, {}", in_zone(*at)))
             }
             EmailDetail::CancelledDate(at) => ("row-cancelled-date", in_zone(*at)),
+            EmailDetail::Gap(date, None) => ("row-cancelled-date", texts.date(*date)),
+            EmailDetail::Gap(date, Some(reason)) => {
+                let why = texts.format("skip-reason", [("code", reason.code().into())]);
+                ("row-cancelled-date", format!("{} ({why})", texts.date(*date)))
+            }
+            EmailDetail::Repeats(rule, last) => ("row-repeats", texts.rule(rule, *last)),
+            EmailDetail::Stopped(reason) => {
+                ("row-reason", texts.format("stop-reason", [("code", reason.name().into())]))
+            }
+            EmailDetail::Former(label, at) => ("row-former", format!("{label}, {}", in_zone(*at))),
+            EmailDetail::ReplyByLink => ("row-note", texts.get("reply-by-link")),
             EmailDetail::Guest(text) => ("row-guest", text.as_str().to_owned()),
             EmailDetail::GuestNotEmailed => ("row-note", texts.get("guest-not-emailed")),
             EmailDetail::Pending => ("row-note", texts.get("meeting-pending")),
@@ -196,7 +220,13 @@ impl BookingEmail {
         let is_closed = is_unavailable && cause == Some(ChangeReason::Place);
         let has_begun = self.about.place.interval.starts() <= self.at;
 
-        match self.topic {
+        match self.about.topic {
+            _ if cause == Some(ChangeReason::SeriesUpdated) => ("series-updated", ""),
+            _ if cause == Some(ChangeReason::DateSkipped) && wording == Wording::ToAttendee => {
+                ("series-skipped", "-to-attendee")
+            }
+            _ if cause == Some(ChangeReason::DateSkipped) => ("series-skipped", ""),
+            _ if cause == Some(ChangeReason::SeriesStopped) => ("series-stopped", ""),
             Topic::Changed if is_closed && has_begun => ("unavailable", "-running"),
             Topic::Changed if is_closed => ("unavailable", ""),
             Topic::Changed if cause == Some(ChangeReason::Place) => ("changed", "-place"),
@@ -231,6 +261,28 @@ impl Texts {
             ("year", date.year().into()),
         ];
         self.format("date", args)
+    }
+
+    /// A rule in words, with its last day if it has one.
+    fn rule(&self, rule: &Recurrence, last: LocalDate) -> String {
+        let name = |day: u8| self.format("weekday", [("day", (day + 1).into())]);
+        let days = Vec::from_iter(rule.weekdays.iter().map(name));
+        let (id, day) = rule_message(rule);
+        let args = [
+            ("count", rule.interval.into()),
+            ("months", counted(self, "series-months", rule.interval.into()).into()),
+            ("day", day.into()),
+            ("days", days.join(", ").into()),
+        ];
+
+        let words = self.format(id, args);
+        if last == LocalDate::LAST {
+            return words;
+        }
+        self.format(
+            "series-rule-until",
+            [("rule", words.into()), ("until", self.date(last).into())],
+        )
     }
 
     pub(super) fn greeting(&self, name: Option<&str>) -> String {
@@ -310,10 +362,10 @@ mod tests {
             has_account: true,
             name: Some(Quoted::trusted("Анна <b>")),
             language,
-            topic,
             at: from,
             link: None,
             about: About {
+                topic,
                 wording: Wording::ByAnother,
                 approval: None,
                 cause: None,

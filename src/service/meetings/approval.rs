@@ -2,10 +2,11 @@
 
 use mesto_booking::{
     Instant,
-    format::Since,
+    format::{Added, Since},
     ids::{BookingId, SeriesId},
     meetings::{Dates, Decision, MeetingCommand},
     query,
+    spaces::calendar::LocalDate,
     text::Notice,
 };
 
@@ -50,7 +51,8 @@ impl Service {
         self.propose_and_show(staff.actor(), write, command.into()).await
     }
 
-    /// Approves or declines the pending bookings of a series that start within a range.
+    /// Approves or declines the pending bookings of a series that start within a range. A range
+    /// without an end includes the dates that a rolling series books later.
     ///
     /// # Errors
     /// Fails if the caller manages none of its bookings, or none in the range is pending or has
@@ -65,9 +67,10 @@ impl Service {
         decision: Decision,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
-            let space = query::series(view.store, series)
-                .and_then(|(stored, _)| query::space(view.store, stored.space))
-                .ok_or(Failure::NotFound("series"))?;
+            let stored =
+                query::series_record(view.store, series).ok_or(Failure::NotFound("series"))?;
+            let space =
+                query::space(view.store, stored.space).ok_or(Failure::NotFound("series"))?;
             let zone = space.details.time_zone;
 
             let first = range[0].map_or(Instant::EPOCH, |bound| bound.first(&zone));
@@ -78,6 +81,9 @@ impl Service {
                 series,
                 dates,
                 decision: decision.clone(),
+                later_until: Added(
+                    (range[1].is_none() && stored.goes_on()).then_some(stored.rule.until),
+                ),
             }
             .into())
         });
@@ -90,7 +96,8 @@ impl Service {
     }
 
     /// Approves or declines those of these bookings of a series that still have these versions.
-    /// Returns their number.
+    /// With `later_until`, that holds for the dates that are booked later too. Returns the number of
+    /// bookings.
     #[crate::boxed]
     pub async fn decide_dates(
         &self,
@@ -98,6 +105,7 @@ impl Service {
         write: &Write,
         series: SeriesId,
         seen: Vec<(BookingId, u32)>,
+        later_until: Option<LocalDate>,
         decision: Decision,
     ) -> Result<usize, Failure> {
         let command = MeetingCommand::DecideSeries {
@@ -105,6 +113,7 @@ impl Service {
             series,
             dates: Dates::Seen(seen),
             decision,
+            later_until: Added(later_until),
         };
         let proposed = self.propose(staff.actor(), write, command.into()).await?;
         let Indexed { value, index } = outcome!(proposed, Series { bookings, .. } => bookings)?;

@@ -1,11 +1,20 @@
 //! The meetings that a member is invited to, and checking attendees in.
 
 use mesto_booking::{
-    bookings::booking::Booking,
+    Instant,
+    bookings::{
+        booking::{Booking, BookingStatus},
+        recurrence::Recurrence,
+    },
     format::Since,
     ids::BookingId,
-    meetings::{MeetingCommand, attendee::Response, invitation::Meeting},
+    meetings::{
+        MeetingCommand,
+        attendee::{Attendee, Response},
+        invitation::Meeting,
+    },
     query,
+    spaces::{calendar::LocalDate, layout::SpaceDetails},
 };
 
 use crate::{
@@ -23,7 +32,22 @@ pub struct Invitation {
     pub shown: ShownBooking,
     /// The organiser's name or address.
     pub organiser: Option<String>,
-    pub has_accepted: bool,
+    /// The member's reply.
+    pub response: Option<Response>,
+    pub arrived_at: Option<Instant>,
+}
+
+/// One date of a meeting, with everything that its page shows to a member who is invited.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MeetingOfAttendee {
+    pub invitation: Invitation,
+    pub space: SpaceDetails,
+    /// The upcoming dates of its series that list the member, in order.
+    pub dates: Vec<Invitation>,
+    /// The rule of its series, if the member is invited to the later dates.
+    pub rule: Option<Recurrence>,
+    /// Whether such dates are still to be booked.
+    pub goes_on: bool,
 }
 
 impl Service {
@@ -45,6 +69,21 @@ impl Service {
             (items.iter().map(|booking| invitation(view, caller, booking)).collect(), next)
         })
         .await
+    }
+
+    /// A meeting that lists the caller, whether or not they have declined it.
+    ///
+    /// # Errors
+    /// Fails as for a booking that does not exist, if it does not list them.
+    #[crate::boxed]
+    pub async fn meeting_of_attendee(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        id: BookingId,
+    ) -> Result<Indexed<MeetingOfAttendee>, Failure> {
+        let find = |view: &ReadView<'_>| meeting_of_attendee(view, caller, id);
+        self.read_own(caller, consistency, find).await?.found_or(Failure::NotFound("booking"))
     }
 
     /// Declines an invitation; doing it again changes nothing.
@@ -92,10 +131,42 @@ impl Service {
     }
 }
 
+fn meeting_of_attendee(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    id: BookingId,
+) -> Option<MeetingOfAttendee> {
+    view.caller.filter(|reader| !reader.is_stranger)?;
+    let booking = query::booking(view.store, id)?;
+    let own = query::own_attendee(view.store, &booking, caller.user)?;
+
+    let mut dates = query::dates_of(view.store, Meeting::of(&booking));
+    dates.retain(|date| {
+        date.status(view.now) == BookingStatus::Active
+            && query::own_attendee(view.store, date, caller.user).is_some()
+    });
+    dates.sort_by_key(|date| date.interval);
+
+    let series = booking.recurring_event().and_then(|id| query::series_record(view.store, id));
+    let series = series.filter(|series| {
+        let listed = query::series_attendee(view.store, series.id, own.number);
+        listed.is_some_and(|listed| listed.until == LocalDate::LAST)
+    });
+    Some(MeetingOfAttendee {
+        invitation: invitation(view, caller, &booking),
+        space: query::space(view.store, booking.space)?.details,
+        dates: dates.iter().map(|date| invitation(view, caller, date)).collect(),
+        rule: series.as_ref().map(|series| series.rule),
+        goes_on: series.is_some_and(|series| series.goes_on()),
+    })
+}
+
 fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invitation {
+    let own = query::own_attendee(view.store, booking, caller.user);
     Invitation {
         shown: view.show(booking, caller.actor()),
-        has_accepted: query::has_accepted(view.store, booking, caller.user),
+        response: own.as_ref().and_then(Attendee::response),
+        arrived_at: own.and_then(|attendee| attendee.arrived_at),
         organiser: query::user(view.store, booking.user)
             .map(|organiser| organiser.name().to_owned()),
     }

@@ -24,6 +24,8 @@ use crate::{
 
 /// The path of the page that a link opens.
 pub const PATH: &str = "/attendance";
+/// The path to which a mail program posts to stop the emails (RFC 8058).
+pub const UNSUBSCRIBE_PATH: &str = "/attendance/unsubscribe";
 /// The most actions by one link in an hour, on one node: enough to reply to each date of a series.
 const ACTIONS_PER_HOUR: u32 = 120;
 
@@ -37,6 +39,11 @@ pub(crate) fn link(public_url: &str, token: InvitationToken) -> String {
         public_url.trim_end_matches('/'),
         BASE64_URL_SAFE_NO_PAD.encode(token.to_bytes())
     )
+}
+
+/// The one-click link that belongs to an invitation's [link].
+pub(crate) fn as_unsubscribe_link(link: &str) -> String {
+    link.replace(&format!("{PATH}?token="), &format!("{UNSUBSCRIBE_PATH}?token="))
 }
 
 fn parse(token: &str) -> Result<InvitationToken, Failure> {
@@ -109,10 +116,24 @@ impl Service {
     }
 }
 
+/// A link whose attendee is erased. If it has stopped an address's emails, it can still resume them.
+fn expired(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> {
+    Some(ShownInvitation {
+        gets_emails: query::is_opted_out_by(view.store, token)?.then_some(false),
+        dates: Vec::new(),
+        ending: Some(Ending::Over),
+        host: None,
+        space: None,
+        now: view.now,
+    })
+}
+
 fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> {
     let mut dates = query::invitation(view.store, token);
     dates.sort_by_key(|date| date.booking.interval.starts());
-    let attendee = dates.last()?.attendee.clone();
+    let Some(attendee) = dates.last().map(|date| date.attendee.clone()) else {
+        return expired(view, token);
+    };
 
     let account = attendee.user.and_then(|id| query::user(view.store, id));
     // The link went to the listed address, which the account may have left since.

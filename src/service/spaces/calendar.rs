@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval,
-    bookings::booking::{Booking, BookingStatus},
+    bookings::booking::Booking,
     ids::{BookingId, DeskId, HallId, ZoneId},
     query::{self, MAX_ATTENDED, Taken},
     spaces::{
@@ -103,7 +103,7 @@ pub enum What {
 
 #[derive(Debug, Clone, Default)]
 pub struct CalendarBooking {
-    /// Its id and version, if the viewer can open it.
+    /// Its id and version, if the viewer can open it: as its user, as staff or as an attendee.
     pub open: Option<(BookingId, u32)>,
     pub title: Option<Title>,
     pub name: Option<String>,
@@ -365,17 +365,9 @@ fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Ca
         .filter_map(|stay| Some((stay.booking, query::booking(view.store, stay.booking)?)))
         .collect();
 
-    let upcoming = query::bookings_of_user(
-        view.store,
-        caller.user,
-        Some(BookingStatus::Active),
-        None,
-        query::MAX_PAGE_ITEMS,
-        view.now,
-    )
-    .items;
-    let guests =
-        upcoming.into_iter().filter(|booking| booking.is_guest() && booking.space == space.id);
+    let guests = query::guests_within(view.store, caller.user, span, query::MAX_PAGE_ITEMS);
+    let guests = guests.into_iter().filter_map(|id| query::booking(view.store, id));
+    let guests = guests.filter(|booking| booking.space == space.id);
     let mut invited = query::attended_by(view.store, caller.user, None, MAX_ATTENDED).items;
     if view.is_stranger {
         invited.clear();
@@ -444,7 +436,7 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
 
     let can_change = can_open && !is_unconfirmed_offer;
     CalendarBooking {
-        open: can_open.then_some((booking.id, booking.version)),
+        open: (can_open || is_invited).then_some((booking.id, booking.version)),
         title,
         name: guest.map(|guest| guest.person.name.to_string()).or(name),
         is_mine: is_own || is_invited,

@@ -95,6 +95,10 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("PATCH", "/api/v1/bookings/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/cancel", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/end", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/{id}/undo", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/{id}/restore", "-xxxx--x-"),
+    ("GET", "/api/v1/bookings/{id}/attendance", "-xxxx-x--"),
+    ("PUT", "/api/v1/bookings/{id}/attendance", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/check-in", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/arrival", "-xxxx--x-"),
     ("POST", "/api/v1/desks/{id}/check-in", "-xxxx--x-"),
@@ -113,6 +117,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/bookings/series/{id}", "-xxxx-x--"),
     ("PATCH", "/api/v1/bookings/series/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/series/{id}/cancel", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/series/{id}/restore", "-xxxx--x-"),
     // Meetings.
     ("POST", "/api/v1/bookings/{id}/approve", "--xxxx-x-"),
     ("POST", "/api/v1/bookings/{id}/waive", "--xxxx-x-"),

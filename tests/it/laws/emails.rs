@@ -7,9 +7,14 @@ use std::{
     time::Duration,
 };
 
+use jiff::Timestamp;
 use mesto_booking::{
-    Instant, accounts::account::UserStatus, bookings::booking::Booking,
-    meetings::attendee::Attendee, query,
+    Instant,
+    accounts::account::UserStatus,
+    bookings::{booking::Booking, group_and_series::Series},
+    meetings::attendee::Attendee,
+    query,
+    spaces::calendar::LocalDate,
 };
 use mesto_service::{mail::Email, spaces::schedule::Schedule};
 
@@ -38,6 +43,7 @@ fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
 /// Runs the mailer, which is off between these steps, so that emails are also written late.
 pub(super) async fn read_mail(world: &mut World) -> Checked {
     world.app.service.review_bookings().await;
+    while world.app.service.roll_series().await {}
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&world.app, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(5)).await;
@@ -55,6 +61,10 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
             "an email has the reason of a later cancellation",
             &sent.text,
         )?;
+        let events =
+            sent.calendar.as_ref().map_or(1, |(text, _)| text.matches("BEGIN:VEVENT").count());
+        Law::Emails.require(events == 1, "an email has several events", &sent.calendar)?;
+
         let calendars = &mut world.inbox.1;
         calendars.apps.entry(sent.to.clone()).or_default().take(&sent);
         if let Some((_, rest)) = sent.text.split_once("/attendance?token=") {
@@ -104,66 +114,83 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     Ok(())
 }
 
-/// Each calendar that has a series has exactly its recipient's dates, and nobody's has a date
-/// twice.
+/// Each calendar that has a series has exactly its recipient's booked dates, and none twice.
 fn check_series(world: &World) -> Checked {
     let all = world.bookings();
-    for (address, app) in &world.inbox.1.apps {
-        for (uid, (_, shown)) in app.events.iter().filter(|(uid, _)| uid.starts_with("srs_")) {
-            let dates = Vec::from_iter(
-                all.iter()
-                    .filter(|it| it.series.is_some_and(|id| uid.starts_with(&id.to_string()))),
-            );
-            let host =
-                dates.iter().find_map(|it| world.name_of(it.user)).map(|name| world.user(name));
-            let Some(host) =
-                host.and_then(|it| it.email).filter(|_| dates.iter().all(|it| !it.is_anonymous()))
-            else {
-                continue;
-            };
-            let listed = |it: &Booking| {
-                let attendees = world.app.look(|store| query::attendees(store, it));
-                attendees
-                    .into_iter()
-                    .find(|it| it.person.email.as_ref().is_some_and(|it| it.as_str() == address))
-            };
-            let is_host = host.as_str() == address;
-            // An attendee who is on no date has been erased.
-            if !is_host && dates.iter().all(|it| listed(it).is_none()) {
-                continue;
-            }
-            let own = dates.iter().filter(|it| {
-                it.is_active() && (is_host || listed(it).is_some_and(|it| it.is_invited()))
-            });
-            let is_tentative = |it: &Booking| it.is_pending() || it.unavailable.is_some();
-            let own = own.map(|it| {
-                (timestamp(it.interval.starts()), timestamp(it.interval.ends()), is_tentative(it))
-            });
-            // The attendees of a past date are erased in time, and its event stays.
-            let is_ahead = |it: &(_, _, _)| is_host || it.1 > timestamp(world.now());
-            let own = BTreeSet::from_iter(own.filter(is_ahead));
-            let shown = BTreeSet::from_iter(
-                shown.iter().map(|it| (it.starts, it.ends, it.is_tentative)).filter(is_ahead),
-            );
-            world
-                .coverage
-                .note("email of", if is_host { "a series" } else { "an invitation to a series" });
-            Law::Emails.require(
-                own == shown,
-                "a calendar has other dates than its series",
-                (address, &own, &shown),
-            )?;
+    for id in BTreeSet::from_iter(all.iter().filter_map(|booking| booking.series)) {
+        let (series, dates) = world.app.look(|store| query::series(store, id)).expect("a series");
+        for (address, app) in &world.inbox.1.apps {
+            check_calendar(world, address, app, &series, &dates)?;
         }
-        let series_date = all.iter().find(|it| {
-            it.series.is_some() && app.events.keys().any(|uid| uid.starts_with(&it.id.to_string()))
-        });
-        Law::Emails.require(
-            series_date.is_none(),
-            "a date of a series is an event of its own",
-            (address, series_date),
-        )?;
     }
     Ok(())
+}
+
+fn check_calendar(
+    world: &World,
+    address: &str,
+    app: &CalendarApp,
+    series: &Series,
+    dates: &[Booking],
+) -> Checked {
+    let host = world.name_of(series.user).and_then(|name| world.user(name).email);
+    let Some(host) = host.filter(|_host| dates.iter().all(|date| !date.is_anonymous())) else {
+        return Ok(());
+    };
+    let is_host = host.as_str() == address;
+    let listed = |date: &Booking| {
+        let mut attendees = world.app.look(|store| query::attendees(store, date)).into_iter();
+        attendees.find(|one| one.person.email.as_ref().is_some_and(|own| own.as_str() == address))
+    };
+
+    // A series is in a calendar as its parts, and as the dates that have left those.
+    let ids =
+        Vec::from_iter(dates.iter().map(|date| date.id.to_string()).chain([series.id.to_string()]));
+    let events = app.events.iter().filter(|(uid, _)| ids.iter().any(|id| uid.starts_with(id)));
+    let events = Vec::from_iter(events.map(|(_, (_, occurrences))| occurrences));
+    // An attendee who is on no date has been erased.
+    if events.is_empty() || !is_host && dates.iter().all(|date| listed(date).is_none()) {
+        return Ok(());
+    }
+
+    // The attendees of a past date are erased in time, and its event stays. An event has one status
+    // for all its dates, which is that of the upcoming ones.
+    let now = timestamp(world.now());
+    let compared = |starts: Timestamp, ends: Timestamp, is_tentative: bool| {
+        (is_host || ends > now).then_some((starts, ends, is_tentative && ends > now))
+    };
+    let own = dates.iter().filter(|date| {
+        date.is_active() && (is_host || listed(date).is_some_and(|one| one.is_invited()))
+    });
+    let mut own = Vec::from_iter(own.filter_map(|date| {
+        compared(
+            timestamp(date.interval.starts()),
+            timestamp(date.interval.ends()),
+            date.is_tentative(),
+        )
+    }));
+
+    let intent = series.intent.as_ref().expect("an intent");
+    let is_undecided = |starts: Timestamp| {
+        let at = Instant::from_ms(starts.as_millisecond().unsigned_abs());
+        let day: LocalDate = world.date_of(at).to_string().parse().expect("a date");
+        day > intent.booked_until
+            && intent.has_undecided_days()
+            && own.iter().all(|date| date.0 != starts)
+    };
+    let shown = events.into_iter().flatten().filter(|date| !is_undecided(date.starts));
+    let mut shown = Vec::from_iter(
+        shown.filter_map(|date| compared(date.starts, date.ends, date.is_tentative)),
+    );
+
+    own.sort();
+    shown.sort();
+    world.coverage.note("email of", if is_host { "a series" } else { "an invitation to a series" });
+    Law::Emails.require(
+        own == shown,
+        "a calendar has other dates than its series",
+        (address, series.id, &own, &shown),
+    )
 }
 
 /// An attendee's calendar has the meeting as it is, unless they have left it or the organiser knows

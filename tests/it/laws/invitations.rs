@@ -6,6 +6,8 @@ use std::collections::BTreeSet;
 use jiff::ToSpan;
 use mesto_booking::{
     bookings::booking::Booking,
+    meetings::attendee::Attendee,
+    query,
     spaces::layout::{Desk, DeskKind},
 };
 use serde_json::{Value, json};
@@ -34,6 +36,11 @@ pub(super) async fn book_meeting(world: &mut World) -> Checked {
     };
     let rule = format!("FREQ=DAILY;COUNT={}", world.rng.between(2, 4));
     let mut body = json!({"desk": room.id.to_string(), "rrule": rule, "title": "Stand-up", "attendees": invitees(world, DeskKind::Room)});
+    body["skip_conflicts"] = world.rng.one_in(3).into();
+    if world.rng.one_in(4) {
+        body["rrule"] = format!("FREQ=WEEKLY;COUNT={}", world.rng.between(2, 12)).into();
+        body["rolling"] = true.into();
+    }
     if world.has(Feature::Questions) {
         body["answers"] = json!({"purpose": "Interview"});
     }
@@ -56,7 +63,12 @@ pub(super) async fn revise_series(world: &mut World) -> Checked {
         return Ok(());
     };
     let date = world.date_of(booking.interval.starts());
-    let mut body = match world.rng.below(3) {
+    if world.rng.one_in(4) {
+        return change_and_undo(world, who, &booking).await;
+    }
+    let mut body = match world.rng.below(5) {
+        3 => json!({"except": [date.to_string()], "include": [(date + 1.day()).to_string()]}),
+        4 => json!({"title": "Review", "start_time": "15:00", "skip_conflicts": true}),
         0 => json!({"until": (date + world.rng.between(0, 4).cast_signed().days()).to_string()}),
         1 => {
             json!({"weekdays": [world.rng.pick(&["mon", "tue", "wed"]), world.rng.pick(&["thu", "fri", "sat"])]})
@@ -73,6 +85,47 @@ pub(super) async fn revise_series(world: &mut World) -> Checked {
         kind,
         response.text,
     )
+}
+
+/// Moves or cancels a series from a date on, and undoes that at once. Its dates, with their approval
+/// and their replies, are then as before.
+async fn change_and_undo(world: &mut World, who: &'static str, booking: &Booking) -> Checked {
+    let id = booking.series.expect("a date of a series");
+    let state = |world: &World| {
+        let dates = world.bookings().into_iter().filter(|date| date.series == Some(id));
+        let with_replies = |date: Booking| {
+            let attendees = world.app.look(|store| query::attendees(store, &date));
+            let replies = Vec::from_iter(attendees.iter().map(Attendee::response));
+            (date.id, date.desk, date.interval, date.is_active(), date.is_pending(), replies)
+        };
+        Vec::from_iter(dates.map(with_replies))
+    };
+    let before = state(world);
+    // A cancellation withdraws a change that waits.
+    let has_waiting =
+        world.bookings().iter().any(|date| date.series == Some(id) && date.approved_as.is_some());
+
+    let from = timestamp(booking.interval.starts()).to_string();
+    let (change, body, undo) = if has_waiting || world.rng.chance(0.5) {
+        let body = json!({"from": from, "start_time": "16:00"});
+        (
+            format!("PATCH /bookings/series/{id}"),
+            body,
+            format!("POST /bookings/{}/undo", booking.id),
+        )
+    } else {
+        let path = format!("POST /bookings/series/{id}");
+        (format!("{path}/cancel"), json!({"from": from}), format!("{path}/restore"))
+    };
+    let changed = world.call(who, change, body).await?;
+    let has_changed = |date: &Booking| date.id == booking.id && date.version != booking.version;
+    if !changed.status.is_success() || !world.bookings().iter().any(has_changed) {
+        return Ok(());
+    }
+
+    let undone = world.call(who, undo, Value::Null).await?;
+    let holds = !undone.status.is_success() || state(world) == before;
+    Law::GivingBack.require(holds, "an Undo leaves a series changed", (before, state(world)))
 }
 
 /// Some people for a room, and nobody for another place. A crowd passes the daily limit.

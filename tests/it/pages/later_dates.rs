@@ -106,13 +106,14 @@ async fn an_old_sheet_takes_back_no_change_of_the_series() {
 }
 
 #[tokio::test]
-async fn a_date_that_was_moved_alone_adds_no_weekday() {
+async fn later_dates_follow_a_moved_date_to_one_weekday() {
     let club = Club::new(&["anna"]).await;
     let page = weekly_meeting(&club).await;
     let mut anna = browser(&club, "anna").await;
-    for (scope, date, status) in [("one", "2026-03-04", 303), ("later", "2026-03-05", 422)] {
-        let form = anna.series_sheet(&page).await.fill("scope", scope);
-        assert_eq!(anna.submit(&form.fill("date", date)).await.status, status);
+    let action = anna.series_sheet(&page).await.action;
+    for (scope, date) in [("one", "2026-03-04"), ("later", "2026-03-05")] {
+        let form = anna.open(&action.replace("/move", "/edit")).await.form(&action);
+        assert_eq!(anna.submit(&form.fill("scope", scope).fill("date", date)).await.status, 303);
     }
-    assert_eq!(starts(&club, &page).await, ["03-04T09", "03-10T09", "03-17T09"]);
+    assert_eq!(starts(&club, &page).await, ["03-05T09", "03-12T09", "03-19T09"]);
 }

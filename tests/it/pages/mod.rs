@@ -35,6 +35,7 @@ mod refusals;
 mod removal;
 mod rooms;
 mod running;
+mod series;
 mod sessions;
 mod setup;
 mod setup_choices;

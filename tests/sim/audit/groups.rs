@@ -1,6 +1,6 @@
 //! Audits group bookings and series: each is stored whole, by one log entry, or not at all.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     bookings::{
@@ -36,7 +36,10 @@ impl GroupsAndSeries {
             let number = group.id.number();
             (group.id.to_string(), number, group.size, group.created_at, Vec::new())
         });
-        let series = self.series.values().map(|series| {
+        for series in self.series.values().filter(|series| series.intent.is_some()) {
+            check_intent(series, &told.remove(&series.id.to_string()).unwrap_or_default())?;
+        }
+        let series = self.series.values().filter(|series| series.intent.is_none()).map(|series| {
             let number = series.id.number();
             (
                 series.id.to_string(),
@@ -84,4 +87,24 @@ impl GroupsAndSeries {
         }
         Ok(())
     }
+}
+
+/// A series lists exactly its bookings, has made no date twice, and is looked at again while it has
+/// undecided dates.
+fn check_intent(series: &Series, bookings: &[&Booking]) -> Result<(), String> {
+    let name = series.id;
+    let intent = series.intent.as_ref().ok_or("it has no intent")?;
+    if !BTreeSet::from_iter(series.bookings()).iter().eq(bookings.iter().map(|booking| &booking.id))
+    {
+        return Err(format!("{name} lists other bookings than name it"));
+    }
+
+    let on_rule = intent.dates.iter().filter(|date| date.part.is_some());
+    if BTreeSet::from_iter(on_rule.clone().map(|date| date.date)).len() != on_rule.count() {
+        return Err(format!("{name} has made a date twice"));
+    }
+    if intent.has_undecided_days() != intent.next_roll.is_some() {
+        return Err(format!("{name} has undecided dates or a next roll, but not both"));
+    }
+    Ok(())
 }

@@ -36,7 +36,10 @@ pub(super) const OUTSIDER: u8 = 0xcd;
 pub(super) const INDEX_STAFF: u8 = 49;
 const ATTENDEES_EXPIRE: u8 = 50;
 const VISITOR_EXPIRES: u8 = 51;
-pub(super) const TIMERS: [u8; 3] = [INDEX_STAFF, ATTENDEES_EXPIRE, VISITOR_EXPIRES];
+const SERIES_EXPIRES: u8 = 53;
+const MOVE_EXPIRES: u8 = 54;
+pub(super) const TIMERS: [u8; 5] =
+    [INDEX_STAFF, ATTENDEES_EXPIRE, VISITOR_EXPIRES, SERIES_EXPIRES, MOVE_EXPIRES];
 
 #[derive(Default)]
 pub(super) struct Meetings {

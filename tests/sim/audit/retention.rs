@@ -43,8 +43,11 @@ pub(super) fn check(
         .groups
         .values()
         .map(|it| (it.id.to_string(), it.organiser, it.bookings().collect::<Vec<_>>()));
-    let series =
-        stored.series.values().map(|it| (it.id.to_string(), it.user, it.bookings().collect()));
+    let series = stored
+        .series
+        .values()
+        .filter(|series| !series.goes_on())
+        .map(|it| (it.id.to_string(), it.user, it.bookings().collect()));
     for (name, user, ids) in groups.chain(series) {
         let is_anonymous = |id| bookings.get(id).is_some_and(Booking::is_anonymous);
         if (user == UserId::NOBODY) != ids.iter().all(is_anonymous) {

@@ -20,7 +20,7 @@ impl Client {
             1 => self.request_as_outsider().await,
             2 => self.receive_attendees_and_visitors().await,
             3 => self.use_devices().await,
-            _ => self.change_monthly_series().await,
+            _ => self.keep_series().await,
         };
         // Several steps share a kind of command, so the count of commands would not miss them.
         if ended.is_none() && self.clients.plan.is_tour {
@@ -254,6 +254,49 @@ impl Client {
         }
         self.order(call("DELETE", &path_of(&door))).await?;
         self.expect_refusal(enter(&member), "unauthenticated", "a revoked door").await
+    }
+
+    async fn keep_series(&mut self) -> Option<()> {
+        self.change_monthly_series().await?;
+        self.roll_series_on().await
+    }
+
+    /// A weekly meeting rolls on when the booking window grows, and skips a closed date. Its move and
+    /// its cancellation are undone.
+    async fn roll_series_on(&mut self) -> Option<()> {
+        let Annex { slug, desks, .. } = self.rooms(json!({"days_ahead": 7})).await?;
+        let (_, token) = self.somebody("weekly").await?;
+        let weeks = [0, 7, 14, 21].map(|days| SLOT + days * 24);
+        let attendees = json!([{"email": "client@example.org"}]);
+        let series = json!({
+            "desk": desks[0], "starts_at": instant(weeks[0]), "rrule": "FREQ=WEEKLY;COUNT=4",
+            "rolling": true, "attendees": attendees,
+        });
+        let id = self.id_of(post("bookings/series", series).token(&token)).await?;
+        let path = format!("bookings/series/{id}");
+
+        let closed = &instant(weeks[2])[..10];
+        let wider = json!({"rules": {"days_ahead": 60}, "closures": [{"date": closed}]});
+        self.order(call("PATCH", &format!("admin/spaces/{slug}")).body(wider)).await?;
+        let is_whole = |series: &Value| series["booked_until"] == instant(weeks[3])[..10];
+        let rolled = self.poll(call("GET", &path).token(&token), is_whole).await?;
+
+        self.switch();
+        let first = format!("bookings/{}/undo", rolled["bookings"][0]["id"].as_str()?);
+        self.body_of(call("PATCH", &path).body(json!({"start_time": "15:00"})).token(&token))
+            .await?;
+        self.body_of(post(&first, json!({})).token(&token)).await?;
+        self.body_of(post(&format!("{path}/cancel"), json!({})).token(&token)).await?;
+        let back = self.body_of(post(&format!("{path}/restore"), json!({})).token(&token)).await?;
+
+        let dates = back["bookings"].as_array()?.iter().filter_map(view);
+        let expected = [weeks[0], weeks[1], weeks[3]].map(|slot| (slot, true));
+        if !dates.map(|date| (date.slots[0], date.active)).eq(expected)
+            || back["skipped"][0]["date"] != *closed
+        {
+            self.clients.shared.fail(CHECK, format!("a rolling series has become {back}"));
+        }
+        Some(())
     }
 
     /// A change that fails on the last date moves no date. Then the later dates move, and the

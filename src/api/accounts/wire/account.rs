@@ -252,6 +252,8 @@ pub struct ExportBody {
     pub team_invitations: Vec<TeamInvitationBody>,
     /// The newest meetings that the user is invited to.
     pub attending: Vec<BookingBody>,
+    /// The newest meetings that the user has declined.
+    pub declined: Vec<BookingBody>,
     /// The visitors whom the user hosts.
     pub visitors: Vec<VisitorBody>,
     /// The desks that are assigned to the user.
@@ -467,6 +469,7 @@ impl ExportBody {
             plan: export.plan.as_ref().map(PlanTermsBody::show),
             passes: export.passes.iter().map(PassBody::show).collect(),
             team: export.team.as_ref().map(ToString::to_string),
+            declined: export.declined.iter().map(BookingBody::show).collect(),
             attending: export.attending.iter().map(BookingBody::show).collect(),
             visitors: export.visitors.iter().map(VisitorBody::show).collect(),
             team_invitations: export

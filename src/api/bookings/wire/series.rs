@@ -8,16 +8,19 @@ use mesto_booking::{
         group_and_series::MAX_OCCURRENCES,
         info::NewInfo,
         recurrence::{Frequency, MonthDay, Weekdays},
+        series::Gap,
     },
     format::{Added, Since},
+    ids::BookingId,
     meetings::Decision,
+    query::BookingDetails,
     spaces::calendar::LocalDate,
 };
 use mesto_service::{
     Failure,
     bookings::{
         recurrence::{AS_FIRST_DATE, Ends, MAX_INTERVAL, Pattern, RuleError},
-        series::{NewSeries, ShownSeries},
+        series::{Adoption, NewSeries, ShownSeries},
         series_change::{Bound, SeriesEdit},
     },
 };
@@ -40,12 +43,14 @@ const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesRequest {
-    /// The desk's id.
+    /// The desk's id. Required without `booking`.
+    #[serde(default)]
     #[schema(example = "dsk_0000000002000", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
-    pub desk: String,
-    /// When the first occurrence starts. All occurrences start at the same local time.
+    pub desk: Option<String>,
+    /// When the first occurrence starts. All occurrences start at the same local time. Required without `booking`.
+    #[serde(default)]
     #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
-    pub starts_at: String,
+    pub starts_at: Option<String>,
     /// When that ends. One slot if left out. All occurrences end at the same local time.
     #[serde(default)]
     #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
@@ -62,7 +67,7 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(min_items = 1, max_items = 7)]
     pub weekdays: Option<Vec<String>>,
-    /// Until when: a local date, which counts, or a moment at which the last may start. At most 366 days after `starts_at`.
+    /// Until when: a local date, which counts, or a moment at which the last may start. Without `rolling` it is required, and at most 366 days after `starts_at`.
     #[serde(default)]
     #[schema(example = "2026-04-30")]
     pub until: Option<String>,
@@ -94,6 +99,24 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Vec<AttendeeRequest>,
+    /// Whether dates beyond the booking window are booked as the window reaches them. A date that is refused then is skipped.
+    #[serde(default)]
+    pub rolling: bool,
+    /// Whether an occurrence that is refused now is listed in `skipped`, instead of refusing all.
+    #[serde(default)]
+    pub skip_conflicts: bool,
+    /// A single booking that becomes the first date. Its desk, time, user and details stand for those that are left out.
+    #[serde(default)]
+    #[schema(pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub booking: Option<String>,
+}
+
+/// How to restore a series.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct SeriesRestoreRequest {
+    /// Whether a date that is refused stays cancelled and is listed in `skipped`, instead of refusing all.
+    pub skip_conflicts: bool,
 }
 
 /// The bookings of a series to decline.
@@ -166,10 +189,24 @@ pub struct SeriesChangeRequest {
     #[serde(default)]
     #[schema(min_items = 1, max_items = 7)]
     pub weekdays: Option<Vec<String>>,
-    /// The last local date. Later bookings are cancelled, and those after the former end are added.
+    /// The last local date. Later bookings are cancelled, and those after the former end are added. With `null`, it rolls on without an end.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, example = "2026-06-30", format = Date)]
+    pub until: Option<Option<String>>,
+    /// `true` makes it roll on: until `until`, or without an end if it did not roll before. `false` ends it with its booked dates, or books all until `until`.
     #[serde(default)]
-    #[schema(example = "2026-06-30", format = Date)]
-    pub until: Option<String>,
+    pub rolling: Option<bool>,
+    /// Local dates to leave out. A booking on one of them is cancelled.
+    #[serde(default)]
+    #[schema(max_items = 106)]
+    pub except: Vec<String>,
+    /// Local dates to book after all, which were skipped, left out or cancelled.
+    #[serde(default)]
+    #[schema(max_items = 106)]
+    pub include: Vec<String>,
+    /// Whether a date that is refused is listed in `skipped`, instead of refusing all. A booking that cannot move stays where it is.
+    #[serde(default)]
+    pub skip_conflicts: bool,
 }
 
 /// A series.
@@ -184,7 +221,7 @@ pub struct SeriesBody {
     pub desk: String,
     /// The user's id.
     pub user: String,
-    /// When it repeats, as a recurrence rule of iCalendar whose last date is a local one. Dates that were left out are in it.
+    /// When it repeats, as a recurrence rule of iCalendar whose last date is a local one. Dates that were left out are in it. A series without an end has no `UNTIL`.
     #[schema(example = "FREQ=WEEKLY;BYDAY=MO,WE;UNTIL=20260430")]
     pub rrule: String,
     /// When it was made.
@@ -196,46 +233,96 @@ pub struct SeriesBody {
     pub description: Option<String>,
     /// Likewise.
     pub attendees: Vec<AttendeeBody>,
-    /// Its bookings as they are now, in order of time as it was made; by start once a change has added some.
+    /// Its bookings as they are now, in order of time as it was made; by start once some were added. A long series lists the newest 212.
     pub bookings: Vec<BookingBody>,
+    /// Whether dates beyond the booking window are booked as the window reaches them.
+    pub rolling: bool,
+    /// The local date up to which its dates are booked or skipped.
+    #[schema(format = Date)]
+    pub booked_until: String,
+    /// The upcoming and recent dates that were refused.
+    pub skipped: Vec<SkippedDateBody>,
+    /// The upcoming and recent dates that were left out on request.
+    pub except: Vec<String>,
+    /// Why it has stopped rolling: `suspended`, `not_in_plan`, `no_shows` or `desk_removed`.
+    pub stopped: Option<String>,
+}
+
+/// A date of a series that was refused.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SkippedDateBody {
+    /// The local date.
+    #[schema(format = Date)]
+    pub date: String,
+    /// The code of the refusal. `quota_exceeded` also stands for overage that was not agreed to.
+    #[schema(example = "closed")]
+    pub code: String,
 }
 
 impl SeriesRequest {
-    pub fn parse(&self) -> Result<NewSeries, Failure> {
+    /// The booking that is to become the first date.
+    pub fn adopted(&self) -> Result<Option<BookingId>, Failure> {
         let mut fields = Fields::new();
-        let desk = fields.parse("/desk", &self.desk);
-        let starts_at = fields.instant("/starts_at", &self.starts_at);
+        let booking = optional(self.booking.as_deref(), |text| fields.parse("/booking", text));
+        fields.finish(booking)
+    }
+
+    /// Fills in the desk, the time and the user that the request leaves out.
+    pub fn take_place_of(&mut self, adopted: &BookingDetails) {
+        let booking = &adopted.booking;
+        let show = |at| show_instant(at, &adopted.time_zone);
+        self.desk.get_or_insert_with(|| booking.desk.to_string());
+        self.user.get_or_insert_with(|| booking.user.to_string());
+        if self.starts_at.is_none() {
+            self.starts_at = Some(show(booking.interval.starts()));
+            self.ends_at.get_or_insert_with(|| show(booking.interval.ends()));
+        }
+    }
+
+    pub fn parse(&self) -> Result<NewSeries, Failure> {
+        let adoption = |booking| Adoption { booking, expected_version: None, keeps_details: true };
+        let adopts = self.adopted()?.map(adoption);
+
+        let mut fields = Fields::new();
+        for (pointer, value) in [("/desk", &self.desk), ("/starts_at", &self.starts_at)] {
+            if value.is_none() {
+                fields.refuse(pointer, "missing", "it is required without `booking`");
+            }
+        }
+        let desk = self.desk.as_ref().and_then(|text| fields.parse("/desk", text));
+        let starts_at = self.starts_at.as_ref().and_then(|text| fields.instant("/starts_at", text));
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
         let pattern = self.pattern(&mut fields);
-        let except = self.except(&mut fields);
-        let end_field = match self.rrule {
-            Some(_) => "/rrule",
-            None => "/until",
-        };
+        let except = dates(&mut fields, "/except", &self.except);
+
+        let attendees = parse_attendees(&self.attendees)?;
+        let description =
+            self.description.as_ref().and_then(|text| fields.text("/description", text));
         let info = NewInfo {
-            title: self.title.as_ref().and_then(|it| fields.text("/title", it)),
-            description: Added(
-                self.description.as_ref().and_then(|it| fields.text("/description", it)),
-            ),
-            attendees: Added(Some(parse_attendees(&self.attendees)?).filter(|it| !it.is_empty())),
+            title: self.title.as_ref().and_then(|text| fields.text("/title", text)),
+            description: Added(description),
+            attendees: Added((!attendees.is_empty()).then_some(attendees)),
             ..NewInfo::default()
         };
-        let all = desk.zip(starts_at).zip(ends_at.zip(user));
-        let all = all.zip(pattern.zip(except));
-        fields.finish(all.map(|(((desk, starts_at), (ends_at, user)), (pattern, except))| {
-            NewSeries {
-                user,
-                desk,
-                starts_at,
-                ends_at,
-                pattern,
-                except,
-                end_field,
+
+        let series = || {
+            Some(NewSeries {
+                user: user?,
+                desk: desk?,
+                starts_at: starts_at?,
+                ends_at: ends_at?,
+                pattern: pattern?,
+                except: except?,
+                end_field: if self.rrule.is_some() { "/rrule" } else { "/until" },
                 info,
                 answers: self.answers.clone(),
-            }
-        }))
+                is_rolling: self.rolling,
+                skips_conflicts: self.skip_conflicts,
+                adopts,
+            })
+        };
+        fields.finish(series())
     }
 
     fn pattern(&self, fields: &mut Fields) -> Option<Pattern> {
@@ -252,7 +339,7 @@ impl SeriesRequest {
                 fields.refuse(name, "mismatch", "rrule replaces this field");
             }
         }
-        let parsed = rule.parse::<Pattern>();
+        let parsed = if self.rolling { Pattern::parse_with_open_end(rule) } else { rule.parse() };
         let refuse = |error| match error {
             RuleError::Unsupported => fields.refuse("/rrule", "unsupported", error),
             _ => fields.refuse("/rrule", "malformed", error),
@@ -287,8 +374,9 @@ impl SeriesRequest {
         };
         let ends = match self.until.as_deref() {
             Some(text) => until(fields, text),
+            None if self.rolling => Some(Ends::Never),
             None => {
-                fields.refuse("/until", "missing", "say until when");
+                fields.refuse("/until", "missing", "say until when, or set `rolling`");
                 None
             }
         };
@@ -303,17 +391,20 @@ impl SeriesRequest {
         let (frequency, (weekdays, ends)) = frequency.zip(weekdays.zip(ends))?;
         Pattern::new(frequency, interval, weekdays, ends).ok()
     }
+}
 
-    fn except(&self, fields: &mut Fields) -> Option<BTreeSet<LocalDate>> {
-        let why = format!("at most {MAX_OCCURRENCES} dates are left out");
-        if !fields.check_length("/except", self.except.len(), 0..=MAX_OCCURRENCES, why) {
-            return None;
-        }
-        let dates = self.except.iter().enumerate();
-        let dates: Vec<Option<LocalDate>> =
-            dates.map(|(number, text)| fields.parse(&format!("/except/{number}"), text)).collect();
-        dates.into_iter().collect()
+/// Parses a list of local dates.
+fn dates(fields: &mut Fields, pointer: &str, texts: &[String]) -> Option<BTreeSet<LocalDate>> {
+    let why = format!("it has at most {MAX_OCCURRENCES} dates");
+    if !fields.check_length(pointer, texts.len(), 0..=MAX_OCCURRENCES, why) {
+        return None;
     }
+
+    // Every date is parsed, so that all errors are reported.
+    let parse =
+        |(number, text): (usize, &String)| fields.parse(&format!("{pointer}/{number}"), text);
+    let parsed: Vec<Option<LocalDate>> = texts.iter().enumerate().map(parse).collect();
+    parsed.into_iter().collect()
 }
 
 fn until(fields: &mut Fields, text: &str) -> Option<Ends> {
@@ -362,7 +453,11 @@ impl SeriesCancelRequest {
 impl SeriesChangeRequest {
     pub fn parse(&self) -> Result<SeriesEdit, Failure> {
         let mut fields = Fields::new();
-        if [&self.desk, &self.start_time, &self.end_time, &self.until] == [&None; 4]
+        if [&self.desk, &self.start_time, &self.end_time] == [&None; 3]
+            && self.until.is_none()
+            && self.rolling.is_none()
+            && self.except.is_empty()
+            && self.include.is_empty()
             && self.description.is_none()
             && self.attendees.is_none()
             && self.weekdays.is_none()
@@ -388,7 +483,15 @@ impl SeriesChangeRequest {
             start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
             end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),
             from: bound(&mut fields, "/from", self.from.as_deref()),
-            until: self.until.as_ref().and_then(|it| fields.parse("/until", it)),
+            until: self.until.as_ref().and_then(|until| match until {
+                Some(text) => fields.parse("/until", text),
+                None => Some(LocalDate::LAST),
+            }),
+            rolling: self.rolling,
+            except: dates(&mut fields, "/except", &self.except).unwrap_or_default(),
+            include: dates(&mut fields, "/include", &self.include).unwrap_or_default(),
+            skips_conflicts: self.skip_conflicts,
+            edited_from: None,
             weekdays: self.weekdays.as_ref().and_then(|it| weekdays(&mut fields, it)),
             attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
             former_attendees: None,
@@ -408,7 +511,26 @@ impl SeriesBody {
     pub fn show(shown: &ShownSeries) -> Self {
         let (series, next) = (&shown.series, shown.next().map(|it| &it.details));
         let attendees = next.iter().flat_map(|it| &it.attendees);
+        let intent = series.intent.as_deref();
+        let gaps = intent.map_or(&[][..], |intent| &intent.gaps);
+        let skipped = |gap: &Gap| {
+            Some(SkippedDateBody {
+                date: gap.date.to_string(),
+                code: gap.reason?.code().to_owned(),
+            })
+        };
+        let left_out = gaps.iter().filter(|gap| gap.reason.is_none());
+
         Self {
+            rolling: intent.is_some_and(|intent| intent.is_rolling),
+            booked_until: intent
+                .map_or(series.rule.until, |intent| intent.booked_until)
+                .to_string(),
+            skipped: gaps.iter().filter_map(skipped).collect(),
+            except: left_out.map(|gap| gap.date.to_string()).collect(),
+            stopped: intent
+                .and_then(|intent| intent.stopped)
+                .map(|reason| reason.name().to_owned()),
             title: next.and_then(|it| it.title.clone()).map(String::from),
             description: next.and_then(|it| it.description.clone()).map(String::from),
             attendees: attendees.map(|it| AttendeeBody::show(it, &shown.time_zone)).collect(),

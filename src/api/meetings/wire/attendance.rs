@@ -1,7 +1,13 @@
 //! Replies to invitations, in requests and responses.
 
 use mesto_booking::meetings::{attendee::Response, invitation::LinkAction};
-use mesto_service::{Failure, meetings::invitation_link::ShownInvitation};
+use mesto_service::{
+    Failure,
+    meetings::{
+        attendees::{Invitation, MeetingOfAttendee},
+        invitation_link::ShownInvitation,
+    },
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -25,6 +31,18 @@ pub struct AttendanceRequest {
     pub booking: Option<String>,
 }
 
+/// A reply by a member who is signed in.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReplyRequest {
+    /// `accepted` or `declined`.
+    #[schema(pattern = "^(accepted|declined)$")]
+    pub response: String,
+    /// Whether it is for all upcoming dates of the booking's series, and for those that are booked later.
+    #[serde(default)]
+    pub all_dates: bool,
+}
+
 /// The link of an invitation.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -33,10 +51,10 @@ pub struct AttendanceToken {
     pub token: String,
 }
 
-/// An invitation, for the holder of its link.
+/// An invitation, for a member or the holder of its link.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AttendanceBody {
-    /// The reply to the next date: `accepted`, `declined` or `null`.
+    /// The reply to the booking, or by a link to the next date: `accepted`, `declined` or `null`.
     pub response: Option<String>,
     /// The dates that are still to come.
     pub dates: Vec<InvitedDateBody>,
@@ -65,6 +83,13 @@ pub fn parse_response(text: &str) -> Option<Response> {
     [Response::Accepted, Response::Declined].into_iter().find(|response| response.name() == text)
 }
 
+impl ReplyRequest {
+    pub fn parse(&self) -> Result<Response, Failure> {
+        let malformed = || Failure::field("/response", "malformed", "it is accepted or declined");
+        parse_response(&self.response).ok_or_else(malformed)
+    }
+}
+
 impl AttendanceRequest {
     pub fn parse(&self) -> Result<LinkAction, Failure> {
         let mut fields = Fields::new();
@@ -81,6 +106,24 @@ impl AttendanceRequest {
 }
 
 impl AttendanceBody {
+    #[must_use]
+    pub fn of_member(meeting: &MeetingOfAttendee) -> Self {
+        let response = |date: &Invitation| date.response.map(|response| response.name().to_owned());
+        let show_date = |date: &Invitation| {
+            let details = &date.shown.details;
+            let show = |at| show_instant(at, &details.time_zone);
+            InvitedDateBody {
+                booking: details.booking.id.to_string(),
+                starts_at: show(details.booking.interval.starts()),
+                ends_at: show(details.booking.interval.ends()),
+                response: response(date),
+                arrived_at: date.arrived_at.map(show),
+            }
+        };
+        let dates = meeting.dates.iter().map(show_date).collect();
+        Self { response: response(&meeting.invitation), dates }
+    }
+
     #[must_use]
     pub fn show(shown: &ShownInvitation) -> Self {
         let dates = Vec::from_iter(shown.dates.iter().map(|(date, details)| {

@@ -250,7 +250,12 @@ impl Applier<'_> {
         let has_more_info = self.erase_booking_info_of(id);
         let has_more_meetings = self.erase_from_meetings(id);
         let has_more_waits = self.erase_from_waits(id);
-        let more = has_more_bookings || has_more_info || has_more_meetings || has_more_waits;
+        let has_more_series = self.erase_from_series(id);
+        let more = has_more_bookings
+            || has_more_info
+            || has_more_meetings
+            || has_more_waits
+            || has_more_series;
         Ok(Outcome::Erased { bookings_cancelled, more })
     }
 

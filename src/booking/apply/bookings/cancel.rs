@@ -13,6 +13,7 @@ use crate::{
     ids::{BookingId, UserId},
     keys,
     meetings::approval::Approval,
+    memberships::saved::SavedAction,
     reply::{Outcome, Refusal},
     text::Notice,
 };
@@ -40,7 +41,7 @@ impl Applier<'_> {
         }
 
         // Save the charges first, so that an Undo can put them back as they were.
-        self.save_for_restoring(&booking);
+        self.save_for_undo(&booking, SavedAction::Cancellation(id));
         Ok(Outcome::Booking(self.cancel_as(booking, Approval::Withdrawn, reason)))
     }
 

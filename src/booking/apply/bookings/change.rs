@@ -13,12 +13,13 @@ use crate::{
         review::Unavailable,
     },
     command::{Actor, MoveTo, Placement},
-    format::Added,
+    format::{Added, Since},
     gate,
     ids::{BookingId, DeskId},
     instant::HOUR_MS,
     keys,
     ledger::EventKind,
+    mail::Topic,
     meetings::{
         approval::Approval,
         attendee::{Attendee, Person, check_people},
@@ -30,7 +31,7 @@ use crate::{
 };
 
 /// How long after its check-in a booking may come to start, and keep that check-in.
-const SAME_VISIT_MS: u64 = 12 * HOUR_MS;
+pub(in crate::apply) const SAME_VISIT_MS: u64 = 12 * HOUR_MS;
 
 /// A change of a booking. `None` leaves a part as it is.
 #[derive(Default)]
@@ -106,9 +107,9 @@ impl Applier<'_> {
         // smaller room fits and nobody gets two emails.
         if let Some(Details { answers, attendees, .. }) = &patch.details {
             check_answers(answers.as_deref())?;
-            if let Some(people) = attendees {
+            if let Some((people, listed)) = attendees.as_ref().zip(old_details.attendees.as_ref()) {
                 check_people(people)?;
-                self.remove_attendees_but(&old, people);
+                self.remove_attendees_but(&old, listed, people);
             }
         }
 
@@ -131,6 +132,7 @@ impl Applier<'_> {
         let has_new_text = self.set_title_and_description(&mut booking, patch.title, description);
         if has_new_text && !has_moved {
             self.email_new_text(&booking);
+            self.email_own_text(&booking);
         }
 
         if let Some(Details { answers, attendees, .. }) = patch.details {
@@ -149,6 +151,23 @@ impl Applier<'_> {
         }
 
         Ok(self.stored_booking(id))
+    }
+
+    /// Sends a booking's user its new title or description, for their own calendar.
+    fn email_own_text(&mut self, booking: &Booking) {
+        let is_in_calendar = booking.is_active() && booking.interval.ends() > self.now();
+        if !self.is_enabled(gate::EMAILS_OWN_TEXT) || !is_in_calendar {
+            return;
+        }
+
+        if booking.recurring_event().is_some() {
+            self.email_user_of_series(booking, Topic::Changed);
+        } else {
+            self.record(
+                booking.space,
+                EventKind::UserEmailDue { since: Since, booking: booking.id },
+            );
+        }
     }
 
     fn stored_details(&self, booking: &Booking, with_attendees: bool) -> StoredDetails {
@@ -243,6 +262,8 @@ impl Applier<'_> {
         if (old.desk, old.charged()) == (desk, interval) {
             return Ok(old);
         }
+
+        self.save_move(&old, &admitted);
         self.move_admitted(&old, &admitted)
     }
 

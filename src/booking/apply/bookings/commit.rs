@@ -74,6 +74,29 @@ impl Applier<'_> {
 
     /// As [`Self::commit`], for a caller that has the stored version.
     pub(super) fn commit_over(&mut self, old: &Booking, new: &mut Booking) {
+        let transition = self.store_version(old, new);
+
+        // Attendees' replies are for the approved time until a change of it is approved.
+        let approved_time = |booking: &Booking| {
+            booking.approved_as.as_ref().map_or(booking.interval, |approved| approved.interval)
+        };
+        let has_new_time = approved_time(old) != approved_time(new);
+        let has_begun = old.is_running(self.now()) || transition == Transition::IsTakenBack;
+        if has_new_time && new.is_active() && !has_begun {
+            self.ask_again(new);
+        }
+
+        self.announce(transition, old, new);
+    }
+
+    /// As [`Self::commit_over`], for a booking that returns to the time that was replied to.
+    pub(in crate::apply) fn commit_keeping_replies(&mut self, old: &Booking, new: &mut Booking) {
+        let transition = self.store_version(old, new);
+        self.announce(transition, old, new);
+    }
+
+    /// Stores the next version of a booking, with everything that is derived from it.
+    fn store_version(&mut self, old: &Booking, new: &mut Booking) -> Transition {
         let transition = Transition::between(old, new);
 
         // Bring the timetables and the timers into line.
@@ -114,18 +137,7 @@ impl Applier<'_> {
         new.index = self.stamp.index;
         keys::BOOKING.save(self.store, new);
         self.reschedule_guest_erasure(new);
-
-        // Attendees' replies are for the approved time until a change of it is approved.
-        let approved_time = |booking: &Booking| {
-            booking.approved_as.as_ref().map_or(booking.interval, |approved| approved.interval)
-        };
-        let has_new_time = approved_time(old) != approved_time(new);
-        let has_begun = old.is_running(self.now()) || transition == Transition::IsTakenBack;
-        if has_new_time && new.is_active() && !has_begun {
-            self.ask_again(new);
-        }
-
-        self.announce(transition, old, new);
+        transition
     }
 
     /// Gives a booking a new version for a change of its texts. Its index stays, since that leads
@@ -251,7 +263,9 @@ impl Applier<'_> {
 
         // The email to the user of a single booking follows from its event. Series, guests and
         // attendees need records of their own.
-        if topic != Topic::NoShow {
+        if topic == Topic::NoShow {
+            self.note_date_of_series(new);
+        } else {
             self.email_user_of_series(new, topic);
         }
         if topic != Topic::NoShow || self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {

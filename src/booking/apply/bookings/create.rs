@@ -36,6 +36,8 @@ pub(in crate::apply) struct Draft {
     pub(in crate::apply) series: Option<SeriesId>,
     /// See [`Booking::recurring_event`].
     pub(in crate::apply) is_recurring: bool,
+    /// Whether staff have approved it in advance, with its series.
+    pub(in crate::apply) is_approved: bool,
     /// The language of a requester without an account.
     pub(in crate::apply) language: Option<crate::settings::Language>,
     /// Set if the booking is an offer from the waitlist.
@@ -178,6 +180,7 @@ impl Applier<'_> {
     fn new_booking(&mut self, admitted: &Admitted, draft: &Draft) -> Booking {
         let Admitted { desk, placement, .. } = admitted;
         let whole_slots = Some(placement.interval).filter(|whole| *whole != admitted.occupied);
+        let approval = if draft.is_approved { Approval::Approved } else { Approval::Pending };
         Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             user: admitted.user,
@@ -202,7 +205,7 @@ impl Applier<'_> {
             guest: Added(admitted.is_guest.then_some(())),
             info: Added(draft.info.is_some().then_some(())),
             accepted: Added(None),
-            approval: Added(admitted.needs_approval.then_some(Approval::Pending)),
+            approval: Added(admitted.needs_approval.then_some(approval)),
             unavailable: Added(None),
             waived_minutes: Added(None),
             approved_as: Added(None),

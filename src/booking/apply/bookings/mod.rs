@@ -13,5 +13,5 @@ mod create;
 mod history;
 mod review;
 
-pub(super) use change::{Destination, Details, Patch};
+pub(super) use change::{Destination, Details, Patch, SAME_VISIT_MS};
 pub(super) use create::Draft;

@@ -1,7 +1,7 @@
 //! Changing the upcoming bookings of a series, all or none.
 //! Each is changed, cancelled or added as a single one is, and every conflict is reported.
 
-use super::{PlannedBooking, limit_reasons};
+use super::{PlannedBooking, refuse_all};
 use crate::{
     apply::{
         Applier,
@@ -20,7 +20,7 @@ use crate::{
     format::Added,
     ids::BookingId,
     keys,
-    meetings::attendee::{Attendance, Attendee, Person},
+    meetings::attendee::{Attendance, Attendee, Person, edited_list},
     query,
     reply::{Outcome, Refusal},
 };
@@ -47,11 +47,19 @@ impl Applier<'_> {
             return Err(self.stale_schedule(series.space));
         }
 
-        self.atomically(|applier| applier.edit_series(&mut series, change))?;
+        match change.intent.as_deref() {
+            Some(wanted) => {
+                self.atomically(|applier| applier.change_intent(&mut series, change, wanted))?;
+            }
+            // The proposer has not seen the upgrade yet.
+            None if series.intent.is_some() => return Err(self.stale_schedule(series.space)),
+            None => self.atomically(|applier| applier.edit_series(&mut series, change))?,
+        }
         Ok(self.series_outcome(series))
     }
 
-    /// Changes, drops and adds dates. It writes even if it refuses, so it must run atomically.
+    /// Changes, drops and adds the dates of a series without an intent. It writes even if it
+    /// refuses, so it must run atomically.
     fn edit_series(&mut self, series: &mut Series, change: &SeriesChange) -> Result<(), Refusal> {
         let mut conflicts = self.change_occurrences(change)?;
 
@@ -76,14 +84,16 @@ impl Applier<'_> {
         if conflicts.is_empty() {
             return Ok(());
         }
-        limit_reasons(&mut conflicts);
-        Err(Refusal::Conflicts(conflicts))
+        Err(refuse_all(conflicts))
     }
 
     /// Changes or cancels each existing date that the change reaches. Returns the conflicts.
-    fn change_occurrences(&mut self, change: &SeriesChange) -> Result<Vec<Conflict>, Refusal> {
+    pub(in crate::apply) fn change_occurrences(
+        &mut self,
+        change: &SeriesChange,
+    ) -> Result<Vec<Conflict>, Refusal> {
         // The dates that go come first, so that the others can use their allowance.
-        let dropped = change.dates.as_ref().map_or(&[][..], |dates| &dates.dropped);
+        let dropped = change.dropped();
         let mut moves = Vec::from_iter(change.moves.iter().zip(0u16..));
         moves.sort_by_key(|((id, _), _)| !dropped.contains(id));
 
@@ -107,7 +117,7 @@ impl Applier<'_> {
     }
 
     /// The change of one date. `part` is its position among the change's moves.
-    fn patch_of_occurrence(
+    pub(in crate::apply) fn patch_of_occurrence(
         &self,
         change: &SeriesChange,
         id: BookingId,
@@ -136,31 +146,15 @@ impl Applier<'_> {
     }
 
     /// The attendees that one date is to have, if the change names any.
-    ///
-    /// If it also names the former attendees, only the difference between its two lists is applied,
-    /// so a person who was added to or removed from this date alone stays so.
     fn attendees_after(&self, change: &SeriesChange, id: BookingId) -> Option<Vec<Person>> {
-        let mut wanted = change.attendees.cloned()?;
-        let Some(former) = change.former_attendees.as_ref() else {
+        let wanted = change.attendees.cloned()?;
+        let Some(former) = change.former_attendees.as_deref() else {
             return Some(wanted);
         };
 
-        // Keep this date's people whom the change neither edits, adds nor removes.
-        let is_untouched = |person: &Person| match wanted.iter().find(|new| new.is(person)) {
-            Some(new) => former.contains(new),
-            None => !former.iter().any(|old| old.is(person)),
-        };
-        let mut people: Vec<Person> = query::attendees(self.store, &self.stored_booking(id))
-            .into_iter()
-            .filter(|attendee| attendee.state != Attendance::Removed)
-            .map(|attendee| attendee.person)
-            .filter(is_untouched)
-            .collect();
-
-        // Then add those whom it edits or adds.
-        wanted.retain(|person| !former.contains(person));
-        people.append(&mut wanted);
-        Some(people)
+        let listed = query::attendees(self.store, &self.stored_booking(id)).into_iter();
+        let present = listed.filter(|attendee| attendee.state != Attendance::Removed);
+        Some(edited_list(present.map(|attendee| attendee.person), Some(former), wanted))
     }
 
     /// Gives a series its former weekdays back, once the last request for a new one has ended.

@@ -3,7 +3,7 @@
 use crate::{
     apply::{Applier, check_version},
     authorization::own_booking,
-    bookings::booking::Booking,
+    bookings::{booking::Booking, series::Part},
     format::Added,
     gate,
     ids::{BookingId, SeriesId},
@@ -16,6 +16,7 @@ use crate::{
     meetings::{Dates, Decision, approval::Approval},
     query,
     reply::{Outcome, RecordKind, Refusal},
+    spaces::calendar::LocalDate,
     text::Notice,
 };
 
@@ -40,6 +41,9 @@ impl Applier<'_> {
         self.commit(&mut booking);
 
         self.record(booking.space, EventKind::Approved { booking: id });
+        if booking.recurring_event().is_some() {
+            self.series.approved.push(id);
+        }
         self.email_user_of_series(&booking, Topic::Booked);
         self.notify_invitees(&booking, Topic::Booked);
         Ok(Outcome::Booking(booking))
@@ -84,6 +88,7 @@ impl Applier<'_> {
         id: SeriesId,
         dates: &Dates,
         decision: &Decision,
+        later_until: Option<LocalDate>,
     ) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
         let (series, mut chosen) =
@@ -114,6 +119,7 @@ impl Applier<'_> {
         }
 
         chosen.retain(Booking::is_pending);
+        let decided = Vec::from_iter(chosen.iter().map(|booking| booking.id));
         for booking in chosen {
             match decision {
                 Decision::Approve => drop(self.approve(booking.id, None)),
@@ -123,7 +129,45 @@ impl Applier<'_> {
             }
         }
 
+        if let Some(until) = later_until {
+            self.decide_later_dates(id, &decided, decision, until);
+            return Ok(self.series_outcome(self.stored_series(id)));
+        }
         Ok(self.series_outcome(series))
+    }
+
+    /// Extends a decision on some bookings to the dates that their parts will book later.
+    fn decide_later_dates(
+        &mut self,
+        id: SeriesId,
+        decided: &[BookingId],
+        decision: &Decision,
+        until: LocalDate,
+    ) {
+        let mut series = self.stored_series(id);
+        let Some(mut intent) = series.intent.as_deref().cloned() else {
+            return;
+        };
+
+        // Staff have seen a part if they have decided a date that is as the part says.
+        let shows = |part: &Part| {
+            let mut dates = decided.iter().filter_map(|id| intent.date_of(*id));
+            dates.any(|date| {
+                date.part == Some(part.number)
+                    && part.template.describes(date.date, &self.stored_booking(date.booking))
+            })
+        };
+        let seen =
+            Vec::from_iter(intent.parts.iter().filter(|part| shows(part)).map(|part| part.number));
+
+        if *decision == Decision::Approve {
+            for part in intent.parts.iter_mut().filter(|part| seen.contains(&part.number)) {
+                part.template.approved_until = part.template.approved_until.max(Some(until));
+            }
+            self.save_intent(&mut series, intent);
+        } else if seen.contains(&intent.last_part().number) && intent.last_part().former.is_none() {
+            self.end_rolling(id);
+        }
     }
 
     /// Looks up a booking, and checks that the caller is staff of its space.

@@ -1,7 +1,9 @@
 //! The actions of attendees: replying to an invitation, arriving, and opting out of emails.
 
+use std::collections::BTreeSet;
+
 use crate::{
-    apply::Applier,
+    apply::{Applier, bookings::SAME_VISIT_MS},
     authorization::own_booking,
     bookings::{
         booking::Booking,
@@ -11,7 +13,7 @@ use crate::{
     format::{Added, Since},
     gate,
     ids::BookingId,
-    instant::DAY_MS,
+    instant::{DAY_MS, Instant},
     keys,
     ledger::EventKind,
     mail::Topic,
@@ -56,7 +58,34 @@ impl Applier<'_> {
         meeting: Meeting,
         response: Response,
     ) -> Result<Outcome, Refusal> {
-        self.respond(self.own_invitations(meeting)?, response)
+        self.respond_to_meeting(meeting, self.own_invitations(meeting)?, response)
+    }
+
+    /// Replies for these dates, and for those that their series will book later.
+    fn respond_to_meeting(
+        &mut self,
+        meeting: Meeting,
+        dates: Vec<InvitedDate>,
+        response: Response,
+    ) -> Result<Outcome, Refusal> {
+        let (Meeting::Series(series), true) =
+            (meeting, self.is_enabled(gate::STORES_SERIES_INTENT))
+        else {
+            return self.respond(dates, response);
+        };
+
+        self.atomically(|applier| {
+            let mut goes_on = false;
+            for number in BTreeSet::from_iter(dates.iter().map(|date| date.attendee.number)) {
+                goes_on |= applier.reply_to_series(series, number, response);
+            }
+
+            let has_booked_dates = dates.iter().any(|date| date.is_to_come(applier.now()));
+            if goes_on && !has_booked_dates {
+                return Ok(Outcome::Done);
+            }
+            applier.respond(dates, response)
+        })
     }
 
     /// Carries out an action by the holder of an invitation's link.
@@ -66,6 +95,15 @@ impl Applier<'_> {
         action: LinkAction,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
+
+        // This link may be older than its meeting's attendees, who are erased in time.
+        if action == LinkAction::SetEmails(true)
+            && self.is_enabled(gate::REMEMBERS_OPT_OUT_LINKS)
+            && let Some(key) = keys::OPT_OUT_LINK.get(self.store, token.digest())
+        {
+            keys::OPTED_OUT.remove(self.store, key);
+            return Ok(Outcome::Done);
+        }
 
         let mut dates = query::invitation(self.store, token);
         let address = dates
@@ -77,9 +115,17 @@ impl Applier<'_> {
 
         match action {
             LinkAction::SetEmails(true) => keys::OPTED_OUT.remove(self.store, key),
-            LinkAction::SetEmails(false) => keys::OPTED_OUT.insert(self.store, key),
-            LinkAction::Respond(response, only) => {
-                dates.retain(|date| only.is_none_or(|id| id == date.booking.id));
+            LinkAction::SetEmails(false) => {
+                keys::OPTED_OUT.insert(self.store, key);
+                if self.is_enabled(gate::REMEMBERS_OPT_OUT_LINKS) {
+                    keys::OPT_OUT_LINK.put(self.store, token.digest(), &key);
+                }
+            }
+            LinkAction::Respond(response, None) => {
+                return self.respond_to_meeting(token.meeting, dates, response);
+            }
+            LinkAction::Respond(response, Some(only)) => {
+                dates.retain(|date| date.booking.id == only);
                 return self.respond(dates, response);
             }
             LinkAction::CheckIn => self.check_in_by_invitation(dates)?,
@@ -197,7 +243,16 @@ impl Applier<'_> {
             return;
         }
 
-        let listed = query::attendees(self.store, booking);
+        let mut listed = query::attendees(self.store, booking);
+        let resets_arrivals = self.is_enabled(gate::RESETS_ARRIVALS);
+        let is_earlier_visit =
+            |at: &mut Instant| at.plus_ms(SAME_VISIT_MS) < booking.interval.starts();
+        for attendee in &mut listed {
+            if resets_arrivals && attendee.arrived_at.take_if(is_earlier_visit).is_some() {
+                self.save_attendee(booking, attendee);
+            }
+        }
+
         let mut coming = Vec::from_iter(
             listed.iter().filter(|attendee| attendee.is_invited()).map(|attendee| &attendee.person),
         );
@@ -207,6 +262,9 @@ impl Applier<'_> {
                 if check_capacity(self.view(), booking.desk, booking.user, coming.iter().copied())
                     .is_err()
                 {
+                    if resets_arrivals {
+                        coming.pop();
+                    }
                     continue;
                 }
             }

@@ -10,7 +10,7 @@ use crate::{
     bookings::booking::Booking,
     command::Actor,
     gate,
-    ids::{BookingId, UserId, WaitId, index_of},
+    ids::{BookingId, SeriesId, UserId, WaitId, index_of},
     instant::{DAY_MS, Instant},
     keys::{
         self,
@@ -29,7 +29,7 @@ const MAX_OF_ADDRESS: usize = 400;
 
 impl Applier<'_> {
     /// Indexes an attendee under their account, or else under their address.
-    pub(super) fn index_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
+    pub(in crate::apply) fn index_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
         if let Some(user) = attendee.user {
             keys::BOOKING_OF_ATTENDEE.insert(self.store, (user, booking));
         } else if let Some(address) = &attendee.person.email {
@@ -71,6 +71,8 @@ impl Applier<'_> {
             if let Some(address) = &user.email {
                 let after = is_unvouched.then(|| WaitId::from_number(user.id.number()));
                 self.erase_address_from_waits(address, after);
+                let after = is_unvouched.then(|| SeriesId::from_number(user.id.number()));
+                self.erase_address_from_series(address, after);
             }
         } else if !is_stranger(self.store, user) {
             self.take_over_invitations(user, 0);
@@ -157,7 +159,7 @@ impl Applier<'_> {
     ///
     /// A booking whose end changes gets a second timer. Both look at the booking as it is then.
     /// They are due at whole UTC days, so that repeated changes set the same one.
-    pub(super) fn attendees_expire(&self, booking: &Booking) -> Timer {
+    pub(in crate::apply) fn attendees_expire(&self, booking: &Booking) -> Timer {
         let over_ms = over_at(booking).max(self.now()).as_ms();
         Timer {
             due: Instant::from_ms(over_ms - over_ms % DAY_MS).plus_ms(DAY_MS),
@@ -174,9 +176,11 @@ impl Applier<'_> {
             return;
         }
 
-        // A person who is invited to a recurring event's last date keeps the past ones, which each
-        // update sends to their calendar again.
-        let series = booking.recurring_event().and_then(|id| query::series(self.store, id));
+        // Without an intent, a person who is invited to a series' last date keeps the past ones,
+        // which each update sends to their calendar again.
+        let series =
+            booking.recurring_event().filter(|id| self.stored_series(*id).intent.is_none());
+        let series = series.and_then(|id| query::series(self.store, id));
         let dates = series.into_iter().flat_map(|(_, dates)| dates).filter(Booking::is_active);
         let last = dates
             .max_by_key(|date| date.interval.ends())

@@ -21,12 +21,18 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Removes every attendee who is not among these people.
-    pub(in crate::apply) fn remove_attendees_but(&mut self, booking: &Booking, people: &[Person]) {
-        for mut attendee in query::attendees(self.store, booking) {
+    /// Removes each of a booking's `listed` attendees who is not among these people.
+    pub(in crate::apply) fn remove_attendees_but(
+        &mut self,
+        booking: &Booking,
+        listed: &[Attendee],
+        people: &[Person],
+    ) {
+        for attendee in listed {
             if attendee.state != Attendance::Removed
                 && !people.iter().any(|person| person.is(&attendee.person))
             {
+                let mut attendee = attendee.clone();
                 if attendee.is_invited() {
                     self.email_attendee(booking, &mut attendee, Topic::Cancelled);
                 }
@@ -47,11 +53,13 @@ impl Applier<'_> {
         booking: &Booking,
         people: Vec<Person>,
     ) -> Result<(), Refusal> {
-        let before = query::invited(self.store, booking).len();
-        self.invite(booking, people);
-        self.check_number_of_attendees(booking)?;
+        let before = query::attendees(self.store, booking);
+        self.invite_beside(booking, &before, people);
+        let after = query::attendees(self.store, booking);
+        self.check_number_of_attendees(booking, &after)?;
 
-        if query::invited(self.store, booking).len() == before {
+        let invited = |listed: &[Attendee]| listed.iter().filter(|one| one.is_invited()).count();
+        if invited(&after) == invited(&before) {
             return Ok(());
         }
 
@@ -68,8 +76,11 @@ impl Applier<'_> {
     }
 
     /// Checks a booking's list, together with the people whom its waitlist entry is still to add.
-    fn check_number_of_attendees(&self, booking: &Booking) -> Result<(), Refusal> {
-        let listed = query::attendees(self.store, booking);
+    fn check_number_of_attendees(
+        &self,
+        booking: &Booking,
+        listed: &[Attendee],
+    ) -> Result<(), Refusal> {
         let to_invite = query::attendees_to_invite(self.store, booking).len();
         if listed.len() + to_invite > MAX_ATTENDEES_EVER {
             return Err(full(MAX_ATTENDEES_EVER));
@@ -86,14 +97,20 @@ impl Applier<'_> {
 
     /// Invites those of these people who are not listed. The others only get their new names.
     pub(in crate::apply) fn invite(&mut self, booking: &Booking, people: Vec<Person>) {
+        if !people.is_empty() {
+            self.invite_beside(booking, &query::attendees(self.store, booking), people);
+        }
+    }
+
+    /// As [`Self::invite`], for a booking whose attendees have been read.
+    fn invite_beside(&mut self, booking: &Booking, listed: &[Attendee], people: Vec<Person>) {
         if people.is_empty() {
             return;
         }
 
-        let listed = query::attendees(self.store, booking);
         let mut next_number = listed.last().map_or(0, |last| last.number.wrapping_add(1));
         for person in people {
-            let old = find_listed(&listed, &person);
+            let old = find_listed(listed, &person);
             let person = match old {
                 Some(old) => old.listed_as(&person).clone(),
                 None => person,
@@ -154,10 +171,14 @@ impl Applier<'_> {
             accepted: Added(None),
         };
 
-        if let Some(old) = old {
-            self.unindex_attendee(booking.id, old);
+        let is_same =
+            |old: &Attendee| old.user == attendee.user && old.person.email == attendee.person.email;
+        if !(old.is_some_and(is_same) && self.is_enabled(gate::KEEPS_ATTENDEE_INDEX)) {
+            if let Some(old) = old {
+                self.unindex_attendee(booking.id, old);
+            }
+            self.index_attendee(booking.id, &attendee);
         }
-        self.index_attendee(booking.id, &attendee);
         self.email_attendee(booking, &mut attendee, Topic::Booked);
         self.save_attendee(booking, &attendee);
     }
@@ -195,7 +216,7 @@ impl Applier<'_> {
     ///
     /// The limits of guests apply to every address alike, but hold back only the emails to
     /// outsiders.
-    pub(super) fn email_attendee(
+    pub(in crate::apply) fn email_attendee(
         &mut self,
         booking: &Booking,
         attendee: &mut Attendee,
@@ -259,7 +280,12 @@ impl Applier<'_> {
         }
     }
 
-    fn record_email_due(&mut self, booking: &Booking, number: u16, topic: Topic) {
+    pub(in crate::apply) fn record_email_due(
+        &mut self,
+        booking: &Booking,
+        number: u16,
+        topic: Topic,
+    ) {
         if booking.recurring_event().is_some() {
             return self.note_series_email(booking, Some(number), topic);
         }
@@ -281,7 +307,7 @@ impl Applier<'_> {
         }
     }
 
-    pub(super) fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
+    pub(in crate::apply) fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
         keys::ATTENDEE.put(self.store, (booking.id, attendee.number), attendee);
     }
 }

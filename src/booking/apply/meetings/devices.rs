@@ -349,6 +349,7 @@ impl Applier<'_> {
         let rights = query::door_rights(self.store, self.now(), door, email);
         for id in rights.undoable(self.view()) {
             keys::OPENED_DOOR.insert(self.store, id);
+            self.forget_move(id);
         }
         for (booking, attendee) in rights.arrivals() {
             self.mark_arrived(booking, attendee.clone());

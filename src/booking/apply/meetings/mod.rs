@@ -6,12 +6,9 @@ mod attendee_records;
 mod attendees;
 mod devices;
 mod public_requests;
-mod series;
 mod staff;
 mod visitors;
 mod waiting_changes;
-
-pub(super) use series::SeriesNotes;
 
 use super::{
     Applier,
@@ -67,8 +64,8 @@ impl Applier<'_> {
             MeetingCommand::OfferPairing { device, code } => self.offer_pairing(device, code),
             MeetingCommand::PairDevice { code, token } => self.pair_device(code, token),
             MeetingCommand::AtDevice { token, action } => self.act_at_device(token, action),
-            MeetingCommand::DecideSeries { series, dates, decision, .. } => {
-                self.decide_series(series, &dates, &decision)
+            MeetingCommand::DecideSeries { series, dates, decision, later_until, .. } => {
+                self.decide_series(series, &dates, &decision, later_until.get())
             }
             MeetingCommand::Respond { meeting, response, .. } => {
                 self.respond_as_member(meeting, response)

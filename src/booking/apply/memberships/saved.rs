@@ -32,9 +32,9 @@ impl Applier<'_> {
         self.mark_new_terms(user, from);
     }
 
-    /// Call this before one booking is cancelled. While the plan includes everything, charging
+    /// Call this before a booking is cancelled or moved. While the plan includes everything, charging
     /// again gives the same charges.
-    pub(in crate::apply) fn save_for_restoring(&mut self, booking: &Booking) {
+    pub(in crate::apply) fn save_for_undo(&mut self, booking: &Booking, action: SavedAction) {
         if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
@@ -48,13 +48,25 @@ impl Applier<'_> {
                 })
             };
             if is_settled && !is_plain() {
-                self.save_charges(booking.user, month, SavedAction::Cancellation(booking.id));
+                self.save_charges(booking.user, month, action);
             }
         }
     }
 
     /// Call this once a cancelled booking is restored.
     pub(in crate::apply) fn restore_charges(&mut self, booking: &Booking) {
+        let of_series = booking.series.map(SavedAction::series_cancellation);
+        let actions =
+            Vec::from_iter([SavedAction::Cancellation(booking.id)].into_iter().chain(of_series));
+        self.restore_saved_charges(booking, &actions);
+    }
+
+    /// Settles a booking's months, as the Undo of the newest of these actions.
+    pub(in crate::apply) fn restore_saved_charges(
+        &mut self,
+        booking: &Booking,
+        actions: &[SavedAction],
+    ) {
         if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
@@ -63,7 +75,7 @@ impl Applier<'_> {
             self.settle_undoing(
                 (booking.user, month),
                 SettlementCause::Booked(self.stamp.index),
-                |change| change.action == SavedAction::Cancellation(booking.id),
+                |change| actions.contains(&change.action),
             );
         }
     }

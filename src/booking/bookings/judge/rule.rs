@@ -113,8 +113,9 @@ impl Rule {
         Rule::UserFree,
     ];
 
-    /// The rules for a no-show who takes their booking back. Its notice and length were judged when
-    /// it was made, but others may have taken the desk since, and its user another.
+    /// The rules for a booking that returns to its place, after a no-show or by an Undo. Its notice
+    /// and length were judged when it was made, but others may have taken the desk since, and its
+    /// user another.
     pub(crate) const OF_LATECOMERS: &'static [Rule] = &[
         Rule::SpaceOpen,
         Rule::DeskActive,

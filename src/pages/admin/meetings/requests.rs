@@ -2,12 +2,14 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+use std::collections::BTreeMap;
+
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::{
     accounts::account::Role,
-    bookings::{booking::Booking, group_and_series::MAX_SERIES_BOOKINGS},
+    bookings::group_and_series::{MAX_SERIES_BOOKINGS, Series},
     gate,
     meetings::{Decision, approval::Approval},
     query::MAX_PAGE_ITEMS,
@@ -29,6 +31,7 @@ use crate::{
         layout::{Section, page},
         undo,
     },
+    bookings::series_page::describe_rule,
     meetings::attendees,
     shared::{
         alert::alert,
@@ -113,16 +116,17 @@ async fn queue_page(staff_ctx: &StaffContext, sent: RefusedForm<'_>) -> PageResu
             .map(|space| space.details.name.as_str())
     };
 
+    let requests = by_series(&all);
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         h1 { (locale.t("requests")) }
         (alert(ctx, problem))
         p.lead { (locale.t(if all.is_empty() { "requests-none" } else { "requests-why" })) }
-        @for listed in all.iter().take(SHOWN_MAX) {
-            (card(ctx, listed, &all, space_of(listed), sent))
+        @for dates in requests.iter().take(SHOWN_MAX) {
+            (card(ctx, dates, space_of(dates[0]), sent))
         }
-        @if all.len() > SHOWN_MAX {
-            p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) }
+        @if requests.len() > SHOWN_MAX {
+            p { (locale.t_with("requests-more", &[("count", (requests.len() - SHOWN_MAX).into())])) }
         }
         @for link in &public_links {
             p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } }
@@ -132,6 +136,23 @@ async fn queue_page(staff_ctx: &StaffContext, sent: RefusedForm<'_>) -> PageResu
     let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Requests, locale.t("requests"), &main);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+/// The requests in order, each with all pending dates of its series.
+fn by_series(all: &[ListedBooking]) -> Vec<Vec<&ListedBooking>> {
+    let mut requests = Vec::<Vec<&ListedBooking>>::new();
+    let mut positions = BTreeMap::new();
+    for listed in all {
+        let position = match listed.shown.details.booking.series {
+            Some(series) => *positions.entry(series).or_insert(requests.len()),
+            None => requests.len(),
+        };
+        match requests.get_mut(position) {
+            Some(dates) => dates.push(listed),
+            None => requests.push(vec![listed]),
+        }
+    }
+    requests
 }
 
 /// Renders the reason for declining. The page has many such fields, so its form also sends `id`,
@@ -166,45 +187,42 @@ async fn public_request_links(ctx: &PageContext, spaces: &[Space]) -> Vec<String
 }
 
 /// The forms that decide all pending bookings of a series at once. They send each booking with the
-/// version that was shown.
-fn series_form(
+/// version that was shown, and for a rolling series the end that was shown.
+fn series_forms(
     ctx: &PageContext,
-    booking: &Booking,
-    all: &[ListedBooking],
+    dates: &[&ListedBooking],
+    rolling: Option<&Series>,
     sent: RefusedForm<'_>,
 ) -> Markup {
-    let dates = all
-        .iter()
-        .map(|listed| &listed.shown.details.booking)
-        .filter(|other| other.series.is_some() && other.series == booking.series);
-    let dates = Vec::from_iter(dates.map(|date| format!("{}:{}", date.id, date.version)));
+    let locale = &ctx.locale;
+    let bookings = dates.iter().map(|listed| &listed.shown.details.booking);
+    let seen = Vec::from_iter(bookings.map(|date| format!("{}:{}", date.id, date.version)));
+    let first = &dates[0].shown.details.booking;
     let series =
-        if ctx.service().is_enabled(gate::HAS_SERIES_DETAILS) { booking.series } else { None };
+        if ctx.service().is_enabled(gate::HAS_SERIES_DETAILS) { first.series } else { None };
+
+    let hidden = html! {
+        (ctx.hidden_fields())
+        input type="hidden" name="bookings" value=(seen.join(" "));
+        @if let Some(series) = series { input type="hidden" name="series" value=(series); }
+        @if let Some(rolling) = rolling {
+            input type="hidden" name="later_until" value=(rolling.rule.until);
+        }
+    };
+    let approve = if rolling.is_some() {
+        locale.t("approve-rolling")
+    } else {
+        locale.t_with("approve-series", &[("count", dates.len().into())])
+    };
 
     html! {
-        @if dates.len() > 1 {
-            @let hidden = html! {
-                (ctx.hidden_fields())
-                input type="hidden" name="bookings" value=(dates.join(" "));
-                @if let Some(series) = series { input type="hidden" name="series" value=(series); }
-            };
-            form method="post" action=(PATH) data-send {
+        form method="post" action=(PATH) data-send { (hidden) button.main.small { (approve) } }
+        @if series.is_some() {
+            form.decline method="post" action=(PATH) data-send {
                 (hidden)
-                button.small {
-                    (ctx.locale.t_with("approve-series", &[("count", dates.len().into())]))
-                }
-            }
-
-            @if series.is_some() {
-                details {
-                    summary { (ctx.locale.t("decline-all")) }
-                    form.actions method="post" action=(PATH) data-send {
-                        (hidden)
-                        input type="hidden" name="decline" value="yes";
-                        (reason_field(ctx, &format!("series-reason-{}", booking.id), sent))
-                        button.danger.small { (ctx.locale.t("decline-all")) }
-                    }
-                }
+                input type="hidden" name="decline" value="yes";
+                (reason_field(ctx, &format!("series-reason-{}", first.id), sent))
+                button.danger.small { (locale.t("decline-all")) }
             }
         }
     }
@@ -231,8 +249,17 @@ pub(crate) async fn approve_several(staff_ctx: StaffContext, form: Form) -> Page
 
     let mut results = Vec::new();
     if let Ok(series) = form.text("series").parse() {
-        let decide =
-            || ctx.service().decide_dates(staff, &write, series, seen.clone(), decision.clone());
+        let later_until = form.text("later_until").parse().ok();
+        let decide = || {
+            ctx.service().decide_dates(
+                staff,
+                &write,
+                series,
+                seen.clone(),
+                later_until,
+                decision.clone(),
+            )
+        };
         results.push(with_retries(decide).await);
     } else if !is_decline {
         // The form names no series while the cluster lacks `HAS_SERIES_DETAILS`, so each booking
@@ -255,18 +282,99 @@ pub(crate) async fn approve_several(staff_ctx: StaffContext, form: Form) -> Page
     Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(ctx, PATH, ""))
 }
 
+/// One request: a booking, or all pending dates of a series.
 fn card(
     ctx: &PageContext,
-    listed: &ListedBooking,
-    all: &[ListedBooking],
+    dates: &[&ListedBooking],
     space: Option<&str>,
     sent: RefusedForm<'_>,
 ) -> Markup {
     let locale = &ctx.locale;
+    let listed = dates[0];
     let details = &listed.shown.details;
+    let booking = &details.booking;
+    let series = ctx.caller().zip(booking.series);
+    let series = series.and_then(|(caller, id)| ctx.service().local_series(caller, id));
+
+    // A date that was moved singly is no request for the dates that come later.
+    let is_usual = |series: &&Series| {
+        let intent = series.intent.as_deref();
+        dates.iter().map(|date| &date.shown.details.booking).any(|date| {
+            intent
+                .is_some_and(|intent| intent.last_part().template.describes(date.local.date, date))
+        })
+    };
+    let rolling = series.as_ref().filter(|series| series.goes_on()).filter(is_usual);
+    let is_several = dates.len() > 1 || rolling.is_some();
+
+    html! {
+        section.card.request id=(booking.id) {
+            div {
+                h2 {
+                    a href={ "/bookings/" (booking.id) } { (place_and_time(ctx, listed)) }
+                    @if let Some(space) = space { " " small { (space) } }
+                }
+                (who(ctx, listed))
+                @if booking.approval.get() == Some(Approval::PendingAgain) {
+                    span.tag { (locale.t("request-changed")) }
+                }
+                @if let Some(series) = &series {
+                    p { a href={ "/series/" (series.id) } { (describe_rule(locale, &series.rule)) } }
+                }
+                dl.facts { (crate::meetings::details::approved(ctx, details)) }
+                div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
+            }
+
+            @if is_several {
+                (series_forms(ctx, dates, rolling, sent))
+                (single_dates(ctx, dates, sent))
+            } @else {
+                (booking_forms(ctx, listed, sent))
+            }
+        }
+    }
+}
+
+fn place_and_time(ctx: &PageContext, listed: &ListedBooking) -> String {
+    let details = &listed.shown.details;
+    format!(
+        "{}, {}",
+        details.desk_label,
+        ctx.interval(details.booking.interval, &details.time_zone)
+    )
+}
+
+/// The dates of a series, each with its own forms. They are folded away unless one of those was
+/// refused, or the dates differ in their room, time or answers.
+fn single_dates(ctx: &PageContext, dates: &[&ListedBooking], sent: RefusedForm<'_>) -> Markup {
+    let first = &dates[0].shown.details;
+    let is_open = dates.iter().any(|date| {
+        let details = &date.shown.details;
+        let own = &details.booking;
+        sent.is_some_and(|(form, _)| form.text("reason_field") == format!("reason-{}", own.id))
+            || (own.desk, own.local.minute, own.slots)
+                != (first.booking.desk, first.booking.local.minute, first.booking.slots)
+            || details.answers != first.answers
+    });
+
+    html! {
+        details.request-dates open[is_open] {
+            summary { (ctx.locale.t_with("request-single-dates", &[("count", dates.len().into())])) }
+            @for listed in dates {
+                div.request {
+                    a href={ "/bookings/" (listed.shown.details.booking.id) } { (place_and_time(ctx, listed)) }
+                    (booking_forms(ctx, listed, sent))
+                }
+            }
+        }
+    }
+}
+
+/// The forms that approve and decline one booking.
+fn booking_forms(ctx: &PageContext, listed: &ListedBooking, sent: RefusedForm<'_>) -> Markup {
+    let locale = &ctx.locale;
     let booking = &listed.shown.details.booking;
-    let what =
-        format!("{}, {}", details.desk_label, ctx.interval(booking.interval, &details.time_zone));
+    let what = place_and_time(ctx, listed);
     let hidden = || {
         html! {
             (ctx.hidden_fields())
@@ -275,37 +383,18 @@ fn card(
     };
 
     html! {
-        section.card.request id=(booking.id) {
-            div {
-                h2 {
-                    a href={ "/bookings/" (booking.id) } { (what) }
-                    @if let Some(space) = space { " " small { (space) } }
-                }
-                (who(ctx, listed))
-                @if booking.approval.get() == Some(Approval::PendingAgain) {
-                    span.tag { (locale.t("request-changed")) }
-                }
-                @if booking.series.is_some() { span.tag { (locale.t("series")) } }
-                dl.facts { (crate::meetings::details::approved(ctx, details)) }
-                div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
-                (series_form(ctx, booking, all, sent))
+        form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
+            (hidden())
+            button.main.small aria-label={ (locale.t("approve")) ": " (what) } {
+                (locale.t("approve"))
             }
+        }
 
-            form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
-                (hidden())
-                button.main.small aria-label={ (locale.t("approve")) ": " (what) } {
-                    (locale.t("approve"))
-                }
-            }
-
-            form.decline method="post" action={ "/admin/bookings/" (booking.id) "/decline" }
-                data-send
-            {
-                (hidden())
-                (reason_field(ctx, &format!("reason-{}", booking.id), sent))
-                button.danger.small aria-label={ (locale.t("decline")) ": " (what) } {
-                    (locale.t("decline"))
-                }
+        form.decline method="post" action={ "/admin/bookings/" (booking.id) "/decline" } data-send {
+            (hidden())
+            (reason_field(ctx, &format!("reason-{}", booking.id), sent))
+            button.danger.small aria-label={ (locale.t("decline")) ": " (what) } {
+                (locale.t("decline"))
             }
         }
     }

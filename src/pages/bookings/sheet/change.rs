@@ -13,9 +13,13 @@ use mesto_service::{
     },
 };
 
-use super::{BACK, Sheet, submit::Order};
+use super::{
+    BACK, Sheet,
+    later_dates::{self, FOLLOW, Scope},
+    submit::Order,
+};
 use crate::{
-    bookings::done,
+    bookings::{done, undo},
     meetings::{details::Asked, people_list::PeopleList, questions},
     shared::{
         calls::{with_retries, with_timed_retries},
@@ -123,17 +127,31 @@ impl Sheet<'_> {
         })
     }
 
-    /// The message on the page `back`. After a drag it has an Undo, which moves the booking back.
+    /// The message on the page `back`. After a move it has an Undo, and after a drag of one date of a
+    /// series also the links that take the others along.
     fn change_notice(&self, old: &BookingWithPlace, changed: &ShownBooking, back: &str) -> Notice {
         let before = &old.shown.details.booking;
         let after = &changed.details.booking;
         let id = if after.is_pending() { "notice-requested" } else { "notice-moved" };
-        let notice = self.notice(id, "", changed);
+        let mut notice = self.notice(id, "", changed);
 
         let has_moved = after.desk != before.desk || after.interval != before.interval;
-        if !self.form.has(DRAGGED) || !has_moved {
+        let is_drag = has_moved && self.form.has(DRAGGED);
+        if is_drag && self.series.is_some() {
+            for scope in [Scope::Later, Scope::All] {
+                let words = self.ctx.locale.t(&format!("series-move-{}", scope.name()));
+                let sheet = format!("{}&{FOLLOW}=yes", later_dates::link(after.id, scope));
+                notice = notice.link(words, links::replacing(&sheet, BACK, Some(back)));
+            }
+        }
+        if has_moved && undo::move_deadline(self.ctx, after).is_some() {
+            return undo::offer_moving_back(self.ctx, notice, after);
+        }
+        if !is_drag {
             return notice;
         }
+
+        // A booking that has begun is changed back by another move.
         let fields = [
             ("desk", before.desk.to_string()),
             ("starts_at", links::instant(before.interval.starts())),

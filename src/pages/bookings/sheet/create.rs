@@ -9,7 +9,8 @@ use mesto_service::{
     Failure,
     bookings::{
         booking::{NewBooking, NewDetails, StaffException},
-        series::NewSeries,
+        my_bookings::BookingWithPlace,
+        series::{Adoption, NewSeries},
         shown::ShownBooking,
     },
 };
@@ -44,15 +45,40 @@ impl Sheet<'_> {
             if form.has(WAIT) {
                 return self.wait(wanted, info).await;
             }
-            if let Some(mut series) = self.wanted_series(wanted, &space.details.time_zone).await? {
-                let skipped = form.all(SKIPPED).iter();
-                series.except.extend(skipped.filter_map(|date| date.parse::<LocalDate>().ok()));
-                return self.book_series(order, &NewSeries { info, answers, ..series }).await;
+            if let Some(series) = self.wanted_series(wanted, &space.details.time_zone).await? {
+                return self.book_series(order, NewSeries { info, answers, ..series }).await;
             }
         }
 
         let exception = form.optional(ALLOW_OVERAGE).map(|_| StaffException::Overage);
         self.book_once(order, wanted, &NewDetails { info, answers, exception }).await
+    }
+
+    /// Makes the changed booking the first date of a series.
+    pub(super) async fn repeat(
+        &self,
+        order: &Order<'_>,
+        old: &BookingWithPlace,
+    ) -> Result<Response<Body>, Failure> {
+        let wanted = order.wanted.ok_or(Failure::NotFound("desk"))?;
+        let series = self.wanted_series(wanted, &old.shown.details.time_zone).await?;
+        let series = series.ok_or(Failure::NotFound("series"))?;
+
+        let booking = &old.shown.details.booking;
+        let expected_version = self.form.text("version").parse().ok();
+        let series = NewSeries {
+            user: Some(booking.user),
+            info: self.new_info(order)?,
+            answers: Asked::at(self.ctx, wanted.desk).await.answers(&self.form),
+            // A shorter form has no fields for the details, and must not remove them.
+            adopts: Some(Adoption {
+                booking: booking.id,
+                expected_version,
+                keeps_details: !self.is_whole_sheet(),
+            }),
+            ..series
+        };
+        self.book_series(order, series).await
     }
 
     fn new_info(&self, order: &Order<'_>) -> Result<NewInfo, Failure> {
@@ -127,11 +153,14 @@ impl Sheet<'_> {
     async fn book_series(
         &self,
         order: &Order<'_>,
-        series: &NewSeries,
+        mut series: NewSeries,
     ) -> Result<Response<Body>, Failure> {
+        let skipped = self.form.all(SKIPPED).iter();
+        series.except.extend(skipped.filter_map(|date| date.parse::<LocalDate>().ok()));
+
         let ctx = self.ctx;
         let channel = self.form.channel();
-        let call = || ctx.service().book_series(&order.caller, &self.write, channel, series);
+        let call = || ctx.service().book_series(&order.caller, &self.write, channel, &series);
         let booked = with_retries(call).await?.value;
         let first = booked.bookings.first().ok_or(Failure::NotFound("booking"))?;
 
@@ -154,7 +183,8 @@ impl Sheet<'_> {
         );
         let page = format!("/series/{}", booked.series.id);
         let notice = Notice::new(text).link(ctx.locale.t("series"), page);
-        Ok(undo::offer(ctx, notice, &details.booking).at(ctx, &back, ""))
+        let dates = booked.bookings.iter().map(|shown| &shown.details.booking);
+        Ok(undo::offer_for_new(ctx, notice, dates).at(ctx, &back, ""))
     }
 
     /// A manager cannot open a member's booking, so the message is on the team's page.

@@ -47,6 +47,7 @@ impl Sheet<'_> {
             div.sheet-foot {
                 div #sheet-summary {
                     (self.summary_line(shown, desk, *time))
+                    (self.rolling_note(shown))
                     (allowances::uses(&ctx.locale, &shown.preview.uses))
                     (overage::accepted(&shown.preview.uses))
                     @if has_terms {
@@ -84,7 +85,8 @@ impl Sheet<'_> {
         };
 
         let count = shown.preview.dates.len();
-        let exact = if !self.has_valid_time(&shown.place) || self.stays(desk.id, time) {
+        let stays = self.every().is_none() && self.stays(desk.id, time);
+        let exact = if !self.has_valid_time(&shown.place) || stays {
             None
         } else if self.every().is_some() {
             let id = if is_request { "sheet-request-dates" } else { "sheet-book-dates" };
@@ -113,8 +115,11 @@ impl Sheet<'_> {
         {
             let mut dates = vec![locale.short_date(*first), locale.short_date(*last)];
             dates.dedup();
-            let span = locale.span(interval, &details.time_zone);
-            parts.push(format!("{}, {span}", dates.join(" – ")));
+            let mut words = vec![dates.join(" – ")];
+            if !self.keeps_places(desk.id, time) {
+                words.push(locale.span(interval, &details.time_zone));
+            }
+            parts.push(words.join(", "));
         }
         if let Some(old) = self.old.as_ref().map(|old| &old.shown.details)
             && !self.stays(desk.id, time)

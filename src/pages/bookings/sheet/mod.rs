@@ -26,12 +26,15 @@ mod whom;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::{
-    bookings::{booking::Booking, group_and_series::Series},
+    bookings::booking::Booking,
     ids::BookingId,
     memberships::balance::AllowanceUse,
     spaces::layout::{Desk, Space},
 };
-use mesto_service::{Failure, RefusedPart, Write, bookings::my_bookings::BookingWithPlace};
+use mesto_service::{
+    Failure, RefusedPart, Write,
+    bookings::{my_bookings::BookingWithPlace, series_change::DateInSeries},
+};
 
 pub(crate) use self::{refusal::in_the_way, whom::info_of};
 use crate::{
@@ -83,8 +86,8 @@ struct Sheet<'a> {
     write: Write,
     /// The booking that is changed.
     old: Option<BookingWithPlace>,
-    /// Its series, if that can be changed from this booking on.
-    series: Option<Series>,
+    /// Its place in its series, if that can be changed from this booking on.
+    series: Option<DateInSeries>,
 }
 
 /// The reason why a sent sheet is shown again, and was not booked.
@@ -144,14 +147,9 @@ impl<'a> Sheet<'a> {
         let old = old.indexed.value;
 
         let booking = &old.shown.details.booking;
-        if let Some(id) = booking.series
-            && booking.interval.starts().as_ms() > service.now_ms()
-        {
-            self.series = match read(|consistency| service.series(&caller, consistency, id)).await {
-                Ok(found) => Some(found.indexed.value.series),
-                Err(Failure::NotFound(_)) => None,
-                Err(failure) => return Err(failure.into()),
-            };
+        if booking.series.is_some() && booking.interval.starts().as_ms() > service.now_ms() {
+            let found = read(|consistency| service.date_in_series(&caller, consistency, booking));
+            self.series = found.await?.indexed.value;
         }
         self.old = Some(old);
         Ok(())

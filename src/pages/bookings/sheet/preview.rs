@@ -3,7 +3,7 @@
 use mesto_api::problem::Problem;
 use mesto_booking::{
     Interval, Refusal,
-    bookings::{dry_run::RuleResult, judge::Verdict},
+    bookings::{dry_run::RuleResult, group_and_series::MAX_OCCURRENCES, judge::Verdict},
     ids::{BookingId, DeskId, UserId},
     memberships::balance::AllowanceUse,
     spaces::{calendar::LocalDate, layout::Desk},
@@ -11,7 +11,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Consistency, Failure, RefusedPart,
-    bookings::{booking::NewBooking, dry_run::DryRunQuery},
+    bookings::{booking::NewBooking, dry_run::DryRunQuery, recurrence::MAX_SPAN_DAYS},
     spaces::day::{Cell, Day},
 };
 
@@ -33,6 +33,8 @@ pub(super) struct Preview {
     pub(super) dates: Vec<LocalDate>,
     /// Its other dates, each with the reason.
     pub(super) skipped: Vec<(LocalDate, String)>,
+    /// Whether it has dates beyond the booking window, which are booked later.
+    pub(super) rolls_on: bool,
     pub(super) until_error: Option<String>,
     pub(super) uses: Vec<AllowanceUse>,
     /// Why nothing would be booked.
@@ -54,7 +56,7 @@ impl Sheet<'_> {
     pub(super) fn fingerprint(&self, desk: DeskId, time: TimeRange, dates: &[LocalDate]) -> String {
         let whom = self.whom();
         let user = if whom == Whom::Member { self.form.text("user") } else { String::new() };
-        let later = self.changed_series().map(|series| (self.weekdays(series), self.until(series)));
+        let later = self.choice_of_dates();
         let all = format!("{desk} {time:?} {dates:?} {later:?} {whom:?} {}", user.trim());
         blake3::hash(all.as_bytes()).to_hex()[..16].to_owned()
     }
@@ -74,6 +76,11 @@ impl Sheet<'_> {
             preview.until_error = self.until_error(day.date, &preview.dates);
         }
         preview.fingerprint = self.fingerprint(desk.id, time, &preview.dates);
+        if self.every().is_some() && self.can_roll() {
+            let is_longer = self.last_day(day.date) > day.date.plus_days(MAX_SPAN_DAYS);
+            preview.rolls_on = is_longer || preview.dates.len() > MAX_OCCURRENCES;
+            preview.dates.truncate(MAX_OCCURRENCES);
+        }
 
         if self.changed_series().is_some() {
             match self.later_dates(first).await {
@@ -88,7 +95,7 @@ impl Sheet<'_> {
         let can_judge = !lacks_member
             && preview.until_error.is_none()
             && self.changed_series().is_none()
-            && !self.stays(desk.id, time);
+            && (self.every().is_some() || !self.stays(desk.id, time));
         if can_judge {
             self.skip_refused_parts(&mut preview, &feedback.parts);
             self.judge(candidate, &mut preview).await;
@@ -128,14 +135,17 @@ impl Sheet<'_> {
             let start = ClockTime::of_start(time.from, zone);
             let end = ClockTime::of_end(time.to, day.date, zone);
             let span_on = |date: &LocalDate| Some((start.on(*date, zone)?, end.on(*date, zone)));
-            preview.dates.iter().filter_map(span_on).collect()
+            // A booking that becomes a series has its own date already.
+            let is_new = |date: &&LocalDate| self.old.is_none() || **date != day.date;
+            preview.dates.iter().filter(is_new).filter_map(span_on).collect()
         } else {
             vec![(time.from, Some(time.to))]
         };
+        let old = self.old_booking();
         let query = DryRunQuery {
-            user,
+            user: if is_series { user.or(old.map(|old| old.user)) } else { user },
             for_guest: self.whom() == Whom::Guest,
-            moving: self.old_booking().map(|old| old.id),
+            moving: if is_series { None } else { old.map(|old| old.id) },
             desk: Some(desk.id),
             spans,
         };
@@ -152,12 +162,21 @@ impl Sheet<'_> {
         };
         preview.uses = checked.uses;
 
-        let refused = checked.intervals.into_iter().filter_map(first_broken);
         let mut first_refusal = None;
-        for (interval, refusal) in refused {
+        for (interval, results) in checked.intervals {
+            let too_far = Verdict::Broken(Refusal::TooFarAhead);
+            let is_too_far = results.iter().any(|result| result.verdict == too_far);
+            let Some(refusal) = first_broken(results) else {
+                continue;
+            };
+
             let date = dates::local_date(interval.starts(), zone);
             preview.dates.retain(|other| *other != date);
-            preview.skipped.push((date, self.reason_to_skip(candidate, &refusal, zone)));
+            if is_series && self.can_roll() && date > day.date && is_too_far {
+                preview.rolls_on = true;
+            } else {
+                preview.skipped.push((date, self.reason_to_skip(candidate, &refusal, zone)));
+            }
             first_refusal.get_or_insert(refusal);
         }
         preview.skipped.sort();
@@ -223,9 +242,9 @@ impl Candidate<'_> {
 }
 
 /// The refusal of an interval by the first rule that it breaks.
-fn first_broken((interval, results): (Interval, Vec<RuleResult>)) -> Option<(Interval, Refusal)> {
+fn first_broken(results: Vec<RuleResult>) -> Option<Refusal> {
     results.into_iter().find_map(|result| match result.verdict {
-        Verdict::Broken(refusal) => Some((interval, refusal)),
+        Verdict::Broken(refusal) => Some(refusal),
         Verdict::Satisfied | Verdict::Open => None,
     })
 }

@@ -3,7 +3,8 @@
 use maud::{Markup, html};
 use mesto_api::bookings::wire::series::SeriesRequest;
 use mesto_booking::{
-    bookings::group_and_series::MAX_OCCURRENCES, spaces::calendar::LocalDate, text::TimeZoneName,
+    bookings::group_and_series::MAX_OCCURRENCES, gate, memberships::charges::Cover,
+    spaces::calendar::LocalDate, text::TimeZoneName,
 };
 use mesto_service::{
     Failure,
@@ -29,15 +30,30 @@ const FREQUENCIES: [(&str, &str, u8); 5] = [
 ];
 /// The number of days from the first date to the suggested end.
 const DAYS_OFFERED: i32 = 27;
+/// The same for a monthly series: half a year.
+const MONTHLY_DAYS_OFFERED: i32 = 180;
 /// The field with the weekday of the date as it was shown.
 const DATE_WEEKDAY: &str = "date_weekday";
 /// The field with the suggested end as it was shown.
 const USUAL_UNTIL: &str = "usual_until";
 
 impl Sheet<'_> {
+    /// Whether a series can have dates beyond the booking window.
+    pub(super) fn can_roll(&self) -> bool {
+        self.ctx.service().is_enabled(gate::STORES_SERIES_INTENT)
+    }
+
+    /// Whether the sheet can make a series: a new one, or one of the booking that it changes.
+    pub(super) fn can_repeat(&self) -> bool {
+        self.old_booking().is_none_or(|old| {
+            let is_upcoming = old.interval.starts().as_ms() > self.ctx.service().now_ms();
+            self.can_roll() && old.can_repeat() && old.is_active() && is_upcoming
+        })
+    }
+
     /// The name of the form's repeat option; `None` for a single booking.
     pub(super) fn every(&self) -> Option<String> {
-        if self.old.is_some() || self.whom() == Whom::Guest {
+        if !self.can_repeat() || self.whom() == Whom::Guest {
             return None;
         }
         let usual = (self.opened_from == OpenedFrom::Repeat).then(|| "week".to_owned());
@@ -55,17 +71,74 @@ impl Sheet<'_> {
         }
     }
 
-    /// Suggests an end, which follows the date until somebody chooses another.
+    /// Suggests an end, which follows the date until somebody chooses another, or none.
     pub(super) fn suggest_until(&mut self, day: &Day) {
-        let typed = self.form.optional("until");
-        if self.old.is_some() || typed.is_some_and(|typed| typed != self.form.text(USUAL_UNTIL)) {
+        let is_cleared = self.can_roll() && self.form.has("until") && self.form.has(USUAL_UNTIL);
+        let is_chosen = match self.form.optional("until") {
+            Some(typed) => typed != self.form.text(USUAL_UNTIL),
+            None => is_cleared,
+        };
+        if !self.can_repeat() || is_chosen {
             return;
         }
 
-        let usual = dates::plus_days(day.date, DAYS_OFFERED).unwrap_or(day.last);
-        let usual = usual.min(day.last).max(day.date).to_string();
-        self.form.set("until", &usual);
-        self.form.set(USUAL_UNTIL, usual);
+        let mut usual = self.usual_until(day.date);
+        if !self.can_roll() {
+            usual = usual.min(day.last).max(day.date);
+        }
+        self.form.set("until", usual.to_string());
+        self.form.set(USUAL_UNTIL, usual.to_string());
+    }
+
+    fn is_monthly(&self) -> bool {
+        self.every().is_some_and(|every| every.starts_with("month"))
+    }
+
+    fn usual_until(&self, first: LocalDate) -> LocalDate {
+        let days = if self.is_monthly() { MONTHLY_DAYS_OFFERED } else { DAYS_OFFERED };
+        dates::plus_days(first, days).unwrap_or(first)
+    }
+
+    /// The form's end. Without scripts, it may still be the one that was suggested for weeks, which
+    /// would give a monthly series a single date.
+    fn typed_until(&self, first: LocalDate) -> Option<String> {
+        let typed = self.form.optional("until")?;
+        let is_untouched = typed == self.form.text(USUAL_UNTIL);
+        if is_untouched && self.is_monthly() && self.can_roll() {
+            return Some(self.usual_until(first).to_string());
+        }
+        Some(typed)
+    }
+
+    /// The last day of a series that begins on `first`; `None` if its field cannot be read.
+    pub(super) fn last_day(&self, first: LocalDate) -> Option<LocalDate> {
+        match self.typed_until(first) {
+            Some(typed) => typed.parse().ok(),
+            None => self.can_roll().then_some(LocalDate::LAST),
+        }
+    }
+
+    /// Says that a series has more dates than are booked now.
+    pub(super) fn rolling_note(&self, shown: &Shown) -> Markup {
+        let locale = &self.ctx.locale;
+        let has_overage = shown.preview.uses.iter().any(|used| used.cover != Cover::Included);
+        let note = match self.last_day(shown.place.day().date) {
+            Some(LocalDate::LAST) | None => locale.t("sheet-rolls-on"),
+            Some(last) => {
+                locale.t_with("sheet-rolls-until", &[("date", locale.short_date(last).into())])
+            }
+        };
+
+        html! {
+            @if shown.preview.rolls_on && !shown.preview.dates.is_empty() {
+                p.exact.fine #sheet-rolls {
+                    (note)
+                    @if has_overage { " " (locale.t("sheet-rolls-overage")) }
+                }
+            } @else if self.can_roll() && self.every().is_some() {
+                p.exact.fine #sheet-rolls { (locale.t("sheet-no-end-hint")) }
+            }
+        }
     }
 
     /// The series that the form asks for, without its details; `None` for a single booking.
@@ -97,14 +170,16 @@ impl Sheet<'_> {
 
         let frequency = FREQUENCIES.iter().find(|(name, ..)| *name == every);
         let request = SeriesRequest {
-            desk: first.desk.to_string(),
-            starts_at: links::instant(first.starts_at),
+            desk: Some(first.desk.to_string()),
+            starts_at: Some(links::instant(first.starts_at)),
             ends_at: first.ends_at.map(links::instant),
             every: frequency.map(|(_, unit, _)| (*unit).to_owned()),
             interval: frequency.map(|(.., interval)| *interval),
             weekdays: (!weekdays.is_empty()).then_some(weekdays),
             except: self.form.all("except").to_vec(),
-            until: self.form.optional("until"),
+            until: self.typed_until(date),
+            // A shorter form that lacks the field has not asked for a series without an end.
+            rolling: self.can_roll() && (self.is_whole_sheet() || self.typed_until(date).is_some()),
             ..SeriesRequest::default()
         };
         let mut series = NewSeries { user: first.user, ..request.parse()? };
@@ -114,8 +189,9 @@ impl Sheet<'_> {
 
     /// The dates of a series up to the form's end, before any is skipped.
     pub(super) fn dates_of(&self, series: &NewSeries, zone: &TimeZoneName) -> Vec<LocalDate> {
-        let until: Option<LocalDate> = self.form.text("until").parse().ok();
-        let mut dates = series.pattern.dates(dates::local_date(series.starts_at, zone));
+        let first = dates::local_date(series.starts_at, zone);
+        let until = self.last_day(first);
+        let mut dates = series.pattern.dates(first);
         dates.retain(|date| Some(*date) <= until && !series.except.contains(date));
         dates
     }
@@ -124,7 +200,10 @@ impl Sheet<'_> {
     pub(super) fn until_error(&self, first: LocalDate, dates: &[LocalDate]) -> Option<String> {
         let locale = &self.ctx.locale;
         let with_date = |id, date| locale.t_with(id, &[("date", locale.short_date(date).into())]);
-        let until: Option<LocalDate> = self.form.text("until").parse().ok();
+        let until = self.last_day(first);
+        if self.can_roll() {
+            return dates.is_empty().then(|| with_date("sheet-until-no-date", first));
+        }
 
         if dates.len() > MAX_OCCURRENCES {
             let last = locale.short_date(dates[MAX_OCCURRENCES - 1]);

@@ -153,6 +153,7 @@ impl Sheet<'_> {
     async fn carry_out(&self, order: &Order<'_>) -> Result<Response<Body>, Failure> {
         match (&self.old, self.changed_series()) {
             (None, _) => self.create(order).await,
+            (Some(old), None) if self.every().is_some() => self.repeat(order, old).await,
             (Some(old), None) => self.change(order, old).await,
             (Some(old), Some(series)) => self.change_series(order, old, series).await,
         }

@@ -248,7 +248,7 @@ impl Sheet<'_> {
             (row("sheet-time", "clock", &time))
             (row("sheet-place", if is_room { "door" } else { "desk" }, &desk))
 
-            @if self.old.is_none() {
+            @if self.can_repeat() {
                 @let repeat = html! { (self.repeat_fields(shown)) (self.skipped_dates(shown)) };
                 (row("sheet-repeat", "repeat", &repeat))
             } @else if self.series.is_some() {

@@ -44,6 +44,8 @@ const FAMILIES: &[&str] = &[
     "chain-",
     "stat-",
     "series-every-",
+    "series-scope-",
+    "series-move-",
     "registration-",
     "invite-",
     "outbox-",
@@ -66,6 +68,7 @@ const ENDINGS: &[&str] = &[
     "-by-another",
     "-to-guest",
     "-to-host",
+    "-to-attendee",
     "-displaced",
 ];
 
@@ -165,6 +168,9 @@ fn every_used_message_exists() {
 #[test]
 fn no_message_is_unused() {
     let mut of_pages = unused(LANGUAGES[0], ".");
+    // The pages and the emails describe a rule with the same ids, which the service chooses.
+    let unnamed_by_service = unused(LANGUAGES[0], "../service/bookings");
+    of_pages.retain(|id| !id.starts_with("series-") || unnamed_by_service.contains(id));
     of_pages.retain(|id| !FAMILIES.iter().any(|family| id.starts_with(family)));
     let unused = [of_pages, unused(mail::languages()[0], "../service")].concat();
     assert!(unused.is_empty(), "{unused:?}");

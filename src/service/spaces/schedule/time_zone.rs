@@ -81,6 +81,15 @@ impl Schedule<'_> {
         std::iter::successors(to_civil(date), next_day).map_while(from_civil)
     }
 
+    /// Returns the instant at a minute after a date's midnight by the clock, which may be on a later
+    /// date. A time that the clocks skip maps to the end of the gap.
+    #[must_use]
+    pub fn at_minute(&self, date: LocalDate, minute: u16) -> Option<Instant> {
+        let day_minutes = mesto_booking::spaces::calendar::DAY_MINUTES;
+        let date = date.plus_days((minute / day_minutes).into())?;
+        self.instant_at(to_civil(date)?, minute % day_minutes)
+    }
+
     /// Returns the instant on `date` with the same local time as `moment`. On its own date that is
     /// `moment` itself. Returns `None` if the time zone skips the date.
     #[must_use]

@@ -7,6 +7,9 @@ use icalendar::parser::{Component, read_calendar, unfold};
 use jiff::{Timestamp, civil::DateTime};
 use mesto_service::mail::Email;
 
+/// How many dates of an event without an end are shown.
+const DATES_MAX: u16 = 400;
+
 /// One date in the calendar.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Occurrence {
@@ -52,8 +55,9 @@ fn expand(text: &str, events: &[&Component<'_>]) -> BTreeSet<Occurrence> {
         return BTreeSet::from([first]);
     }
     let names = ["DTSTART;TZID", "RRULE", "EXDATE", "RDATE"];
+    let of_events = text.lines().skip_while(|line| *line != "BEGIN:VEVENT");
     let lines =
-        Vec::from_iter(text.lines().filter(|line| names.iter().any(|it| line.starts_with(it))));
+        Vec::from_iter(of_events.filter(|line| names.iter().any(|name| line.starts_with(name))));
     let set: rrule::RRuleSet = lines.join("\n").parse().expect("a rule");
     let at = |starts: Timestamp| Occurrence {
         starts,
@@ -61,7 +65,7 @@ fn expand(text: &str, events: &[&Component<'_>]) -> BTreeSet<Occurrence> {
         ..first.clone()
     };
     let starts = set
-        .all(1_000)
+        .all(DATES_MAX)
         .dates
         .into_iter()
         .map(|it| Timestamp::from_second(it.timestamp()).expect("a time"));

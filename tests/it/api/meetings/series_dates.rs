@@ -49,7 +49,7 @@ async fn a_date_moves_to_an_earlier_day_of_its_week() {
 }
 
 #[tokio::test]
-async fn added_dates_continue_the_last_change_without_those_who_declined() {
+async fn added_dates_continue_the_last_change_and_keep_a_decline() {
     let club = club().await;
     let series = club.weekly("2026-03-17", json!({"attendees": people(&["old", "away"])})).await;
     let later =
@@ -58,7 +58,14 @@ async fn added_dates_continue_the_last_change_without_those_who_declined() {
     succeeded(club.reply(&token_of(&club.emails().await, "away"), "declined").await);
     let longer = succeeded(club.change_series(&series, json!({"until": "2026-03-24"})).await);
     assert_eq!(starts(&longer)[3], "03-24 12:00");
-    assert_eq!(addresses(&longer["bookings"][3]), ["new"]);
+    assert_eq!(addresses(&longer["bookings"][3]), ["away", "new"]);
+    assert_eq!(longer["bookings"][3]["attendees"][0]["response"], "declined");
+    assert!(
+        club.emails()
+            .await
+            .iter()
+            .all(|sent| !sent.to.starts_with("away") || !sent.text.contains("24 March"))
+    );
 }
 
 #[tokio::test]

@@ -84,18 +84,20 @@ async fn a_calendar_follows_every_change_of_a_series() {
     let series = club.weekly("2026-04-14", json!({"attendees": people(&["out1"])})).await;
     let date = |number: usize, suffix| path(&series["bookings"][number], suffix);
     let change = |body: Value| patch(&series_path(&series, "")).json(&body);
-    for (call, count) in [
-        (patch(&date(1, "")).json(&json!({"starts_at": local("03-12", 15)})), 7),
-        (post(&date(2, "/cancel")), 6),
-        (change(json!({"from": "2026-03-24", "start_time": "11:00", "title": "Late"})), 6),
-        (change(json!({"from": "2026-04-01", "weekdays": ["mon", "fri"]})), 8),
-        (change(json!({"until": "2026-05-01"})), 13),
-        (change(json!({"until": "2026-04-06"})), 6),
-        (post(&date(0, "/cancel")), 5),
+
+    // Each person gets one email for each event that changes: a part, or a date of its own.
+    for (call, count, events) in [
+        (patch(&date(1, "")).json(&json!({"starts_at": local("03-12", 15)})), 7, 2),
+        (post(&date(2, "/cancel")), 6, 1),
+        (change(json!({"from": "2026-03-24", "start_time": "11:00", "title": "Late"})), 6, 2),
+        (change(json!({"from": "2026-04-01", "weekdays": ["mon", "fri"]})), 8, 2),
+        (change(json!({"until": "2026-05-01"})), 13, 1),
+        (change(json!({"until": "2026-04-06"})), 6, 1),
+        (post(&date(0, "/cancel")), 5, 1),
     ] {
         club.deliver(&mut inbox).await;
         succeeded(club.call("anna", call).await);
-        assert_eq!(club.deliver(&mut inbox).await, 2);
+        assert_eq!(club.deliver(&mut inbox).await, 2 * events);
         let now = starts(&succeeded(club.call("anna", get(&series_path(&series, ""))).await));
         assert_eq!(now.len(), count, "{now:?}");
         assert_eq!([calendar_of(&inbox, "out1"), calendar_of(&inbox, "anna")], [now.clone(), now]);

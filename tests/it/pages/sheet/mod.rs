@@ -82,7 +82,6 @@ async fn a_refusal_stands_at_its_field_with_the_limit_and_keeps_the_input() {
         ("ends_at", "08:00", "after the start", "value=\"08:00\" selected"),
         ("description", long_text.as_str(), "at most 1500", long_text.as_str()),
         ("title", &long_text[..101], "at most 100", &long_text[..101]),
-        ("until", "2026-09-03", "at most 106 dates", "value=\"2026-09-03\""),
         ("until", "2026-03-01", "Choose a later one", "value=\"2026-03-01\""),
     ] {
         let every = if field == "until" { "day" } else { "once" };

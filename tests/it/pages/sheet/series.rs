@@ -74,7 +74,7 @@ async fn monday_to_friday_books_the_days_that_the_member_lacks() {
 }
 
 #[tokio::test]
-async fn dates_past_the_window_or_the_allowance_are_skipped() {
+async fn dates_past_the_window_or_the_allowance_are_not_booked_now() {
     for (is_window, wanted) in [(true, 3), (false, 2)] {
         let club = Club::new(&["anna"]).await;
         if is_window {
@@ -85,9 +85,23 @@ async fn dates_past_the_window_or_the_allowance_are_skipped() {
         let mut anna = browser(&club, "anna").await;
         let form = new_sheet(&club, &mut anna).await.fill("every", "week");
 
+        // Dates beyond the window are no refusal, so only a preview shows them.
+        let form = if is_window { form.fill("apply", "yes") } else { form };
         let shown = anna.submit(&form.fill("until", "2026-03-31")).await;
         assert!(shown.text.contains(&format!("Book {wanted} dates")), "{}", shown.text);
         assert_eq!(anna.submit(&shown.form(BOOK)).await.status, 303);
         assert_eq!(dates(&club).await.len(), wanted);
     }
+}
+
+#[tokio::test]
+async fn before_series_roll_on_too_many_dates_are_refused_with_the_limit() {
+    let club = Club::in_format(9, &["anna"]).await;
+    let mut anna = browser(&club, "anna").await;
+    let form = new_sheet(&club, &mut anna).await.fill("every", "day");
+
+    let refused = anna.submit(&form.fill("until", "2026-09-03")).await;
+    assert_eq!(refused.status, 422);
+    assert!(super::error_at(&refused, "until").contains("at most 106 dates"));
+    assert_eq!(refused.form(BOOK).value("until"), "2026-09-03");
 }

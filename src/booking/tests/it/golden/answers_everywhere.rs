@@ -40,6 +40,7 @@ fn the_new_fields_keep_their_bytes() {
         dates: Default::default(),
         description: Default::default(),
         former_attendees: Default::default(),
+        intent: Added(None),
     };
     let attendee = Attendee {
         number: 1,

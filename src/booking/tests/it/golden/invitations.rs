@@ -34,6 +34,7 @@ fn the_new_commands_keep_their_bytes() {
         title: "T".parse().ok(),
         description: "D".parse().ok(),
         attendees: attendees.clone(),
+        intent: Added(None),
     };
     golden.pin(
         "create_series",
@@ -65,6 +66,7 @@ fn the_new_commands_keep_their_bytes() {
             attendees: Added(Some(attendees)),
             dates: Added(Some(dates)),
             former_attendees: Default::default(),
+            intent: Added(None),
         },
     );
     let mut link = [3; 27];
@@ -76,7 +78,13 @@ fn the_new_commands_keep_their_bytes() {
     for (name, command) in [
         (
             "decide_series",
-            MeetingCommand::DecideSeries { since, series, dates, decision: Decision::Approve },
+            MeetingCommand::DecideSeries {
+                since,
+                series,
+                dates,
+                decision: Decision::Approve,
+                later_until: Added(None),
+            },
         ),
         (
             "respond",

@@ -123,6 +123,7 @@ fn meetings_keep_their_bytes() {
         dates: Default::default(),
         description: Default::default(),
         former_attendees: Default::default(),
+        intent: Added(None),
     };
     golden.pin("change_series", Command::ChangeSeries { since: Since, change });
     golden.pin(

@@ -26,6 +26,7 @@ mod privacy_and_removal;
 mod reviews;
 mod rooms;
 mod running;
+mod series;
 pub(crate) mod sso;
 mod statements;
 mod undo_and_recount;
@@ -346,6 +347,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
                 series: SeriesId::from_number((group + 2) << 16),
                 from: Some(moment(9, 0)),
                 until: Default::default(),
+                days: Default::default(),
             },
         ),
     ]

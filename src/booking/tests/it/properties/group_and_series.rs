@@ -318,7 +318,12 @@ impl Pair {
                 model.cancel_parts(index, actor, group_or_series, since, RecordKind::Series);
             self.compare_all(
                 actor,
-                Command::CancelSeries { series, from, until: Default::default() },
+                Command::CancelSeries {
+                    series,
+                    from,
+                    until: Default::default(),
+                    days: Default::default(),
+                },
                 expected,
             );
         }

@@ -5,6 +5,8 @@ use mesto_booking::{
     bookings::{
         group_and_series::{SeriesChange, SeriesDetails},
         info::Guest,
+        recurrence::Recurrence,
+        series::{NewDate, NewIntent, RollStep, SeriesCommand, Template},
     },
     command::MoveTo,
     format::{Added, Since},
@@ -19,6 +21,7 @@ use mesto_booking::{
     rotation::RotationCommand,
     secret::{KeySecret, TokenHash},
     spaces::{
+        calendar::LocalDate,
         desk_kind::DeskKind,
         layout::{CheckIn, Point},
     },
@@ -89,6 +92,7 @@ pub(super) fn world() -> World {
     world.must(STAFF, MeetingCommand::CheckInVisitor { visitor }.into());
     world.must(STAFF, MeetingCommand::RemoveVisitor { visitor }.into());
     series(&mut world, anna, room);
+    rolling_series(&mut world, anna, room);
     requester_checks_in(&mut world);
     world
 }
@@ -180,6 +184,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         dates: Default::default(),
         description: Default::default(),
         former_attendees: Default::default(),
+        intent: Added(None),
     };
     world.must(Actor::Member(user), Command::ChangeSeries { since: Since, change });
 }
@@ -196,6 +201,7 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
             name: None,
             is_picked: Default::default(),
         }],
+        intent: Added(None),
     };
     let rule = daily(&occurrences);
     let answers = Added(None);
@@ -210,7 +216,14 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
     let dates = Dates::Between(moment(0, 0), moment(9, 0));
     world.must(
         STAFF,
-        MeetingCommand::DecideSeries { since, series, dates, decision: Decision::Approve }.into(),
+        MeetingCommand::DecideSeries {
+            since,
+            series,
+            dates,
+            decision: Decision::Approve,
+            later_until: Added(None),
+        }
+        .into(),
     );
     let meeting = Meeting::Series(series);
     let response = Response::Declined;
@@ -229,6 +242,71 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
     };
     world.must(Actor::Operator, Command::ChangeRoom { since, desk: room, change });
     world.must(Actor::Member(anna), Command::UndoOwnBooking { since, booking: bookings[0].id });
+}
+
+/// The commands of format 10: a series rolls on, and a move of its date is undone.
+fn rolling_series(world: &mut World, user: UserId, desk: DeskId) {
+    let [first, second] = [10, 11].map(|day| world.place(desk, hour(day, 9)));
+    let rule = daily(&[second]);
+    let template = Template {
+        rule: Recurrence { until: LocalDate::LAST, ..rule },
+        first: first.local.date,
+        desk,
+        start_minute: first.local.minute,
+        minutes: 60,
+        approved_until: None,
+    };
+    let intent = NewIntent {
+        template,
+        until: rule.until,
+        is_rolling: true,
+        left_out: Vec::new(),
+        skips_conflicts: false,
+        adopts: None,
+    };
+    let details = SeriesDetails {
+        first: first.local.date,
+        title: None,
+        description: None,
+        attendees: Vec::new(),
+        intent: Added(Some(Box::new(intent))),
+    };
+    let create = Command::CreateSeries {
+        for_user: None,
+        desk,
+        rule,
+        occurrences: vec![first],
+        answers: Added(None),
+        details: Added(Some(details)),
+    };
+    let Outcome::Series { series, bookings } = world.must(Actor::Member(user), create) else {
+        panic!("another outcome")
+    };
+
+    let stored = query::series_record(&world.store, series.id).unwrap();
+    let version = stored.intent.as_ref().unwrap().version;
+    let dates = vec![NewDate { date: second.local.date, placement: second }];
+    let step = RollStep { series: series.id, version, dates, next: None };
+    world.must(Actor::System, SeriesCommand::Roll(step).into());
+
+    let booking = bookings[0].id;
+    let undo = |placed_from| Command::UndoMove {
+        since: Since,
+        booking,
+        places: vec![(booking, MoveTo { desk: Some(desk), placement: first, placed_from })],
+    };
+    assert_eq!(world.submit(Actor::Member(user), undo(1)).result, Err(Refusal::TooLateToUndo));
+
+    let placement = world.place(desk, hour(10, 14));
+    let moving = Command::MoveBooking {
+        booking,
+        desk: None,
+        placement,
+        expected_version: None,
+        placed_from: None,
+    };
+    world.must(Actor::Member(user), moving);
+    world.must(Actor::Member(user), undo(2));
 }
 
 fn requester_checks_in(world: &mut World) {

@@ -72,6 +72,7 @@ impl Story {
                     series: self.one_series(series),
                     from: line.options.get("from").map(|time| self.time(time)),
                     until: Default::default(),
+                    days: Default::default(),
                 },
             ),
             _ => return None,
@@ -210,7 +211,10 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
     assert_eq!(query::series(&world.store, made.id), Some((made.clone(), bookings)));
     let series = made.id;
     let from = None;
-    world.must(anna, Command::CancelSeries { series, from, until: Default::default() });
+    world.must(
+        anna,
+        Command::CancelSeries { series, from, until: Default::default(), days: Default::default() },
+    );
     world.assert_values_fit();
     assert!(world.largest_value() > MAX_VALUE_BYTES * 3 / 4, "{}", world.largest_value());
 }

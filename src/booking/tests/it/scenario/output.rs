@@ -116,6 +116,7 @@ impl Story {
                 | EventKind::SeriesEmailDue { .. }
                 | EventKind::AttendeeDeclined { .. }
                 | EventKind::WaitEmailDue { .. }
+                | EventKind::UserEmailDue { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }
                 | EventKind::Declined { .. }

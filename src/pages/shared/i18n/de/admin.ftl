@@ -676,3 +676,4 @@ limit-shortest = Die kürzeste Buchung darf nicht länger sein als die längste,
 kind-wait-email-due = E-Mail an eine Person auf der Warteliste
 clear-running = hat begonnen und bleibt; das Mitglied wird benachrichtigt
 clear-ended = ist beendet und zählt noch für diese Zeit
+kind-user-email-due = E-Mail zu neuem Titel oder neuer Beschreibung

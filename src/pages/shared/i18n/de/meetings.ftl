@@ -7,11 +7,11 @@ series-months = { $count ->
 series-monthly = { $months } am { $day ->
     [0] letzten Tag
     *[other] { $day }.
-    }, bis { $until }
+    }
 series-monthly-on = { $months } am { $day ->
     [0] letzten
     *[other] { $day }.
-    } { $days }, bis { $until }
+    } { $days }
 series-change = Serie ändern
 series-holiday = Für einen Urlaub stornieren
 series-holiday-first = Erster Urlaubstag
@@ -174,3 +174,33 @@ room-feed-why = Sehen Sie in Ihrer Kalender-App, wann dieser Raum belegt ist: Er
 room-feed-secret = Wer diesen Link hat, sieht, wann der Raum belegt ist. Er wird nicht noch einmal angezeigt, und ein neuer Link deaktiviert diesen.
 room-feed-closed = Der Link ist deaktiviert.
 space-address = Anschrift, für Einladungen
+series-rule-until = { $rule }, bis { $until }
+series-scope-all = Alle kommenden Termine
+series-move-later = Auch die späteren Termine verschieben
+series-move-all = Alle Termine verschieben
+series-skip-conflicts = Die anderen ändern und diese Termine so lassen
+done-series-unchanged = Nichts geändert: Die anderen Termine sind schon wie dieser
+done-series-skipped = Buchungen geändert, außer an den Terminen, an denen es nicht ging
+done-series-restored = Buchungen wiederhergestellt
+done-series-restored-partly = Buchungen wiederhergestellt, außer an Terminen, die nicht mehr frei sind
+series-restore = Stornierte Termine wiederherstellen
+series-end = Alle kommenden Termine stornieren
+series-earlier = Frühere Termine ({ $count })
+series-rolls-on = Gebucht bis { $date }. Spätere Termine werden gebucht, sobald sie buchbar sind.
+series-stopped = { $code ->
+    [no_shows] Diese Serie wurde beendet, weil dreimal in Folge niemand eingecheckt hat.
+    [not_in_plan] Diese Serie wurde beendet, weil die Mitgliedschaft diesen Platz nicht mehr umfasst.
+    [desk_removed] Diese Serie wurde beendet, weil ihr Platz entfernt wurde.
+   *[other] Diese Serie wurde beendet, weil das Konto gesperrt war.
+}
+series-continue = Ohne Ende fortsetzen
+series-gaps = Ausgelassene Termine
+series-left-out = Ausgelassen
+series-gap-kept = Die Buchung bleibt, wie sie war.
+series-put-back = Diesen Termin buchen
+meeting-other-dates = Weitere Termine
+approve-rolling = Diese und alle späteren Termine genehmigen
+request-single-dates = Termine einzeln entscheiden ({ $count })
+undo-move-refused = Nicht zurückverschoben. { $why }.
+problem-too-late-to-undo = Das lässt sich nicht mehr rückgängig machen
+problem-too-late-to-undo-why = Sie können die Buchung auf ihrer Seite noch ändern oder stornieren.

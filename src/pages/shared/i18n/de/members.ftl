@@ -231,16 +231,16 @@ done-group-cancelled = Gruppenbuchung storniert
 series = Serienbuchung
 series-title = Buchung wiederholen
 series-weekly = { $count ->
-    [1] Jede Woche am { $days }, bis { $until }
-   *[other] Alle { $count } Wochen am { $days }, bis { $until }
+    [1] Jede Woche am { $days }
+   *[other] Alle { $count } Wochen am { $days }
 }
 series-daily = { $count ->
-    [1] Täglich bis { $until }
-   *[other] Alle { $count } Tage bis { $until }
+    [1] Täglich
+   *[other] Alle { $count } Tage
 }
 series-daily-on = { $count ->
-    [1] Jeden { $days }, bis { $until }
-   *[other] Alle { $count } Tage, am { $days }, bis { $until }
+    [1] Jeden { $days }
+   *[other] Alle { $count } Tage, am { $days }
 }
 series-more = { $count ->
     [one] { $count } weiterer Termin in dieser Serie

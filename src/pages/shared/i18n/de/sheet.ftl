@@ -151,3 +151,6 @@ wait-will-move = Ihre andere Buchung wird hierher verschoben
 wait-will-tell = Sie haben dann eine andere Buchung und bekommen daher nur eine E-Mail
 wait-over = Sie stehen nicht mehr auf dieser Warteliste.
 wait-closed = Zu dieser Zeit geschlossen. Der Eintrag bleibt auf der Liste, falls wieder geöffnet wird.
+sheet-rolls-on = Spätere Termine werden gebucht, sobald sie buchbar sind, ohne Ende.
+sheet-rolls-until = Spätere Termine werden gebucht, sobald sie buchbar sind, bis { $date }.
+sheet-rolls-overage = Auch sie können über das Kontingent hinausgehen.

@@ -677,3 +677,4 @@ limit-shortest = The shortest booking can’t be longer than the longest, in the
 kind-wait-email-due = Email to somebody on the waitlist
 clear-running = has started, so it stays, and its member is told
 clear-ended = has ended, and still counts for this time
+kind-user-email-due = Email about a new title or description

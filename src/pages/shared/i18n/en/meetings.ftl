@@ -7,7 +7,7 @@ series-months = { $count ->
 series-monthly = { $months } on { $day ->
     [0] the last day
     *[other] day { $day }
-    }, until { $until }
+    }
 series-monthly-on = { $months } on the { $day ->
     [1] first
     [2] second
@@ -15,7 +15,7 @@ series-monthly-on = { $months } on the { $day ->
     [4] fourth
     [5] fifth
     *[other] last
-    } { $days }, until { $until }
+    } { $days }
 series-change = Change the series
 series-holiday = Cancel for a holiday
 series-holiday-first = First day away
@@ -178,3 +178,33 @@ room-feed-why = See in your calendar app when this room is busy: create a link, 
 room-feed-secret = Anyone who has this link can see when the room is busy. It won’t be shown again, and creating a new link disables this one.
 room-feed-closed = The link is disabled.
 space-address = Street address, for invitations
+series-rule-until = { $rule }, until { $until }
+series-scope-all = All upcoming dates
+series-move-later = Move the later dates too
+series-move-all = Move all dates
+series-skip-conflicts = Change the others, and leave these dates as they are
+done-series-unchanged = Nothing was changed: the other dates are like this one already
+done-series-skipped = Bookings changed, except for the dates that were in the way
+done-series-restored = Bookings restored
+done-series-restored-partly = Bookings restored, except for the dates that are no longer available
+series-restore = Restore the cancelled dates
+series-end = Cancel all upcoming dates
+series-earlier = Earlier dates ({ $count })
+series-rolls-on = Booked until { $date }. Later dates are booked as soon as booking opens for them.
+series-stopped = { $code ->
+    [no_shows] This series has stopped, because nobody checked in three times in a row.
+    [not_in_plan] This series has stopped, because the membership no longer includes this place.
+    [desk_removed] This series has stopped, because its place was removed.
+   *[other] This series has stopped, because the account was suspended.
+}
+series-continue = Continue without an end
+series-gaps = Skipped dates
+series-left-out = Left out
+series-gap-kept = The booking stays as it was.
+series-put-back = Book this date
+meeting-other-dates = Other dates
+approve-rolling = Approve these and all later dates
+request-single-dates = Decide dates one by one ({ $count })
+undo-move-refused = Not moved back. { $why }.
+problem-too-late-to-undo = This can no longer be undone
+problem-too-late-to-undo-why = You can still change or cancel the booking on its page.

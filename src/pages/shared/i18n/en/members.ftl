@@ -231,16 +231,16 @@ done-group-cancelled = Group booking cancelled
 series = Recurring booking
 series-title = Repeat booking
 series-weekly = { $count ->
-    [1] Every week on { $days }, until { $until }
-   *[other] Every { $count } weeks on { $days }, until { $until }
+    [1] Every week on { $days }
+   *[other] Every { $count } weeks on { $days }
 }
 series-daily = { $count ->
-    [1] Every day until { $until }
-   *[other] Every { $count } days until { $until }
+    [1] Every day
+   *[other] Every { $count } days
 }
 series-daily-on = { $count ->
-    [1] Every { $days }, until { $until }
-   *[other] Every { $count } days, on { $days }, until { $until }
+    [1] Every { $days }
+   *[other] Every { $count } days, on { $days }
 }
 series-more = { $count ->
     [one] 1 more in this series

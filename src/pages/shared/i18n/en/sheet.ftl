@@ -151,3 +151,6 @@ wait-will-move = your other booking will be moved here
 wait-will-tell = you have another booking then, so you will only get an email
 wait-over = You are no longer on this waitlist.
 wait-closed = Closed at this time. You stay on the list in case it opens again.
+sheet-rolls-on = Later dates are booked as they open, with no end.
+sheet-rolls-until = Later dates are booked as they open, until { $date }.
+sheet-rolls-overage = They may go beyond the allowance too.

@@ -676,3 +676,4 @@ limit-shortest = La reserva más corta no puede superar a la más larga, ni en e
 kind-wait-email-due = Correo a una persona en lista de espera
 clear-running = ya ha empezado, así que se mantiene y se avisa al miembro
 clear-ended = ha terminado y aún cuenta para este periodo
+kind-user-email-due = Correo sobre un nuevo título o descripción

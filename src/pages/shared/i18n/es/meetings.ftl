@@ -7,11 +7,11 @@ series-months = { $count ->
 series-monthly = { $months } el { $day ->
     [0] último día
     *[other] día { $day }
-    }, hasta el { $until }
+    }
 series-monthly-on = { $months } el { $day ->
     [0] último
     *[other] { $day }.º
-    } { $days }, hasta el { $until }
+    } { $days }
 series-change = Cambiar la serie
 series-holiday = Cancelar por vacaciones
 series-holiday-first = Primer día de ausencia
@@ -174,3 +174,33 @@ room-feed-why = Vea en su aplicación de calendario cuándo está ocupada esta s
 room-feed-secret = Quien tenga este enlace puede ver cuándo está ocupada la sala. No se volverá a mostrar, y crear otro lo desactiva.
 room-feed-closed = El enlace está desactivado.
 space-address = Dirección, para las invitaciones
+series-rule-until = { $rule }, hasta el { $until }
+series-scope-all = Todas las fechas próximas
+series-move-later = Mover también las fechas posteriores
+series-move-all = Mover todas las fechas
+series-skip-conflicts = Cambiar las demás y dejar estas fechas como están
+done-series-unchanged = No se cambió nada: las demás fechas ya son como esta
+done-series-skipped = Reservas cambiadas, salvo en las fechas en que no era posible
+done-series-restored = Reservas restablecidas
+done-series-restored-partly = Reservas restablecidas, salvo en las fechas que ya no están disponibles
+series-restore = Restablecer las fechas canceladas
+series-end = Cancelar todas las fechas próximas
+series-earlier = Fechas anteriores ({ $count })
+series-rolls-on = Reservado hasta el { $date }. Las fechas posteriores se reservan en cuanto se abren.
+series-stopped = { $code ->
+    [no_shows] Esta serie se detuvo porque nadie registró su llegada tres veces seguidas.
+    [not_in_plan] Esta serie se detuvo porque la membresía ya no incluye este lugar.
+    [desk_removed] Esta serie se detuvo porque se retiró su lugar.
+   *[other] Esta serie se detuvo porque la cuenta estaba suspendida.
+}
+series-continue = Continuar sin fecha de fin
+series-gaps = Fechas omitidas
+series-left-out = Omitida
+series-gap-kept = La reserva queda como estaba.
+series-put-back = Reservar esta fecha
+meeting-other-dates = Otras fechas
+approve-rolling = Aprobar estas fechas y todas las posteriores
+request-single-dates = Decidir las fechas una a una ({ $count })
+undo-move-refused = No se ha devuelto a su sitio. { $why }.
+problem-too-late-to-undo = Esto ya no se puede deshacer
+problem-too-late-to-undo-why = Aún puede cambiar o cancelar la reserva en su página.

@@ -231,16 +231,16 @@ done-group-cancelled = Reserva de grupo cancelada
 series = Reserva periódica
 series-title = Repetir reserva
 series-weekly = { $count ->
-    [1] Cada semana ({ $days }), hasta el { $until }
-   *[other] Cada { $count } semanas ({ $days }), hasta el { $until }
+    [1] Cada semana ({ $days })
+   *[other] Cada { $count } semanas ({ $days })
 }
 series-daily = { $count ->
-    [1] Cada día hasta el { $until }
-   *[other] Cada { $count } días hasta el { $until }
+    [1] Cada día
+   *[other] Cada { $count } días
 }
 series-daily-on = { $count ->
-    [1] Cada { $days }, hasta el { $until }
-   *[other] Cada { $count } días ({ $days }), hasta el { $until }
+    [1] Cada { $days }
+   *[other] Cada { $count } días ({ $days })
 }
 series-more = { $count } más en esta serie
 series-cancel = { $count ->

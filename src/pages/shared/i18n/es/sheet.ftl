@@ -151,3 +151,6 @@ wait-will-move = su otra reserva se cambiará aquí
 wait-will-tell = tiene otra reserva a esa hora, así que solo recibirá un correo
 wait-over = Ya no está en esta lista de espera.
 wait-closed = Cerrado a esta hora. La solicitud sigue en la lista por si vuelve a abrir.
+sheet-rolls-on = Las fechas posteriores se reservan en cuanto se abren, sin fecha de fin.
+sheet-rolls-until = Las fechas posteriores se reservan en cuanto se abren, hasta el { $date }.
+sheet-rolls-overage = También pueden superar el cupo.

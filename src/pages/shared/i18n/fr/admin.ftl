@@ -676,3 +676,4 @@ limit-shortest = La réservation la plus courte ne peut pas dépasser la plus lo
 kind-wait-email-due = E-mail à une personne sur liste d’attente
 clear-running = a commencé et reste donc ; son membre est prévenu
 clear-ended = est terminée et compte encore pour cette période
+kind-user-email-due = E-mail sur un nouveau titre ou une nouvelle description

@@ -7,12 +7,12 @@ series-months = { $count ->
 series-monthly = { $months } le { $day ->
     [0] dernier jour
     *[other] { $day }
-    }, jusqu’au { $until }
+    }
 series-monthly-on = { $months } le { $day ->
     [0] dernier
     [1] 1er
     *[other] { $day }e
-    } { $days }, jusqu’au { $until }
+    } { $days }
 series-change = Modifier la série
 series-holiday = Annuler pour des congés
 series-holiday-first = Premier jour d’absence
@@ -175,3 +175,33 @@ room-feed-why = Voyez dans votre agenda quand cette salle est occupée : créez 
 room-feed-secret = Toute personne ayant ce lien voit quand la salle est occupée. Il ne sera plus affiché, et un nouveau lien le désactive.
 room-feed-closed = Le lien est désactivé.
 space-address = Adresse, pour les invitations
+series-rule-until = { $rule }, jusqu’au { $until }
+series-scope-all = Toutes les dates à venir
+series-move-later = Déplacer aussi les dates suivantes
+series-move-all = Déplacer toutes les dates
+series-skip-conflicts = Modifier les autres et laisser ces dates telles quelles
+done-series-unchanged = Rien n’a changé : les autres dates sont déjà comme celle-ci
+done-series-skipped = Réservations modifiées, sauf aux dates où c’était impossible
+done-series-restored = Réservations rétablies
+done-series-restored-partly = Réservations rétablies, sauf aux dates qui ne sont plus disponibles
+series-restore = Rétablir les dates annulées
+series-end = Annuler toutes les dates à venir
+series-earlier = Dates précédentes ({ $count })
+series-rolls-on = Réservé jusqu’au { $date }. Les dates suivantes sont réservées dès leur ouverture.
+series-stopped = { $code ->
+    [no_shows] Cette série s’est arrêtée, car personne n’a confirmé son arrivée trois fois de suite.
+    [not_in_plan] Cette série s’est arrêtée, car l’abonnement ne comprend plus cette place.
+    [desk_removed] Cette série s’est arrêtée, car sa place a été retirée.
+   *[other] Cette série s’est arrêtée, car le compte était suspendu.
+}
+series-continue = Reprendre sans date de fin
+series-gaps = Dates sautées
+series-left-out = Omise
+series-gap-kept = La réservation reste telle quelle.
+series-put-back = Réserver cette date
+meeting-other-dates = Autres dates
+approve-rolling = Approuver ces dates et toutes les suivantes
+request-single-dates = Décider date par date ({ $count })
+undo-move-refused = Le déplacement n’a pas été annulé. { $why }.
+problem-too-late-to-undo = Il n’est plus possible d’annuler cette action
+problem-too-late-to-undo-why = Vous pouvez encore modifier ou annuler la réservation sur sa page.

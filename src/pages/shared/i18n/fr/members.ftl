@@ -231,16 +231,16 @@ done-group-cancelled = Réservation de groupe annulée
 series = Réservation récurrente
 series-title = Répéter la réservation
 series-weekly = { $count ->
-    [1] Chaque semaine ({ $days }), jusqu’au { $until }
-   *[other] Toutes les { $count } semaines ({ $days }), jusqu’au { $until }
+    [1] Chaque semaine ({ $days })
+   *[other] Toutes les { $count } semaines ({ $days })
 }
 series-daily = { $count ->
-    [1] Chaque jour jusqu’au { $until }
-   *[other] Tous les { $count } jours jusqu’au { $until }
+    [1] Chaque jour
+   *[other] Tous les { $count } jours
 }
 series-daily-on = { $count ->
-    [1] Chaque { $days }, jusqu’au { $until }
-   *[other] Tous les { $count } jours ({ $days }), jusqu’au { $until }
+    [1] Chaque { $days }
+   *[other] Tous les { $count } jours ({ $days })
 }
 series-more = { $count ->
     [one] { $count } autre dans cette série

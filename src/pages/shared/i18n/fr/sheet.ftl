@@ -151,3 +151,6 @@ wait-will-move = votre autre réservation sera déplacée ici
 wait-will-tell = vous avez alors une autre réservation et recevrez donc seulement un e-mail
 wait-over = Vous n’êtes plus sur cette liste d’attente.
 wait-closed = Fermé à ce moment. Vous restez sur la liste en cas de réouverture.
+sheet-rolls-on = Les dates suivantes sont réservées dès leur ouverture, sans fin.
+sheet-rolls-until = Les dates suivantes sont réservées dès leur ouverture, jusqu’au { $date }.
+sheet-rolls-overage = Elles peuvent aussi dépasser le quota.

@@ -7,11 +7,11 @@ series-months = { $count ->
 series-monthly = { $months } { $day ->
     [0] в последний день
     *[other] { $day }-го числа
-    }, до { $until }
+    }
 series-monthly-on = { $months }: { $days }, { $day ->
     [0] последний раз
     *[other] { $day }-й раз
-    } в месяце, до { $until }
+    } в месяце
 series-change = Изменить серию
 series-holiday = Отменить на время отпуска
 series-holiday-first = Первый день отсутствия
@@ -174,3 +174,33 @@ room-feed-why = Смотрите в своём календаре, когда п
 room-feed-secret = Любой, у кого есть эта ссылка, видит, когда переговорная занята. Больше она показана не будет, а новая ссылка отключит эту.
 room-feed-closed = Ссылка отключена.
 space-address = Адрес для приглашений
+series-rule-until = { $rule }, по { $until }
+series-scope-all = Все предстоящие даты
+series-move-later = Перенести и следующие даты
+series-move-all = Перенести все даты
+series-skip-conflicts = Изменить остальные, а эти даты не трогать
+done-series-unchanged = Ничего не изменилось: остальные даты уже такие же
+done-series-skipped = Брони изменены, кроме дат, на которые это невозможно
+done-series-restored = Брони восстановлены
+done-series-restored-partly = Брони восстановлены, кроме дат, которые уже недоступны
+series-restore = Восстановить отменённые даты
+series-end = Отменить все предстоящие даты
+series-earlier = Прошедшие даты ({ $count })
+series-rolls-on = Забронировано по { $date }. Следующие даты бронируются, как только на них открывается запись.
+series-stopped = { $code ->
+    [no_shows] Серия остановлена: три раза подряд никто не отметился.
+    [not_in_plan] Серия остановлена: тариф больше не включает это место.
+    [desk_removed] Серия остановлена: это место убрали.
+   *[other] Серия остановлена: учётная запись была заблокирована.
+}
+series-continue = Продолжить без даты окончания
+series-gaps = Пропущенные даты
+series-left-out = Пропущена
+series-gap-kept = Бронь осталась прежней.
+series-put-back = Забронировать эту дату
+meeting-other-dates = Другие даты
+approve-rolling = Одобрить эти и все следующие даты
+request-single-dates = Решить по каждой дате ({ $count })
+undo-move-refused = Перенос не отменён. { $why }.
+problem-too-late-to-undo = Это уже нельзя отменить
+problem-too-late-to-undo-why = Бронь по-прежнему можно изменить или отменить на её странице.

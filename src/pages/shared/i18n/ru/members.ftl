@@ -237,22 +237,22 @@ done-group-cancelled = Групповая бронь отменена
 series = Повторяющаяся бронь
 series-title = Повторять бронь
 series-weekly = { $count ->
-    [1] Каждую неделю ({ $days }) по { $until }
-    [one] Раз в { $count } неделю ({ $days }) по { $until }
-    [few] Раз в { $count } недели ({ $days }) по { $until }
-   *[many] Раз в { $count } недель ({ $days }) по { $until }
+    [1] Каждую неделю ({ $days })
+    [one] Раз в { $count } неделю ({ $days })
+    [few] Раз в { $count } недели ({ $days })
+   *[many] Раз в { $count } недель ({ $days })
 }
 series-daily = { $count ->
-    [1] Каждый день, по { $until }
-    [one] Раз в { $count } день, по { $until }
-    [few] Раз в { $count } дня, по { $until }
-   *[many] Раз в { $count } дней, по { $until }
+    [1] Каждый день
+    [one] Раз в { $count } день
+    [few] Раз в { $count } дня
+   *[many] Раз в { $count } дней
 }
 series-daily-on = { $count ->
-    [1] В выбранные дни ({ $days }) по { $until }
-    [one] Раз в { $count } день ({ $days }) по { $until }
-    [few] Раз в { $count } дня ({ $days }) по { $until }
-   *[many] Раз в { $count } дней ({ $days }) по { $until }
+    [1] В выбранные дни ({ $days })
+    [one] Раз в { $count } день ({ $days })
+    [few] Раз в { $count } дня ({ $days })
+   *[many] Раз в { $count } дней ({ $days })
 }
 series-more = { $count ->
     [one] и ещё { $count } бронь этой серии

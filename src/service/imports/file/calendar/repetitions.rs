@@ -67,6 +67,7 @@ pub(super) fn repetitions(rule: &str, start: &EventTime) -> Result<Vec<Date>, Ro
     let last = match pattern.ends() {
         Ends::Count(count) => dates.get((count as usize).saturating_sub(1)).copied(),
         Ends::On(date) => civil(date),
+        Ends::Never => None,
         Ends::At(at) => {
             let at =
                 i64::try_from(at.as_ms()).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());

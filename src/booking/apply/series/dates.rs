@@ -1,0 +1,152 @@
+//! Booking one date of a series from its part. Creating, changing and rolling share this.
+
+use crate::{
+    apply::{Applier, bookings::Draft},
+    authorization::Authority,
+    bookings::{
+        admission::Admission,
+        booking::Booking,
+        group_and_series::{Conflict, Series},
+        info::NewInfo,
+        judge::{check_coherent, guests::check_capacity},
+        series::{Intent, NewDate, SeriesAttendee, SeriesDate, SkipReason},
+    },
+    format::Added,
+    ids::BookingId,
+    keys,
+    memberships::balance,
+    reply::{Quota, Refusal},
+    spaces::calendar::LocalDate,
+};
+
+/// The series that dates are added to, and by whose rights.
+#[derive(Clone, Copy)]
+pub(super) struct Booker<'a> {
+    pub(super) series: &'a Series,
+    pub(super) authority: Authority,
+    pub(super) attendees: &'a [SeriesAttendee],
+    /// The intent before a change by its user, which may put dates back.
+    pub(super) before: Option<&'a Intent>,
+}
+
+/// The result of booking several dates.
+#[derive(Default)]
+pub(super) struct BookedDates {
+    pub(super) bookings: Vec<Booking>,
+    pub(super) conflicts: Vec<Conflict>,
+}
+
+impl Applier<'_> {
+    /// Judges and books one date, without its attendees. It writes nothing if it refuses.
+    pub(super) fn book_date(
+        &mut self,
+        booker: Booker<'_>,
+        intent: &Intent,
+        new: &NewDate,
+    ) -> Result<Booking, Refusal> {
+        check_coherent(&new.placement)?;
+        let Booker { series, authority, attendees, before } = booker;
+        let part = intent.part_on(new.date);
+        let desk = part.template.desk;
+
+        let admission = Admission::by(self.view(), authority, series.user);
+        let admitted = admission.case(desk, &new.placement)?.admit()?;
+        let listed = Vec::from_iter(attendees.iter().filter(|listed| listed.covers(new.date)));
+        let coming = listed.iter().filter(|listed| listed.attendee.is_invited());
+        check_capacity(self.view(), desk, series.user, coming.map(|one| &one.attendee.person))?;
+
+        let text = keys::series_details::text(self.store, series.id, part.number);
+        let info = NewInfo {
+            title: text.title,
+            answers: Added(Some(text.answers).filter(|answers| !answers.is_empty())),
+            description: Added(text.description),
+            ..NewInfo::default()
+        };
+        let with_text =
+            if listed.is_empty() { Draft::unless_empty(info) } else { Draft::with(Some(info)) };
+        let needs_decision = before.is_some_and(|before| may_be_refused_by_staff(before, new.date));
+        let draft = Draft {
+            series: Some(series.id),
+            is_recurring: series.first.is_some(),
+            is_approved: Some(new.date) <= part.template.approved_until && !needs_decision,
+            ..with_text
+        };
+        Ok(self.create(&admitted, draft))
+    }
+
+    /// Books dates for a caller, in order, and lists them in the intent. A date that is refused
+    /// becomes a gap. It writes even if it fails, so it must run atomically.
+    pub(super) fn book_dates(
+        &mut self,
+        booker: Booker<'_>,
+        intent: &mut Intent,
+        dates: &[NewDate],
+    ) -> Result<BookedDates, Refusal> {
+        let mut booked = BookedDates::default();
+        for (new, part) in dates.iter().zip(0u16..) {
+            match self.book_date(booker, intent, new) {
+                Ok(booking) => {
+                    intent.allows_overage |= balance::has_overage(self.store, &booking);
+                    add_date(booker.series, intent, new, booking.id);
+                    booked.bookings.push(booking);
+                }
+                Err(refusal) if refusal.is_transient() || refusal == Refusal::BadCommand => {
+                    return Err(refusal);
+                }
+                // A rolling series books these dates once the earlier ones are over.
+                Err(refusal)
+                    if intent.is_rolling && has_to_wait(&refusal) && !intent.dates.is_empty() =>
+                {
+                    let before = new.date.previous().unwrap_or(new.date);
+                    intent.booked_until = intent.booked_until.min(before);
+                    break;
+                }
+                Err(refusal) => {
+                    let refusal = booked.among_themselves(&dates[..usize::from(part)], refusal);
+                    intent.set_gap(new.date, Some(SkipReason::of(&refusal)));
+                    booked.conflicts.push(Conflict { part, refusal });
+                }
+            }
+        }
+        Ok(booked)
+    }
+}
+
+impl BookedDates {
+    /// Adjusts a refusal whose cause is an earlier date of the same request, because that booking
+    /// may never exist.
+    fn among_themselves(&self, earlier: &[NewDate], refusal: Refusal) -> Refusal {
+        let is_the_cause = |booking: &&Booking| match &refusal {
+            Refusal::SlotTaken { taken } => booking.interval == *taken,
+            Refusal::UserAlreadyBooked { booking: id } => *id == booking.id,
+            _ => false,
+        };
+        let Some(cause) = self.bookings.iter().find(is_the_cause) else {
+            return refusal;
+        };
+
+        let mut numbered = earlier.iter().zip(0..);
+        let found = numbered.find(|(new, _)| new.placement.interval == cause.charged());
+        found.map_or(refusal, |(_, part)| Refusal::AlreadyInRequest { part })
+    }
+}
+
+/// Whether staff may have declined or cancelled a date. If it is put back, they decide it again.
+pub(super) fn may_be_refused_by_staff(intent: &Intent, date: LocalDate) -> bool {
+    intent.dates.iter().any(|booked| booked.date == date)
+        || intent.gaps.iter().any(|gap| gap.date == date && gap.is_by_staff)
+}
+
+/// Whether a refusal passes by itself as the date comes nearer.
+pub(super) fn has_to_wait(refusal: &Refusal) -> bool {
+    matches!(refusal, Refusal::TooFarAhead | Refusal::QuotaExceeded(Quota::OpenBookings { .. }))
+}
+
+pub(super) fn add_date(series: &Series, intent: &mut Intent, new: &NewDate, booking: BookingId) {
+    intent.dates.push(SeriesDate {
+        booking,
+        date: new.date,
+        part: Some(intent.part_on(new.date).number),
+        has_own_event: series.first.is_none(),
+    });
+}

@@ -1,0 +1,127 @@
+//! Erasing the texts and the attendees that a series keeps for its later dates.
+
+use crate::{
+    apply::{Applier, guests::over_at},
+    bookings::{
+        group_and_series::Series,
+        series::{Intent, Part, PartText, StopReason},
+    },
+    gate,
+    ids::{SeriesId, UserId},
+    instant::{DAY_MS, Instant},
+    keys::{
+        self, series_details,
+        timer::{Timer, TimerKind},
+    },
+    mail::MAX_AGE_MS,
+    spaces::calendar::LocalDate,
+    text::Email,
+};
+
+/// The most series of an account that one entry erases.
+const MAX_OWN_SERIES: usize = 20;
+/// The most series from which one entry erases an attendee.
+const MAX_ERASED: usize = 400;
+
+impl Applier<'_> {
+    /// Sets the daily timer of a series that has something to erase in time. Each series has a time
+    /// of day of its own, so that they are not all due together.
+    pub(super) fn watch_series_retention(&mut self, id: SeriesId) {
+        let offset_ms = id.number().wrapping_mul(0x9e37_79b9_7f4a_7c15) % DAY_MS;
+        let today = self.now().day().starts().plus_ms(offset_ms);
+        let due = if today > self.now() { today } else { today.plus_ms(DAY_MS) };
+        self.arm(Timer { due, kind: TimerKind::SeriesExpires, id: id.number() });
+    }
+
+    /// Erases the attendees and the parts whose last dates are older than the retention period.
+    pub(in crate::apply) fn expire_series_details(&mut self, id: SeriesId) {
+        let mut series = self.stored_series(id);
+        let Some(mut intent) = series.intent.as_deref().cloned() else {
+            return;
+        };
+        let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
+        let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
+
+        let is_over = self.is_over_by(&intent, cutoff);
+        let mut has_attendees = false;
+        for listed in series_details::attendees(self.store, id) {
+            if is_over || is_before(listed.until, cutoff) {
+                series_details::delete_attendee(self.store, (id, listed.attendee.number));
+            } else {
+                has_attendees = true;
+            }
+        }
+
+        // The email that ends a part's event must find the part.
+        let part_cutoff = cutoff.min(self.now().minus_ms(MAX_AGE_MS));
+        let ended = intent.parts.windows(2).take_while(|pair| is_before(pair[1].from, part_cutoff));
+        let ended: Vec<Part> = intent.parts.drain(..ended.count()).collect();
+        for part in &ended {
+            series_details::put_text(self.store, id, part.number, PartText::default());
+        }
+
+        if has_attendees || intent.parts.len() > 1 {
+            self.watch_series_retention(id);
+        }
+        if !ended.is_empty() {
+            intent.version = intent.version.wrapping_add(1);
+            self.save_intent(&mut series, intent);
+        }
+    }
+
+    fn is_over_by(&self, intent: &Intent, cutoff: Instant) -> bool {
+        let mut bookings = intent.dates.iter().rev().map(|date| self.stored_booking(date.booking));
+        !intent.has_undecided_days() && bookings.all(|booking| over_at(&booking) <= cutoff)
+    }
+
+    /// Erases the texts of a series whose user is erased, or no longer recorded.
+    pub(in crate::apply) fn erase_series_texts(&mut self, series: &Series) {
+        if series.intent.is_some() {
+            series_details::delete_texts(self.store, series.id);
+            keys::SERIES_OF_USER.remove(self.store, (series.user, series.id));
+        }
+    }
+
+    /// Ends and erases an account's series, and takes it off those of others, as far as one entry
+    /// may. Returns whether more is left.
+    pub(in crate::apply) fn erase_from_series(&mut self, user: UserId) -> bool {
+        if !self.is_enabled(gate::STORES_SERIES_INTENT) {
+            return false;
+        }
+
+        let own = keys::SERIES_OF_USER.newest_of(self.store, user, None, MAX_OWN_SERIES + 1);
+        for id in own.iter().take(MAX_OWN_SERIES) {
+            let mut series = self.stored_series(*id);
+            let mut intent = self.intent_of(&series);
+            if intent.has_undecided_days() {
+                self.stop_rolling(&series, &mut intent, StopReason::Suspended);
+            }
+            self.save_intent(&mut series, intent);
+            self.erase_series_texts(&series);
+        }
+
+        let listed = series_details::of_account(self.store, user, MAX_ERASED + 1);
+        for key in listed.iter().take(MAX_ERASED) {
+            series_details::delete_attendee(self.store, *key);
+        }
+        own.len() > MAX_OWN_SERIES || listed.len() > MAX_ERASED
+    }
+
+    /// Takes an address off the series that list it without an account, and are newer than `after`.
+    pub(in crate::apply) fn erase_address_from_series(
+        &mut self,
+        address: &Email,
+        after: Option<SeriesId>,
+    ) {
+        if self.is_enabled(gate::STORES_SERIES_INTENT) {
+            for key in series_details::of_address(self.store, address, after, MAX_ERASED) {
+                series_details::delete_attendee(self.store, key);
+            }
+        }
+    }
+}
+
+/// Whether a local date is before the UTC day of an instant.
+fn is_before(date: LocalDate, at: Instant) -> bool {
+    date.days_since_epoch() < at.day().number()
+}

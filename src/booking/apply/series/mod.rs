@@ -1,0 +1,129 @@
+//! The commands of a series with an [intent](crate::bookings::series), and storing that.
+//!
+//! A handler changes the intent and the bookings. At the end of the entry, `calendars.rs` works out
+//! which calendar events have changed, and for whom.
+
+mod attendees;
+mod calendars;
+mod cancel;
+mod change;
+mod create;
+mod dates;
+mod erasure;
+mod notes;
+mod roll;
+
+pub(super) use notes::SeriesNotes;
+
+use super::Applier;
+use crate::{
+    accounts::account::UserStatus,
+    bookings::{
+        booking::Booking,
+        group_and_series::{MAX_SERIES_BOOKINGS, Series},
+        recurrence::Recurrence,
+        series::{self, Intent, NextRoll, PartText, SeriesCommand},
+    },
+    format::Added,
+    ids::{SeriesId, SpaceId},
+    instant::Instant,
+    keys, query,
+    reply::{Outcome, Refusal},
+};
+
+impl Applier<'_> {
+    pub(super) fn decide_series_command(
+        &mut self,
+        command: SeriesCommand,
+    ) -> Result<Outcome, Refusal> {
+        match command {
+            SeriesCommand::Roll(step) => self.atomically(|applier| applier.roll_series(&step)),
+            SeriesCommand::Restore { series, dates, skips_conflicts } => {
+                self.atomically(|applier| applier.restore_series(series, &dates, skips_conflicts))
+            }
+        }
+    }
+
+    /// Reads a series that a booking, an index or a timer names, and that therefore exists.
+    pub(super) fn stored_series(&self, id: SeriesId) -> Series {
+        keys::SERIES.get(self.store, id).expect("records name series that exist")
+    }
+
+    /// The intent of a series. For one from before format 10, it is derived and its details are
+    /// stored; the caller must then [save](Self::save_intent) it.
+    pub(super) fn intent_of(&mut self, series: &Series) -> Intent {
+        if let Some(intent) = series.intent.as_deref() {
+            return intent.clone();
+        }
+
+        let (_, bookings) = query::series(self.store, series.id).expect("it has just been read");
+        let derived = series::derive(self.store, series, &bookings, self.now());
+        let user = keys::USER.get(self.store, series.user);
+        if user.is_some_and(|user| user.status != UserStatus::Erased) {
+            keys::SERIES_OF_USER.insert(self.store, (series.user, series.id));
+            for (part, model) in derived.intent.parts.iter().zip(&derived.models) {
+                let text = self.text_of(model);
+                keys::series_details::put_text(self.store, series.id, part.number, text);
+            }
+        }
+
+        if let Some(model) = derived.models.last() {
+            self.derive_series_attendees(series.id, model, &bookings);
+        }
+        self.note_conversion(series, &derived.intent, &bookings);
+        derived.intent
+    }
+
+    fn text_of(&self, booking: &Booking) -> PartText {
+        let info = keys::booking_info::get(self.store, booking);
+        let answers = info.answers.into_inner().unwrap_or_default();
+        PartText { title: info.title, description: info.description, answers }
+    }
+
+    /// Stores a series whose parts or dates have changed. The leader looks at a rolling one again
+    /// at once.
+    ///
+    /// # Errors
+    /// The series has grown past a limit.
+    pub(super) fn save_changed_intent(
+        &mut self,
+        series: &mut Series,
+        mut intent: Intent,
+    ) -> Result<(), Refusal> {
+        intent.prune_to(self.now(), MAX_SERIES_BOOKINGS)?;
+        intent.version = intent.version.wrapping_add(1);
+
+        let at_once = NextRoll { space: series.space, revision: 0, at: self.now() };
+        intent.next_roll = intent.has_undecided_days().then_some(at_once);
+        self.save_intent(series, intent);
+        Ok(())
+    }
+
+    /// Stores a series with an intent, and keeps its index and its timer in step.
+    pub(super) fn save_intent(&mut self, series: &mut Series, mut intent: Intent) {
+        let old_roll = series.intent.as_ref().and_then(|old| old.next_roll);
+        if old_roll != intent.next_roll {
+            if let Some(old) = old_roll {
+                keys::NEXT_ROLL.delete(self.store, roll_key(series.id, old));
+            }
+            if let Some(new) = intent.next_roll {
+                keys::NEXT_ROLL.put(self.store, roll_key(series.id, new), &(series.id, new));
+            }
+        }
+        if intent.parts.len() > 1 {
+            self.watch_series_retention(series.id);
+        }
+
+        intent.sequence = intent.sequence.saturating_add(1);
+        series.rule = Recurrence { until: intent.until, ..intent.last_part().template.rule };
+        series.added = Added(None);
+        series.changed_from = Added(None);
+        series.former_weekdays = Added(None);
+        series.intent = Added(Some(Box::new(intent)));
+        keys::SERIES.save(self.store, series);
+    }
+}
+
+fn roll_key(series: SeriesId, roll: NextRoll) -> (SpaceId, (u64, (Instant, SeriesId))) {
+    (roll.space, (roll.revision.into(), (roll.at, series)))
+}

@@ -1,0 +1,241 @@
+//! The Undo of a move: the booking returns to its place, with the approval, the replies and the
+//! charges that it had there.
+//!
+//! A reply that was given after the move stays. The place is judged again, so nobody who has taken
+//! it meanwhile loses it.
+
+use super::{Applier, group_and_series::refuse_all};
+use crate::{
+    authorization::own_booking,
+    bookings::{
+        admission::Admission,
+        booking::Booking,
+        group_and_series::Conflict,
+        judge::{Admitted, check_coherent},
+        origin::Origin,
+        series::{Intent, PartNews},
+        undo::{self, FormerReply, LastMove, MAKER_UNDO_WITHIN_MS},
+    },
+    command::MoveTo,
+    format::Added,
+    gate,
+    ids::{BookingId, SeriesId},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+    mail::Topic,
+    meetings::attendee::{Attendance, Response},
+    memberships::{month::CountedBooking, saved::SavedAction},
+    query,
+    reply::{Outcome, Refusal},
+};
+
+impl Applier<'_> {
+    /// Saves what the Undo of a move needs. A booking that has begun is changed back instead.
+    pub(super) fn save_move(&mut self, old: &Booking, admitted: &Admitted) {
+        if !self.is_enabled(gate::UNDOES_MOVES) {
+            return;
+        }
+        let now = self.now();
+        if old.hold.is_some() || old.interval.starts().min(admitted.occupied.starts()) <= now {
+            return self.forget_move(old.id);
+        }
+
+        let attendees = query::attendees(self.store, old);
+        let has_new_desk = old.desk != admitted.desk.id;
+        let answers = || keys::booking_info::get(self.store, old).answers.into_inner();
+        let last = LastMove {
+            index: self.stamp.index,
+            at: now,
+            actor: self.actor,
+            before: old.clone(),
+            to: (admitted.desk.id, admitted.occupied),
+            replies: attendees.iter().filter_map(FormerReply::of).collect(),
+            answers: if has_new_desk { answers() } else { None },
+            is_undone: false,
+        };
+        keys::LAST_MOVE.put(self.store, old.id, &last);
+
+        let action = SavedAction::moved(self.stamp.index);
+        let new = admitted.place(old);
+        let months = |booking| Vec::from_iter(CountedBooking::from(booking).months());
+        self.save_for_undo(old, action);
+        if months(&new) != months(old) {
+            self.save_for_undo(&new, action);
+        }
+
+        let due = now.plus_ms(MAKER_UNDO_WITHIN_MS + 1);
+        self.arm(Timer { due, kind: TimerKind::MoveExpires, id: old.id.number() });
+    }
+
+    /// Ends the Undo of a booking's last move.
+    pub(super) fn forget_move(&mut self, id: BookingId) {
+        if self.is_enabled(gate::UNDOES_MOVES)
+            && let Some(last) = keys::LAST_MOVE.get(self.store, id)
+        {
+            keys::LAST_MOVE.delete(self.store, id);
+            if let Some(series) = last.before.series
+                && keys::LAST_SERIES_MOVE
+                    .get(self.store, series)
+                    .is_some_and(|moved| moved.index == last.index)
+            {
+                keys::LAST_SERIES_MOVE.delete(self.store, series);
+                keys::FORMER_INTENT.delete(self.store, series);
+            }
+        }
+    }
+
+    pub(super) fn expire_move(&mut self, id: BookingId) {
+        // A later move has a timer of its own.
+        if keys::LAST_MOVE.get(self.store, id).is_some_and(|last| last.deadline() < self.now()) {
+            self.forget_move(id);
+        }
+    }
+
+    /// Undoes a booking's last move, with those of the dates that moved with it. Doing it again
+    /// changes nothing. It writes even if it refuses, so it must run atomically.
+    pub(super) fn undo_move(
+        &mut self,
+        id: BookingId,
+        places: &[(BookingId, MoveTo)],
+    ) -> Result<Outcome, Refusal> {
+        let booking = own_booking(self.store, self.actor, id)?;
+        let moves = undo::moves_by(self.view(), self.actor, &booking)?;
+        let Some(index) = moves.first().map(|last| last.index) else {
+            return Ok(Outcome::Booking(booking));
+        };
+        if !moves.iter().map(|last| last.before.id).eq(places.iter().map(|(id, _)| *id)) {
+            return Err(self.stale_schedule(booking.space));
+        }
+
+        let mut conflicts = Vec::new();
+        for ((last, (_, to)), part) in moves.into_iter().zip(places).zip(0u16..) {
+            match self.move_back(last, to) {
+                Ok(()) => {}
+                Err(refusal) if refusal.is_transient() || places.len() == 1 => return Err(refusal),
+                Err(refusal) => conflicts.push(Conflict { part, refusal }),
+            }
+        }
+        if !conflicts.is_empty() {
+            return Err(refuse_all(conflicts));
+        }
+
+        if let Some(series) = booking.series {
+            self.restore_intent(series, index)?;
+        }
+        Ok(Outcome::Booking(self.stored_booking(id)))
+    }
+
+    fn move_back(&mut self, mut last: LastMove, to: &MoveTo) -> Result<(), Refusal> {
+        check_coherent(&to.placement)?;
+        let before = &last.before;
+        let moved = self.stored_booking(before.id);
+        if to.placement.interval != before.charged() {
+            return Err(Refusal::BadCommand);
+        }
+
+        // The replies come first, since the former room holds only those who came then.
+        self.restore_replies(&moved, &last.replies);
+        let interval = to.placement.interval;
+        let admission =
+            Admission::of_move(self.view(), self.actor, moved.clone(), before.desk, interval)?;
+        let admitted = admission.with_origin(Origin::Undo).admit(before.desk, &to.placement)?;
+
+        let keeps_kind = moved.kind() == before.kind();
+        let mut back = Booking {
+            space: before.space,
+            hall: before.hall,
+            desk: before.desk,
+            check_in: before.check_in,
+            checked_in_at: before.checked_in_at,
+            accepted: before.accepted,
+            approval: before.approval,
+            approved_as: before.approved_as.clone(),
+            waived_minutes: if keeps_kind { moved.waived_minutes } else { before.waived_minutes },
+            ..admitted.place(&moved)
+        };
+        if moved.desk != back.desk && self.keeps_info(&moved) && moved.info.is_some() {
+            let mut info = keys::booking_info::get(self.store, &moved);
+            info.answers = Added(last.answers.take());
+            info.approved_answers.take_if(|approved| Some(&*approved) == info.answers.as_ref());
+            keys::booking_info::put(self.store, &moved, &info);
+        }
+
+        if moved.is_pending() && !back.is_pending() {
+            self.record(moved.space, EventKind::Approved { booking: moved.id });
+        }
+        self.commit_keeping_replies(&moved, &mut back);
+        for placed in [&moved, &back] {
+            self.restore_saved_charges(placed, &[SavedAction::moved(last.index)]);
+        }
+        self.settle_marked();
+
+        last.is_undone = true;
+        keys::LAST_MOVE.put(self.store, back.id, &last);
+        Ok(())
+    }
+
+    /// Gives the attendees who have not replied since the move their former replies.
+    fn restore_replies(&mut self, booking: &Booking, replies: &[FormerReply]) {
+        for reply in replies {
+            let attendee = keys::ATTENDEE.get(self.store, (booking.id, reply.number));
+            let Some(mut attendee) = attendee.filter(|one| one.state != Attendance::Removed) else {
+                continue;
+            };
+
+            attendee.arrived_at = attendee.arrived_at.or(reply.arrived_at);
+            if attendee.response().is_none() {
+                // The move has invited them again.
+                if reply.response == Some(Response::Declined) {
+                    self.email_attendee(booking, &mut attendee, Topic::Cancelled);
+                }
+                attendee.set_response(reply.response);
+            }
+            self.save_attendee(booking, &attendee);
+        }
+    }
+
+    /// Gives a series its former templates, if the log entry at `index` has changed them. A part
+    /// that this entry began stays, since calendars have its event.
+    fn restore_intent(&mut self, id: SeriesId, index: u64) -> Result<(), Refusal> {
+        let moved = keys::LAST_SERIES_MOVE.get(self.store, id).filter(|moved| moved.index == index);
+        let Some((moved, former)) = moved.zip(keys::FORMER_INTENT.get(self.store, id)) else {
+            return Ok(());
+        };
+        let mut series = self.stored_series(id);
+        let changed = self.intent_of(&series);
+
+        let mut intent = Intent {
+            until: former.until,
+            booked_until: former.booked_until,
+            gaps: former.gaps.clone(),
+            is_rolling: former.is_rolling,
+            allows_overage: former.allows_overage,
+            ..changed.clone()
+        };
+        for part in &mut intent.parts {
+            let before = former.part(part.number).unwrap_or(former.part_on(part.from));
+            part.template = before.template;
+            part.former = before.former;
+        }
+        for date in &mut intent.dates {
+            date.date = former.date_of(date.booking).map_or(date.date, |before| before.date);
+        }
+
+        // Those who had declined lose the event again, so they are told before their replies return.
+        for part in intent.parts.iter().filter(|part| !changed.parts.contains(part)) {
+            self.tell_part(&series, &changed, part.number, PartNews::Updated);
+            self.check_dates_of_part(id, &intent, part.number);
+        }
+        self.set_series_replies(id, |attendee| {
+            let before = moved.replies.iter().find(|reply| reply.number == attendee.number);
+            attendee.response().or(before.and_then(|reply| reply.response))
+        });
+
+        keys::LAST_SERIES_MOVE.delete(self.store, id);
+        keys::FORMER_INTENT.delete(self.store, id);
+        self.save_changed_intent(&mut series, intent)
+    }
+}

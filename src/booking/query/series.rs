@@ -1,0 +1,45 @@
+//! Queries about the intent of a series: its details, and which series is due to roll on.
+
+use crate::{
+    bookings::{
+        group_and_series::Series,
+        series::{PartText, SeriesAttendee},
+    },
+    ids::SeriesId,
+    instant::Instant,
+    keys::{self, series_details},
+    store::Store,
+};
+
+/// A series without its bookings.
+#[must_use]
+pub fn series_record(store: &dyn Store, id: SeriesId) -> Option<Series> {
+    keys::SERIES.get(store, id)
+}
+
+/// A series whose next date has entered the booking window, or whose space has a new schedule.
+#[must_use]
+pub fn next_roll(store: &dyn Store, now: Instant) -> Option<SeriesId> {
+    keys::SPACE.all(store).iter().find_map(|space| {
+        let (series, roll) = keys::NEXT_ROLL.list_of(store, space.id, None, 1).pop()?;
+        (roll.revision != space.schedule_revision || roll.at <= now).then_some(series)
+    })
+}
+
+/// The texts of a part. The result must be shown only to the series' user and to staff.
+#[must_use]
+pub fn series_text(store: &dyn Store, series: SeriesId, part: u16) -> PartText {
+    series_details::text(store, series, part)
+}
+
+/// The attendees of a series, removed ones too. The result must not be shown to anybody.
+#[must_use]
+pub fn series_attendees(store: &dyn Store, series: SeriesId) -> Vec<SeriesAttendee> {
+    series_details::attendees(store, series)
+}
+
+/// As [`series_attendees`], for one of them.
+#[must_use]
+pub fn series_attendee(store: &dyn Store, series: SeriesId, number: u16) -> Option<SeriesAttendee> {
+    series_details::attendee(store, (series, number))
+}

@@ -1,0 +1,89 @@
+//! Golden bytes of what format 10 adds for series, and for the Undo of a move.
+
+use mesto_booking::{
+    Actor, Command,
+    bookings::{
+        recurrence::{Frequency, Recurrence, Weekdays},
+        series::{
+            CalendarEvent, Cancellation, Intent, IntentChange, NewDate, NewIntent, NextRoll,
+            PartNews, RollStep, SeriesCommand, SeriesDate, StopReason, Template,
+        },
+    },
+    command::MoveTo,
+    format::{Added, Since},
+    ids::{BookingId, DeskId, SeriesId},
+    ledger::EventKind,
+    mail::Topic,
+    reply::Refusal,
+    spaces::calendar::LocalDate,
+};
+
+use super::{Golden, placement};
+
+fn template() -> Template {
+    let first = placement().local.date;
+    let rule = Recurrence {
+        frequency: Frequency::Weekly,
+        interval: 2,
+        weekdays: Weekdays::of(first),
+        until: LocalDate::LAST,
+        week_start: Added(None),
+    };
+    let desk = DeskId::from_number(7);
+    Template { rule, first, desk, start_minute: 540, minutes: 90, approved_until: Some(first) }
+}
+
+#[test]
+fn the_intent_and_its_commands_keep_their_bytes() {
+    let mut golden = Golden::open("series");
+    let placement = placement();
+    let date = placement.local.date;
+    let booking = BookingId::from_number(9);
+    let series = SeriesId::from_number(13);
+    let to = (booking, MoveTo { desk: None, placement, placed_from: 3 });
+    let next = Some(NextRoll { space: placement.space, revision: 2, at: placement.bookable_from });
+
+    let cancellation = Cancellation { index: 5, actor: Actor::Operator, former_until: date };
+    let mut intent = Intent {
+        dates: vec![SeriesDate { booking, date, part: Some(0), has_own_event: true }],
+        next_roll: next,
+        stopped: Some(StopReason::NoShows),
+        last_cancellation: Some(cancellation),
+        ..Intent::new(template(), date)
+    };
+    intent.set_gap(date, None);
+    let dates = vec![NewDate { date, placement }];
+
+    let new = NewIntent {
+        template: template(),
+        until: date,
+        is_rolling: true,
+        left_out: vec![date],
+        skips_conflicts: false,
+        adopts: Some(to),
+    };
+    let change = IntentChange {
+        intent,
+        from: date,
+        answers: None,
+        dropped: vec![booking],
+        added: dates.clone(),
+        skips_conflicts: true,
+    };
+    golden.pin("new_intent", new);
+    golden.pin("intent_change", change);
+
+    let roll = SeriesCommand::Roll(RollStep { series, version: 4, dates, next });
+    let restore = SeriesCommand::Restore { series, dates: vec![to], skips_conflicts: true };
+    golden.pin("roll", Command::from(roll));
+    golden.pin("restore", Command::from(restore));
+    golden.pin("undo_move", Command::UndoMove { since: Since, booking, places: vec![to] });
+    golden.pin("too_late_to_undo", Refusal::TooLateToUndo);
+
+    let event = Added(Some(CalendarEvent::Part(1, PartNews::Skipped)));
+    let topic = Topic::Changed;
+    let due =
+        EventKind::SeriesEmailDue { since: Since, series, booking, number: Some(2), topic, event };
+    golden.pin("series_email_due", due);
+    golden.pin("user_email_due", EventKind::UserEmailDue { since: Since, booking });
+}

@@ -1,0 +1,177 @@
+//! The parts of a series' page that are about its future: how far it is booked, why it has stopped,
+//! and the dates that do not take place. Also the forms that put those back.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
+use mesto_booking::{
+    bookings::{
+        booking::Booking,
+        group_and_series::Series,
+        series::{Gap, SkipReason},
+    },
+    ids::SeriesId,
+    spaces::calendar::LocalDate,
+};
+use mesto_service::Failure;
+
+use super::series_page::{done, refusal_page, series_id};
+use crate::{
+    PageResult,
+    shared::{calls::with_retries, context::PageContext, errors, form::Form, locale::Locale},
+};
+
+pub(super) fn restore_path(series: SeriesId) -> String {
+    format!("/series/{series}/restore")
+}
+
+/// Says how far a rolling series is booked, or why it has stopped.
+pub(super) fn state(ctx: &PageContext, series: &Series) -> Markup {
+    let locale = &ctx.locale;
+    let Some(intent) = series.intent.as_deref() else {
+        return html! {};
+    };
+
+    html! {
+        @if let Some(reason) = intent.stopped {
+            div.banner.moving #series-stopped {
+                p { (locale.t_with("series-stopped", &[("code", reason.name().into())])) }
+                (change_form(ctx, series.id, ("rolling", "yes"), &locale.t("series-continue"), None))
+            }
+        } @else if intent.has_undecided_days() {
+            @let date = [("date", locale.short_date(intent.booked_until).into())];
+            p #series-rolls { (locale.t_with("series-rolls-on", &date)) }
+        }
+    }
+}
+
+/// Lists the dates from `today` on that were skipped or left out, each with the button that books
+/// it after all. `bookings` are the series' own.
+pub(super) fn gaps(
+    ctx: &PageContext,
+    series: &Series,
+    bookings: &[&Booking],
+    today: LocalDate,
+) -> Markup {
+    let locale = &ctx.locale;
+    let Some(intent) = series.intent.as_deref() else {
+        return html! {};
+    };
+    let gaps = Vec::from_iter(intent.gaps.iter().filter(|gap| gap.date >= today));
+
+    // A date that could not move with the others has kept its booking.
+    let is_kept = |gap: &Gap| {
+        let stands_for_it = |booking: &&Booking| {
+            intent.date_of(booking.id).is_some_and(|date| date.date == gap.date)
+        };
+        bookings.iter().copied().filter(stands_for_it).any(Booking::is_active)
+    };
+
+    html! {
+        @if !gaps.is_empty() {
+            section #skipped {
+                h2 { (locale.t("series-gaps")) }
+                ul.meetings {
+                    @for gap in gaps {
+                        @let date = locale.short_date(gap.date);
+                        li {
+                            div {
+                                strong { (date) }
+                                div.fine {
+                                    (reason(locale, gap.reason))
+                                    @if is_kept(gap) { ". " (locale.t("series-gap-kept")) }
+                                }
+                            }
+                            @if !is_kept(gap) {
+                                @let field = ("include", &*gap.date.to_string());
+                                (change_form(ctx, series.id, field, &locale.t("series-put-back"), Some(&date)))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn reason(locale: &Locale, reason: Option<SkipReason>) -> String {
+    let has_code = |code: &&Code| reason.is_some_and(|reason| reason.code() == code.as_str());
+    match Code::ALL.iter().find(has_code) {
+        Some(code) => errors::title(locale, &Problem::new(*code, "")),
+        None => locale.t("series-left-out"),
+    }
+}
+
+/// A button that changes a series by one field. `about` tells it from others with the same words.
+fn change_form(
+    ctx: &PageContext,
+    series: SeriesId,
+    (name, value): (&str, &str),
+    words: &str,
+    about: Option<&str>,
+) -> Markup {
+    html! {
+        form method="post" action={ "/series/" (series) "/change" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name=(name) value=(value);
+            button.small aria-label=[about.map(|about| format!("{words}: {about}"))] { (words) }
+        }
+    }
+}
+
+/// Whether the visitor can undo a series' last cancellation, and that would bring a date back.
+pub(super) fn can_restore(ctx: &PageContext, series: &Series, bookings: &[&Booking]) -> bool {
+    let cancellation = series.intent.as_ref().and_then(|intent| intent.last_cancellation);
+    let (Some(cancellation), Some(caller)) = (cancellation, ctx.caller()) else {
+        return false;
+    };
+
+    let now_ms = ctx.service().now_ms();
+    let comes_back = |booking: &&Booking| {
+        booking.cancelled_at.is_some()
+            && booking.index == cancellation.index
+            && booking.interval.starts().as_ms() > now_ms
+    };
+    let has_dates = bookings.iter().any(comes_back)
+        || series.intent.iter().flat_map(|intent| &intent.gaps).any(|gap| gap.is_restorable)
+        || cancellation.former_until != series.rule.until;
+    has_dates && (cancellation.actor == caller.actor() || caller.manages(series.space))
+}
+
+pub(super) fn restore_button(ctx: &PageContext, series: &Series, bookings: &[&Booking]) -> Markup {
+    let path = restore_path(series.id);
+    html! {
+        @if !ctx.has_undo_in_message(&path) && can_restore(ctx, series, bookings) {
+            form method="post" action=(path) data-send {
+                (ctx.hidden_fields())
+                button { (ctx.locale.t("series-restore")) }
+            }
+        }
+    }
+}
+
+/// Undoes the last cancellation. A date that is taken by now stays cancelled, and is listed.
+pub(crate) async fn restore(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = series_id(&id)?;
+    let write = form.write();
+    let before = ctx.service().local_series(&caller, id);
+
+    let call = || ctx.service().restore_series(&caller, &write, form.channel(), id, true);
+    let restored: Result<_, Failure> = with_retries(call).await;
+    match restored {
+        Ok(restored) => {
+            let is_whole = skipped(&restored.value.series) <= before.as_ref().map_or(0, skipped);
+            Ok(done(&ctx, id, if is_whole { "restored" } else { "restored-partly" }, false))
+        }
+        Err(failure) => refusal_page(&ctx, id, &form, failure).await,
+    }
+}
+
+/// How many dates of a series were refused.
+pub(super) fn skipped(series: &Series) -> usize {
+    let gaps = series.intent.iter().flat_map(|intent| &intent.gaps);
+    gaps.filter(|gap| gap.reason.is_some()).count()
+}

@@ -1,0 +1,1 @@
+undo-move-done = Zurückverschoben

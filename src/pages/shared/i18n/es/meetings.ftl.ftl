@@ -1,0 +1,1 @@
+undo-move-done = Se ha devuelto a su lugar

@@ -1,0 +1,135 @@
+//! Cancelling a range of a series' dates, and restoring them.
+
+use mesto_booking::{
+    Command, Instant,
+    bookings::{booking::Booking, series::SeriesCommand},
+    command::MoveTo,
+    format::Added,
+    gate,
+    ids::{BookingId, SeriesId},
+    query,
+    spaces::calendar::LocalDate,
+    text::TimeZoneName,
+};
+
+use super::{
+    channel::Channel,
+    group_and_series::RequestedPart,
+    placement::place_on,
+    series::ShownSeries,
+    series_change::{Bound, first_date_from, own_series},
+};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, Write, fairness::WorkKind};
+
+impl Service {
+    /// Cancels the dates of a series within a range, as far as they can still be given up. That
+    /// includes the dates that are not booked yet. Cancelling twice changes nothing.
+    ///
+    /// # Errors
+    /// Fails if it is not the caller's or none can be given up.
+    #[crate::boxed]
+    pub async fn cancel_series(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        series: SeriesId,
+        from: Option<Bound>,
+        until: Option<Bound>,
+    ) -> Result<Indexed<ShownSeries>, Failure> {
+        let write = &self.write_in_turn(caller, write, WorkKind::Exempt).await?;
+
+        let prepare = |view: &ReadView<'_>| cancel_command(view, series, from, until);
+        let command = self.read_own(caller, Consistency::Linearizable, prepare).await?.value;
+        let proposed = self.propose_or_replay(caller.actor(), write, command).await?;
+        self.show_series(caller, proposed).await
+    }
+
+    /// Undoes the last cancellation of several dates. Without one, nothing changes.
+    ///
+    /// # Errors
+    /// Returns the conflicts of all dates, unless those are to stay cancelled. Fails if a member has
+    /// not made the cancellation themselves.
+    #[crate::boxed]
+    pub async fn restore_series(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        channel: Channel,
+        series: SeriesId,
+        skips_conflicts: bool,
+    ) -> Result<Indexed<ShownSeries>, Failure> {
+        let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
+
+        let prepare = |view: &ReadView<'_>| {
+            let (dates, parts) = place_again(view, &cancelled_last(view, series)?)?;
+            Ok((SeriesCommand::Restore { series, dates, skips_conflicts }.into(), parts))
+        };
+        let proposed = self.propose_dates(caller, write, channel, prepare).await?;
+        self.show_series(caller, proposed).await
+    }
+}
+
+fn cancel_command(
+    view: &ReadView<'_>,
+    id: SeriesId,
+    from: Option<Bound>,
+    until: Option<Bound>,
+) -> Result<Command, Failure> {
+    let (series, _, zone) = own_series(view, id)?;
+    let from = from.map(|bound| bound.first(&zone));
+    let until = until.map(|bound| bound.last(&zone));
+    if until.is_some() && until < from {
+        return Err(Failure::field("/until", "out_of_range", "it must not be before `from`"));
+    }
+
+    let mut days = None;
+    if let Some(intent) = series.intent.as_deref()
+        && gate::STORES_SERIES_INTENT.is_enabled(view.format)
+    {
+        let date_from = |at: Instant| first_date_from(view, intent, &zone, at);
+        let last = match until {
+            Some(until) => date_from(until.plus_ms(1)).previous(),
+            None => None,
+        };
+        days = Some((date_from(from.unwrap_or(view.now)), last.unwrap_or(LocalDate::LAST)));
+    }
+    Ok(Command::CancelSeries { series: id, from, until: Added(until), days: Added(days) })
+}
+
+/// The bookings that a series' last cancellation has cancelled, and that have not begun.
+fn cancelled_last(view: &ReadView<'_>, id: SeriesId) -> Result<Vec<Booking>, Failure> {
+    let (series, mut bookings, _) = own_series(view, id)?;
+    let index = series.intent.as_ref().and_then(|intent| Some(intent.last_cancellation?.index));
+    bookings.retain(|booking| {
+        booking.cancelled_at.is_some()
+            && Some(booking.index) == index
+            && booking.interval.starts() > view.now
+            && series.intent.as_ref().is_none_or(|intent| !intent.is_replaced(booking.id))
+    });
+    Ok(bookings)
+}
+
+/// Each booking with the placement of its desk and time, and the same for explaining conflicts.
+type Places = (Vec<(BookingId, MoveTo)>, Vec<RequestedPart>);
+
+/// Places bookings at the desks and times that they have, or had.
+pub(super) fn place_again(view: &ReadView<'_>, bookings: &[Booking]) -> Result<Places, Failure> {
+    let mut places = Vec::new();
+    let mut parts = Vec::new();
+    for booking in bookings {
+        let time = booking.charged();
+        let placement = place_on(view, booking.desk, |_| (time.starts(), time.ends()))?;
+        places.push((booking.id, MoveTo { desk: None, placement, placed_from: booking.version }));
+
+        let space = query::space(view.store, booking.space);
+        let zone: Option<TimeZoneName> = space.map(|space| space.details.time_zone);
+        parts.push(RequestedPart {
+            desk: booking.desk,
+            when: zone.map(|zone| (time, zone)),
+            for_user: Some(booking.user),
+            is_anothers: false,
+            moving: None,
+        });
+    }
+    Ok((places, parts))
+}

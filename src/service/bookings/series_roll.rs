@@ -1,0 +1,74 @@
+//! The leader's steps that roll series on. Only the proposer has the time-zone data that places a
+//! date, so no timer of the state machine can do this.
+
+use mesto_booking::{
+    Command,
+    bookings::series::{Intent, NewDate, NextRoll, RollStep, SeriesCommand},
+    gate,
+    ids::SeriesId,
+    query,
+    spaces::calendar::LocalDate,
+};
+
+use super::{
+    placement::{place_in, space_at},
+    series_dates::interval_on,
+};
+use crate::{Failure, ReadView, Service, spaces::schedule::Schedule};
+
+/// The most dates that one step books, so that other writes wait only briefly.
+const STEP_DATES: usize = 8;
+
+impl Service {
+    /// Books the dates that the booking window has reached, for some series. The leader calls this
+    /// a few times a second. Returns whether more are due.
+    #[crate::boxed]
+    pub async fn roll_series(&self) -> bool {
+        if !self.is_enabled(gate::STORES_SERIES_INTENT) {
+            return false;
+        }
+
+        self.take_steps("series", next_step).await;
+        let due = self.read_local(|view| query::next_roll(view.store, view.now));
+        due.is_ok_and(|due| due.value.is_some())
+    }
+}
+
+fn next_step(view: &ReadView<'_>) -> Option<Command> {
+    let id = query::next_roll(view.store, view.now)?;
+    let intent = query::series_record(view.store, id)?.intent.into_inner()?;
+    Some(SeriesCommand::Roll(step_of(view, id, &intent)).into())
+}
+
+/// The step for one series. It names no next roll if a date cannot be placed, which stops the
+/// series.
+fn step_of(view: &ReadView<'_>, series: SeriesId, intent: &Intent) -> RollStep {
+    let mut step = RollStep { series, version: intent.version, dates: Vec::new(), next: None };
+    for date in intent.undecided_dates() {
+        let Ok(new) = place_date(view, intent, date) else {
+            break;
+        };
+
+        let placement = new.placement;
+        if placement.bookable_from > view.now || step.dates.len() == STEP_DATES {
+            let space = placement.space;
+            let revision = placement.schedule_revision;
+            step.next = Some(NextRoll { space, revision, at: placement.bookable_from });
+            break;
+        }
+        step.dates.push(new);
+    }
+    step
+}
+
+/// Places a date of a series by the template of its part.
+pub(super) fn place_date(
+    view: &ReadView<'_>,
+    intent: &Intent,
+    date: LocalDate,
+) -> Result<NewDate, Failure> {
+    let template = &intent.part_on(date).template;
+    let space = space_at(view, template.desk)?;
+    let interval = interval_on(view, template, date)?;
+    Ok(NewDate { date, placement: place_in(view.format, &Schedule::of(&space)?, interval)? })
+}
