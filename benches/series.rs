@@ -1,4 +1,5 @@
-//! Series benchmark: the processor time that one node needs to change a year's weekly meeting with 50 attendees.
+//! Series benchmark: the processor time that one node needs to change a series at its limits: 106
+//! dates with 50 attendees.
 //!
 //! It measures the leader of three processes, which also serves the requests and sends no email. It fails at 50 ms for a change.
 //!
@@ -45,16 +46,21 @@ async fn main() {
     call(1, Method::PUT, "/admin/spaces/house", OPERATOR, &space).await;
     let (anna, leader) = (cluster.person("anna").await.token, cluster.leader().await);
     let first = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date() + 1.day();
-    let series = json!({"desk": rooms[0], "starts_at": format!("{first}T09:00:00Z"), "rrule": "FREQ=WEEKLY;COUNT=52", "attendees": people(0)});
+    let series = json!({"desk": rooms[0], "starts_at": format!("{first}T09:00:00Z"), "rrule": "FREQ=DAILY;COUNT=106", "attendees": people(0)});
     let series = call(leader, Method::POST, "/bookings/series", &anna, &series).await;
     let path = format!("/bookings/series/{}", series["id"].as_str().expect("an id"));
-    let changes: [(&str, Change); 3] = [
+    let changes: [(&str, Change); 5] = [
         ("time", |round| json!({"start_time": format!("{}:00", 10 + round % 2)})),
         (
             "title and description",
             |round| json!({"title": format!("Sync {round}"), "description": format!("Agenda {round}")}),
         ),
         ("one attendee", |round| json!({"attendees": people((round + 1) % 2)})),
+        ("the same attendees", |_| json!({"attendees": people(0)})),
+        (
+            "all attendees",
+            |round| json!({"attendees": if round % 2 == 0 { json!([]) } else { people(0) }}),
+        ),
     ];
     let mut slowest: f64 = 0.0;
     for (name, change) in changes {
