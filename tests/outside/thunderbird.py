@@ -82,6 +82,16 @@ def emails(seen):
     return new or None
 
 
+def take_emails(thunderbird, seen, count, what):
+    """Gives Thunderbird the next `count` emails, each about one event, and returns the dates that it then shows."""
+    messages = []
+    while len(messages) < count:
+        messages += until(f"email {len(messages) + 1} about {what}", MAIL_SECONDS, lambda: emails(seen))
+    assert len(messages) == count, f"{len(messages)} emails about {what}"
+    assert all(message.count("BEGIN:VEVENT") == 1 for message in messages)
+    return [thunderbird.run("take", message, OUTSIDER) for message in messages][-1]
+
+
 def local(date, days, hour):
     """An hour in the space, some days after a date."""
     return datetime.datetime.combine(date + datetime.timedelta(days=days), datetime.time(hour), ZONE)
@@ -125,15 +135,15 @@ def main(thunderbird):
     path, bookings = f"/bookings/series/{series['id']}", [f"/bookings/{it['id']}" for it in series["bookings"]]
     thunderbird.connect()
     thunderbird.run("begin", OUTSIDER)
-    for what, request in [
-        ("creation, across a change of the clocks", None),
-        ("a moved date", (bookings[1], admin, {"starts_at": at(9, 15)}, "PATCH")),
-        ("a cancelled date", (bookings[2] + "/cancel", admin, {})),
-        ("a change from a date on", (path, admin, {"from": at(21, 0), "start_time": "11:00", "title": "Review"}, "PATCH")),
-        ("the first date cancelled", (bookings[0] + "/cancel", admin, {})),
-        ("other weekdays", (path, admin, {"from": at(28, 0), "weekdays": ["mon", "wed"]}, "PATCH")),
-        ("the room's feed", None),
-        ("the series cancelled", (path + "/cancel", admin, {})),
+    for what, count, request in [
+        ("creation, across a change of the clocks", 1, None),
+        ("a moved date", 2, (bookings[1], admin, {"starts_at": at(9, 15)}, "PATCH")),
+        ("a cancelled date", 1, (bookings[2] + "/cancel", admin, {})),
+        ("a change from a date on", 2, (path, admin, {"from": at(21, 0), "start_time": "11:00", "title": "Review"}, "PATCH")),
+        ("the first date cancelled", 1, (bookings[0] + "/cancel", admin, {})),
+        ("other weekdays", 2, (path, admin, {"from": at(28, 0), "weekdays": ["mon", "wed"]}, "PATCH")),
+        ("the room's feed", 0, None),
+        ("the series cancelled", 3, (path + "/cancel", admin, {})),
     ]:
         if request:
             call(*request)
@@ -142,8 +152,7 @@ def main(thunderbird):
             link = BASES[0].removesuffix("/api/v1") + call(f"/desks/{room}/calendar-token", admin, {})["path"]
             shown, expected = thunderbird.run("subscribe", link), [[start, end, "Room"] for start, end, _ in expected]
         else:
-            [message] = until(f"the email about {what}", MAIL_SECONDS, lambda: emails(seen))
-            shown = thunderbird.run("take", message, OUTSIDER)
+            shown = take_emails(thunderbird, seen, count, what)
         assert sorted(shown) == expected, f"after {what}:\n{sorted(shown)}\n{expected}"
         print(f"{what}: {len(shown)} dates")
 
