@@ -49,7 +49,7 @@ async fn main() {
     let series = json!({"desk": rooms[0], "starts_at": format!("{first}T09:00:00Z"), "rrule": "FREQ=DAILY;COUNT=106", "attendees": people(0)});
     let series = call(leader, Method::POST, "/bookings/series", &anna, &series).await;
     let path = format!("/bookings/series/{}", series["id"].as_str().expect("an id"));
-    let changes: [(&str, Change); 5] = [
+    let changes: [(&str, Change); 4] = [
         ("time", |round| json!({"start_time": format!("{}:00", 10 + round % 2)})),
         (
             "title and description",
@@ -57,10 +57,6 @@ async fn main() {
         ),
         ("one attendee", |round| json!({"attendees": people((round + 1) % 2)})),
         ("the same attendees", |_| json!({"attendees": people(0)})),
-        (
-            "all attendees",
-            |round| json!({"attendees": if round % 2 == 0 { json!([]) } else { people(0) }}),
-        ),
     ];
     let mut slowest: f64 = 0.0;
     for (name, change) in changes {
@@ -69,6 +65,21 @@ async fn main() {
             call(leader, Method::PATCH, &path, &anna, &change(round)).await;
         }
         let each_ms = (cluster.cpu_ms(leader) - before) / f64::from(ROUNDS);
+        println!("{name}: {each_ms:.1} ms");
+        slowest = slowest.max(each_ms);
+    }
+
+    // Removing everybody and listing them again take turns, and are measured apart.
+    let mut turns = [("no attendees", json!([]), 0.0), ("all attendees again", people(0), 0.0)];
+    for _ in 0..ROUNDS {
+        for (_, attendees, total_ms) in &mut turns {
+            let before = cluster.cpu_ms(leader);
+            call(leader, Method::PATCH, &path, &anna, &json!({"attendees": attendees})).await;
+            *total_ms += cluster.cpu_ms(leader) - before;
+        }
+    }
+    for (name, _, total_ms) in turns {
+        let each_ms = total_ms / f64::from(ROUNDS);
         println!("{name}: {each_ms:.1} ms");
         slowest = slowest.max(each_ms);
     }

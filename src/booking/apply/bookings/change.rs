@@ -139,12 +139,16 @@ impl Applier<'_> {
             if let Some(answers) = answers {
                 self.set_answers(&booking, answers);
             }
-            if let Some(people) = attendees {
-                self.add_attendees(&booking, people)?;
-            }
+            let new_details = match attendees {
+                Some(people) => {
+                    let attendees = Some(self.add_attendees(&booking, people)?);
+                    StoredDetails { attendees, ..self.stored_details(&booking, false) }
+                }
+                None => self.stored_details(&booking, compares_attendees),
+            };
 
             // The answers, description and attendees share one new version and one event.
-            if old_details != self.stored_details(&booking, compares_attendees) {
+            if old_details != new_details {
                 self.commit(&mut booking);
                 self.record(booking.space, EventKind::DetailsChanged { booking: id });
             }

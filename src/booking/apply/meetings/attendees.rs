@@ -3,18 +3,14 @@
 use crate::{
     accounts::unproven::is_stranger,
     apply::{Applier, full},
-    bookings::{booking::Booking, judge::guests::check_room_for},
+    bookings::{booking::Booking, judge::guests::check_room_for_listed},
     command::Actor,
     format::Added,
     gate, keys,
     ledger::EventKind,
     mail::Topic,
-    meetings::{
-        attendee::{
-            Attendance, Attendee, MAX_ATTENDEES, MAX_ATTENDEES_EVER, Person, account_of,
-            find_listed,
-        },
-        recipients::RecipientKind,
+    meetings::attendee::{
+        Attendance, Attendee, MAX_ATTENDEES, MAX_ATTENDEES_EVER, Person, account_of, find_listed,
     },
     query,
     reply::{Invalid, Refusal},
@@ -47,12 +43,13 @@ impl Applier<'_> {
         }
     }
 
-    /// Invites these people, and then checks the result. A refusal does not take the writes back.
+    /// Invites these people, and then checks and returns the list. A refusal does not take the
+    /// writes back.
     pub(in crate::apply) fn add_attendees(
         &mut self,
         booking: &Booking,
         people: Vec<Person>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<Vec<Attendee>, Refusal> {
         let before = query::attendees(self.store, booking);
         self.invite_beside(booking, &before, people);
         let after = query::attendees(self.store, booking);
@@ -60,7 +57,7 @@ impl Applier<'_> {
 
         let invited = |listed: &[Attendee]| listed.iter().filter(|one| one.is_invited()).count();
         if invited(&after) == invited(&before) {
-            return Ok(());
+            return Ok(after);
         }
 
         if !booking.is_active() || booking.interval.ends() <= self.now() {
@@ -72,7 +69,8 @@ impl Applier<'_> {
         {
             return Err(Refusal::EmailUnverified);
         }
-        check_room_for(self.view(), booking.desk, booking)
+        check_room_for_listed(self.view(), booking.desk, booking, &after)?;
+        Ok(after)
     }
 
     /// Checks a booking's list, together with the people whom its waitlist entry is still to add.
@@ -231,9 +229,7 @@ impl Applier<'_> {
         let topic = if is_first && attendee.user.is_none() { Topic::Booked } else { topic };
         match topic {
             _ if is_first => {
-                if !attendee.emailed
-                    && self.admit_recipient(booking, address, RecipientKind::of(attendee))
-                {
+                if !attendee.emailed && self.admit_attendee(booking, attendee) {
                     attendee.emailed = true;
                     self.mark_emailed_in_series(booking, attendee);
                 }

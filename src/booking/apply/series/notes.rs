@@ -16,7 +16,10 @@ use crate::{
     keys::{self, series_details},
     ledger::EventKind,
     mail::Topic,
-    meetings::attendee::{Attendee, Person},
+    meetings::{
+        attendee::{Attendee, Person},
+        recipients::RecipientKind,
+    },
     query,
 };
 
@@ -35,6 +38,8 @@ pub(in crate::apply) struct SeriesNotes {
     people: Option<(SeriesId, Vec<Listed>)>,
     /// The attendees who have been marked as emailed on all their dates.
     marked: Vec<(SeriesId, u16)>,
+    /// The attendees whose invitations the limits have held back, in one space.
+    held_back: Vec<(SeriesId, SpaceId, u16)>,
     /// The dates that this has changed. Each gets one record, however many attendees were marked.
     marked_dates: BTreeSet<BookingId>,
 }
@@ -102,6 +107,33 @@ impl Applier<'_> {
                 topic,
             });
         }
+    }
+
+    /// As [`Self::admit_recipient`], for an attendee. The limits only get tighter within an entry,
+    /// so one who is held back for one date of a series is not judged again for the others.
+    pub(in crate::apply) fn admit_attendee(
+        &mut self,
+        booking: &Booking,
+        attendee: &Attendee,
+    ) -> bool {
+        let key = match booking.recurring_event() {
+            Some(series) if self.is_enabled(gate::STORES_SERIES_INTENT) => {
+                Some((series, booking.space, attendee.number))
+            }
+            _ => None,
+        };
+        if key.is_some_and(|key| self.series.held_back.contains(&key)) {
+            return false;
+        }
+
+        let address = attendee.person.email.as_ref();
+        let is_admitted = address.is_some_and(|address| {
+            self.admit_recipient(booking, address, RecipientKind::of(attendee))
+        });
+        if !is_admitted {
+            self.series.held_back.extend(key);
+        }
+        is_admitted
     }
 
     /// Notes a change of a date that causes no email of its own.

@@ -6,7 +6,7 @@ use crate::{
     gate,
     ids::{BookingId, DeskId, UserId},
     keys,
-    meetings::attendee::Person,
+    meetings::attendee::{Attendee, Person},
     memberships::team::is_reserved_for_other_teams,
     reply::{Invalid, Quota, RecordKind, Refusal},
     spaces::{desk_kind::DeskKind, layout::Desk},
@@ -142,8 +142,18 @@ pub(crate) fn check_room_for(
     desk: DeskId,
     booking: &Booking,
 ) -> Result<(), Refusal> {
-    let invited = crate::query::invited(view.store, booking);
+    check_room_for_listed(view, desk, booking, &crate::query::attendees(view.store, booking))
+}
+
+/// As [`check_room_for`], for a booking whose attendees have been read.
+pub(crate) fn check_room_for_listed(
+    view: View<'_>,
+    desk: DeskId,
+    booking: &Booking,
+    listed: &[Attendee],
+) -> Result<(), Refusal> {
+    let invited = listed.iter().filter(|attendee| attendee.is_invited());
     let to_invite = crate::query::attendees_to_invite(view.store, booking);
-    let people = invited.iter().map(|attendee| &attendee.person).chain(&to_invite);
+    let people = invited.map(|attendee| &attendee.person).chain(&to_invite);
     check_capacity(view, desk, booking.user, people)
 }
