@@ -156,7 +156,7 @@ pub(super) fn reply_button(
         form method="post" action={ "/bookings/" (details.booking.id) "/" (action) } data-send {
             (ctx.hidden_fields())
             @if let Some(series) = series { input type="hidden" name="series" value=(series); }
-            button.quiet.accept[action == "accept"] aria-label={ (words) ": " (when) } { (words) }
+            button.quiet[action != "accept"] aria-label={ (words) ": " (when) } { (words) }
         }
     }
 }
