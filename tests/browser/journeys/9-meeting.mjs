@@ -131,9 +131,10 @@ export const alone = {
     await tablet.getByText(`Taken until ${local(starts + 4 * QUARTER_MS)}`).waitFor({ timeout: 120000 });
     await looked(tablet, DESKTOP, "display");
     await tablet.getByRole("button", { name: local(starts + QUARTER_MS) }).click();
-    await tablet.getByText(`Taken until ${local(starts + QUARTER_MS)}`).waitFor();
+    await tablet.getByText("Free", { exact: true }).waitFor();
     const ended = await api("GET", `/bookings/${booking}`, { token: admin });
-    assert.deepEqual([Date.parse(ended.ends_at), ended.approval, Boolean(ended.checked_in_at)], [starts + QUARTER_MS, "approved", true]);
+    assert.ok(Date.parse(ended.ends_at) <= Date.now(), ended.ends_at);
+    assert.deepEqual([Date.parse(ended.charged.ends_at), ended.approval, Boolean(ended.checked_in_at)], [starts + QUARTER_MS, "approved", true]);
 
     await tablet.context().setOffline(true);
     await tablet.getByText("may be out of date").waitFor();
