@@ -204,7 +204,10 @@ pub(super) async fn let_time_pass(world: &mut World) -> Checked {
     let minutes = *world.rng.pick(&[7, 7, 25, 25, 60, 60, 150, 400, 1_000]);
     if world.rng.one_in(60) {
         // Emails that wait for two days are dropped, so a long wait has the mailer running.
-        for days in [1, 1, 1, 1, 1, 1, 1, 30] {
+        // Only a series has dates after the first week.
+        let has_series = world.bookings().iter().any(|booking| booking.series.is_some());
+        let waits: &[u64] = if has_series { &[1; 37] } else { &[1, 1, 1, 1, 1, 1, 1, 30] };
+        for days in waits {
             emails::read_mail(world).await?;
             world.wait_until(world.now().plus_ms(days * DAY_MS)).await;
         }

@@ -34,8 +34,11 @@ type Parts = BTreeMap<(String, DeskKind, bool), Vec<Interval>>;
 
 /// The months from the start of the scenario to the last that can have a booking.
 fn months(world: &World) -> impl Iterator<Item = Month> + use<> {
+    months_until(terms::current_month(world).next())
+}
+
+fn months_until(last: Month) -> impl Iterator<Item = Month> {
     let first = "2026-03".parse().ok();
-    let last = terms::current_month(world).next();
     std::iter::successors(first, |it: &Month| Some(it.next())).take_while(move |it| *it <= last)
 }
 
@@ -46,8 +49,11 @@ fn days(world: &World, user: UserId, month: Month) -> Vec<DayCharges> {
 /// Adds up the stored charges of all members, and those that their anonymous months had.
 pub(super) fn taken(world: &World) -> Taken {
     let mut taken = world.history.sums.clone();
+
+    // A series reaches as far as the booking window of 60 days, and so do the bookings beside it.
+    let last = terms::current_month(world).next().next().next();
     for user in MEMBERS.map(|name| world.user(name).id) {
-        for month in months(world) {
+        for month in months_until(last) {
             for day in days(world, user, month) {
                 let mut paid = BTreeSet::new();
                 for charge in day.charges {
