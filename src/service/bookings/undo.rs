@@ -137,8 +137,11 @@ impl Service {
     #[must_use]
     pub fn undo_deadline(&self, caller: &Caller, booking: &Booking) -> Option<Instant> {
         let read = self.read_local(|view| {
+            // A booking that this node has not applied yet is the result of the caller's own write.
+            let is_just_made = view.index < mesto_booking::ids::index_of(booking.id.number());
             undo::is_open(view.judged(), booking)
-                && undo::by_maker(view.judged(), caller.actor(), booking.id).is_some()
+                && (is_just_made
+                    || undo::by_maker(view.judged(), caller.actor(), booking.id).is_some())
         });
         read.ok()?.value.then(|| undo::deadline(booking))
     }
