@@ -124,7 +124,10 @@ fn change_form(
 /// Whether the visitor can undo a series' last cancellation, and that would bring a date back.
 pub(super) fn can_restore(ctx: &PageContext, series: &Series, bookings: &[&Booking]) -> bool {
     let cancellation = series.intent.as_ref().and_then(|intent| intent.last_cancellation);
-    let (Some(cancellation), Some(caller)) = (cancellation, ctx.caller()) else {
+    let Some(cancellation) = cancellation else {
+        return false;
+    };
+    let Some(caller) = ctx.caller() else {
         return false;
     };
 

@@ -86,7 +86,8 @@ fn parts(
         Pattern::from(series.rule).dates(series.first.get()?).into_iter().filter_map(civil);
     let mut occurrences: BTreeMap<Date, Option<IcalEvent>> =
         by_rule.map(|date| (date, None)).collect();
-    let (mut moved, mut added) = (Vec::new(), Vec::new());
+    let mut moved = Vec::new();
+    let mut added = Vec::new();
     for event in dates {
         match occurrences.get_mut(&local(&event).date()) {
             Some(free @ None) => *free = Some(event),
@@ -102,7 +103,8 @@ fn parts(
         }
     }
     let used = || occurrences.iter().filter(|(_, it)| it.is_some()).map(|(date, _)| *date);
-    let (first, last) = (used().next()?, used().next_back()?);
+    let first = used().next()?;
+    let last = used().next_back()?;
     let skipped = occurrences.range(first..=last).filter(|(_, it)| it.is_none());
     let starts = instant(zone, first.to_datetime(time))?;
     let rule = IcalEvent {

@@ -236,7 +236,10 @@ impl Applier<'_> {
         number: u16,
     ) -> BTreeMap<Option<u16>, BookingId> {
         let mut recipients = BTreeMap::new();
-        let (Some(part), Some(last)) = (intent.part(number), intent.dates.last()) else {
+        let Some(part) = intent.part(number) else {
+            return recipients;
+        };
+        let Some(last) = intent.dates.last() else {
             return recipients;
         };
 
