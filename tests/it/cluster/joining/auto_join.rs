@@ -128,10 +128,13 @@ async fn without_a_majority_of_the_data_nodes_wait_for_a_person() {
     assert_waits(&mut cluster, 2, "only the first listed node").await;
     assert_waits(&mut cluster, 1, "node 3 belongs to").await;
 
-    // Now only a member list tells of the cluster.
+    // Now only a member list tells of the cluster. Node 2 stops first: if it saw the data of the
+    // killed node 3 beside its own, it would close its peer port, and node 1 would name it instead.
     cluster.terminate(1);
+    cluster.terminate(2);
     lose_volume(&mut cluster, 3, false);
     assert_waits(&mut cluster, 3, "this node has no data").await;
+    assert_waits(&mut cluster, 2, "only the first listed node").await;
     let silent = format!("node 3 at {} does not answer", cluster.addresses(3).1);
     assert_waits(&mut cluster, 1, &silent).await;
     cluster.terminate(3);
