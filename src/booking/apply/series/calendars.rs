@@ -221,7 +221,12 @@ impl Applier<'_> {
                 emails.add(EventKey::Part(part_of(date)), email);
             }
             let is_approval = self.series.approved.contains(&email.booking);
-            if is_separated && email.topic == Topic::Booked && !is_approval {
+            // After a late check-in, the email about the no-show may still be unsent. It would
+            // then have the date's own event, and leave the date in its part too.
+            let has_come =
+                |booking: &Booking| booking.id == email.booking && booking.checked_in_at.is_some();
+            let was_in_part = is_approval || separated.iter().any(has_come);
+            if is_separated && email.topic == Topic::Booked && !was_in_part {
                 new_to.insert((email.booking, email.number));
             }
         }
