@@ -111,15 +111,17 @@ impl IdentityClaims {
     }
 
     /// The team that the claim names, as a change of the user's team. The user's own wins among
-    /// several. A value that names no team takes the user out of theirs, and a claim that is
-    /// missing changes nothing.
+    /// several. A claim that names no team takes the user out of theirs. So does a missing one,
+    /// since providers leave out an empty list of groups. One that is withheld changes nothing.
     pub(super) fn team(
         &self,
         path: &str,
         teams: &[Team],
         own: Option<TeamId>,
     ) -> Option<Option<TeamId>> {
-        self.claim(path)?;
+        if self.is_withheld(path) {
+            return None;
+        }
 
         let teams = || teams.iter().map(|team| (team.name.as_str(), team.id));
         // Keycloak writes a group as a path.

@@ -68,6 +68,9 @@ async fn the_team_claim_names_a_team_and_a_withheld_one_keeps_it() {
         (anna_with("groups", json!(["all", "/acme"])), &team),
         (overage(), &team),
         (anna_with("groups", json!(["all"])), &Value::Null),
+        (anna_with("groups", json!(["acme"])), &team),
+        // Providers leave out an empty list of groups.
+        (person("1", ANNA), &Value::Null),
     ] {
         assert_eq!(&setup.account(&claims).await["team"], expected, "{claims}");
     }
