@@ -143,6 +143,10 @@ impl Space {
             name: "Team".parse().ok(),
             allowances: Some(vec![allowance]),
             zones: None,
+            codes: Added(None),
+            customer_ref: Added(None),
+            from: Added(None),
+            until: Added(None),
         };
         let command = MembershipCommand::SaveTeam {
             since: Since,

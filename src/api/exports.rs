@@ -7,7 +7,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use jiff::civil::Date;
-use mesto_booking::spaces::calendar::LocalDate;
+use mesto_booking::{spaces::calendar::LocalDate, statistics::Month};
 use mesto_service::{
     Indexed,
     exports::{Export, ExportFormat, ExportKind, Selection},
@@ -15,7 +15,7 @@ use mesto_service::{
 
 use crate::{
     App,
-    extract::{Administrator, Parameters, PathText, Query, RawQuery, bad_query},
+    extract::{Administrator, Parameters, PathText, Query, RawQuery, SignedIn, bad_query},
     problem::{Code, Problem},
     response::Download,
 };
@@ -34,19 +34,14 @@ impl Parameters for ExportQuery {
         ("from", false),
         ("until", false),
         ("month", false),
+        ("payer", false),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let separator = match query.one("separator").as_deref() {
-            None | Some("comma") => ',',
-            Some("semicolon") => ';',
-            Some(_) => return Err(bad_query("separator", "it must be comma or semicolon")),
-        };
-        let format = match query.one("format").as_deref() {
-            None | Some("csv") => ExportFormat::Csv { separator },
-            Some("xlsx") => ExportFormat::Xlsx,
-            Some(_) => return Err(bad_query("format", "it must be csv or xlsx")),
-        };
+        let format = take_format(query)?;
+        let payer = query.one("payer").map(|text| text.parse()).transpose();
+        let payer =
+            payer.map_err(|_| bad_query("payer", "it must be a `payer` of the statement"))?;
 
         let from = take_date(query, "from")?;
         let until = take_date(query, "until")?;
@@ -62,8 +57,37 @@ impl Parameters for ExportQuery {
             from,
             until,
             month: crate::memberships::month(query)?,
+            payer,
         };
         Ok(Self { format, selection })
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct OwnChargesQuery {
+    format: ExportFormat,
+    month: Option<Month>,
+}
+
+impl Parameters for OwnChargesQuery {
+    const NAMES: &'static [(&'static str, bool)] =
+        &[("format", false), ("separator", false), ("month", false)];
+
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        Ok(Self { format: take_format(query)?, month: crate::memberships::month(query)? })
+    }
+}
+
+fn take_format(query: &mut RawQuery) -> Result<ExportFormat, Problem> {
+    let separator = match query.one("separator").as_deref() {
+        None | Some("comma") => ',',
+        Some("semicolon") => ';',
+        Some(_) => return Err(bad_query("separator", "it must be comma or semicolon")),
+    };
+    match query.one("format").as_deref() {
+        None | Some("csv") => Ok(ExportFormat::Csv { separator }),
+        Some("xlsx") => Ok(ExportFormat::Xlsx),
+        Some(_) => Err(bad_query("format", "it must be csv or xlsx")),
     }
 }
 
@@ -85,7 +109,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
 ///
 /// Members, desks, bookings, usage or a month's statement as a file for a spreadsheet, with names rather than ids. The first three can be imported again.
 /// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
-/// for each plan, allowance and pass, in hours and days.
+/// for each plan, allowance and pass, in hours and days. `charges` is the statement itemised by booking, and its rows add up to it.
 #[utoipa::path(
     get,
     path = "/api/v1/admin/exports/{list}",
@@ -95,8 +119,8 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
         (
             "list" = String,
             Path,
-            description = "`members`, `desks`, `bookings`, `usage` or `statement`",
-            pattern = "^(members|desks|bookings|usage|statement)$",
+            description = "`members`, `desks`, `bookings`, `usage`, `statement` or `charges`",
+            pattern = "^(members|desks|bookings|usage|statement|charges)$",
         ),
         (
             "format" = Option<String>,
@@ -129,6 +153,11 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
             format = Date,
         ),
         (
+            "payer" = Option<String>,
+            Query,
+            description = "Only this payer of the statement or of the charges, by id",
+        ),
+        (
             "month" = Option<String>,
             Query,
             description = "The month of usage or of the statement, `YYYY-MM`; the current one if \
@@ -156,7 +185,7 @@ pub(crate) async fn download(
     let unknown = || {
         Problem::new(
             Code::NotFound,
-            "members, desks, bookings, usage and statement can be exported",
+            "members, desks, bookings, usage, statement and charges can be exported",
         )
     };
     let kind = ExportKind::from_name(&list).ok_or_else(unknown)?;
@@ -164,6 +193,54 @@ pub(crate) async fn download(
     let ExportQuery { format, selection } = query.value;
     let export = app.service.export_list(&admin, kind, format, &selection).await?;
     Ok(response(export))
+}
+
+/// My itemised statement
+///
+/// The caller's own lines of a month and those of the team that they manage, with a row for each booking.
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/charges",
+    tag = "me",
+    operation_id = "export_my_charges",
+    params(
+        (
+            "format" = Option<String>,
+            Query,
+            description = "`csv` (the default) or `xlsx`",
+            pattern = "^(csv|xlsx)$",
+        ),
+        (
+            "separator" = Option<String>,
+            Query,
+            description = "Of a CSV file: `comma` (the default) or `semicolon`",
+            pattern = "^(comma|semicolon)$",
+        ),
+        (
+            "month" = Option<String>,
+            Query,
+            description = "`YYYY-MM`; the current month if left out",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
+    ),
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content(
+                (String = "text/csv"),
+                (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
+            ),
+        ),
+    ),
+)]
+pub(crate) async fn own_charges(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<OwnChargesQuery>,
+) -> Result<Response, Problem> {
+    let OwnChargesQuery { format, month } = query.value;
+    Ok(response(app.service.export_own_charges(&caller, format, month).await?))
 }
 
 /// Responds with an export as a download.

@@ -141,6 +141,7 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::NotPending => Code::NotPending,
         Refusal::OverCapacity { .. } => Code::OverCapacity,
         Refusal::TooLateToUndo => Code::TooLateToUndo,
+        Refusal::MonthClosed(..) => Code::MonthClosed,
         Refusal::MonthNotEnded => Code::MonthNotEnded,
         Refusal::TeamNameTaken => Code::TeamNameTaken,
         Refusal::TeamInUse { .. } => Code::TeamInUse,
@@ -311,6 +312,10 @@ mod tests {
             Refusal::ApprovalPending,
             Refusal::NotPending,
             Refusal::OverCapacity { capacity: 1 },
+            Refusal::MonthClosed(
+                mesto_booking::format::Since,
+                mesto_booking::statistics::Month::from_number(0),
+            ),
             Refusal::MonthNotEnded,
             Refusal::TooLateToUndo,
             Refusal::TeamNameTaken,

@@ -53,6 +53,7 @@ fn table() -> Vec<Operation> {
         accounts::me { show, change, erase, change_password, export }
         memberships::plans { mine }
         statements::months { mine }
+        exports { own_charges }
         memberships::my_team { show, bookings, remove_member }
         memberships::my_team { invite, invitations, accept, delete_invitation }
         memberships::assignments { mine }
@@ -104,7 +105,8 @@ fn table() -> Vec<Operation> {
         accounts::admin { list, show, change, erase }
         memberships::plans { create, list, show, change, delete }
         memberships::teams { create, list, show, change, delete }
-        memberships::passes { give, list, remove }
+        memberships::leaving { preview, end, undo }
+        memberships::passes { give, list, remove, take_back }
         statements::usage { show }
         statements::months { show, close }
         exports { download }

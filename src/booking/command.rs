@@ -532,7 +532,12 @@ pub enum Command {
     /// caller who made it.
     UndoOwnBooking { since: Since<9>, booking: BookingId },
     /// Changes a room's description, photo or own rules. Operator and admins.
-    ChangeRoom { since: Since<9>, desk: DeskId, change: crate::spaces::room::RoomChange },
+    ChangeRoom {
+        since: Since<9>,
+        desk: DeskId,
+        change: crate::spaces::room::RoomChange,
+        code: Added<10, Option<crate::text::Code>>,
+    },
     /// Gives a booking that was released as a no-show its desk back, and checks it in. Any other
     /// booking is only checked in. As [`Self::CreateBooking`].
     CheckInLate {

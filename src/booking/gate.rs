@@ -267,3 +267,16 @@ pub const EMAILS_OWN_TEXT: Gate = Gate(10);
 pub const REMEMBERS_OPT_OUT_LINKS: Gate = Gate(10);
 /// Whether an attendee who is listed again keeps their place in the index of their address.
 pub const KEEPS_ATTENDEE_INDEX: Gate = Gate(10);
+/// Whether plans, teams and assigned desks can have [dates](crate::memberships::dates), and a
+/// member who accepts a team's invitation joins from that day.
+pub const HAS_MEMBERSHIP_DATES: Gate = Gate(10);
+/// Whether a booking of a member's own assigned desk is charged to no allowance.
+pub const INCLUDES_OWN_DESKS: Gate = Gate(10);
+/// Whether lines have codes, spaces and [itemised rows](crate::statements::itemised).
+pub const ITEMISES_STATEMENTS: Gate = Gate(10);
+/// Whether staff can correct a booking that is over, and record a visit within slots.
+pub const CORRECTS_PAST_BOOKINGS: Gate = Gate(10);
+/// Whether a member who leaves early pays for the time within the cancellation deadline.
+pub const CHARGES_LATE_LEAVING: Gate = Gate(10);
+/// Whether letter case makes no second outside customer.
+pub const IGNORES_CASE_OF_CUSTOMERS: Gate = Gate(10);

@@ -181,6 +181,22 @@ pub enum Invalid {
     AnonymousMonth,
     #[error("the booking is anonymous, and can no longer be waived")]
     WaiverOfAnonymous,
+    #[error("the last day is before the first")]
+    EndBeforeStart,
+    #[error("there is no plan, team or owner whose dates could change; name one")]
+    NothingToDate,
+    #[error("a date is at most a year ago and ten years ahead; check the year")]
+    DateOutOfRange,
+    #[error("the member has no dated change that could be undone")]
+    NoMembershipChange,
+    #[error("only a booking that is over can be corrected, and only to a time that is over")]
+    CorrectionAhead,
+    #[error("a guest's booking cannot be given to another person; waive it and record a visit")]
+    CorrectionOfGuest,
+    #[error("a room counts 0 to 1000 percent of its hours")]
+    ChargePercent,
+    #[error("the membership has ended by then; first give the member a plan with a first day")]
+    MembershipEnded,
 }
 
 impl Invalid {
@@ -230,6 +246,12 @@ impl Invalid {
             | Invalid::VisitBeforeAccount
             | Invalid::AnonymousMonth => "starts_at",
             Invalid::WaiverOfAnonymous => "reason",
+            Invalid::EndBeforeStart | Invalid::NothingToDate | Invalid::DateOutOfRange => "until",
+            Invalid::NoMembershipChange | Invalid::CorrectionOfGuest | Invalid::MembershipEnded => {
+                "user"
+            }
+            Invalid::CorrectionAhead => "ends_at",
+            Invalid::ChargePercent => "charge_percent",
             Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",
             Invalid::Attendees | Invalid::AttendeesOutsideRoom => "attendees",
             Invalid::ExpectedAt => "expected_at",

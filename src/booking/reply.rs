@@ -489,6 +489,8 @@ pub enum Refusal {
         "there is nothing to undo: only the caller's own booking or move of the last two minutes can be, while nothing has changed since"
     )]
     TooLateToUndo,
+    #[error("{1} is closed, so its plans, teams and passes can no longer change")]
+    MonthClosed(crate::format::Since<10>, crate::statistics::Month),
 }
 
 impl Refusal {
@@ -556,6 +558,7 @@ impl Refusal {
             Refusal::NotPending => "not_pending",
             Refusal::OverCapacity { .. } => "over_capacity",
             Refusal::TooLateToUndo => "too_late_to_undo",
+            Refusal::MonthClosed(..) => "month_closed",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",

@@ -137,7 +137,10 @@ fn reset_sales(store: &mut dyn StoreMut, today: LocalDate) {
         }
     });
     update(store, keys::ASSIGNED_DESK.kind, |assignment: &mut AssignmentPeriod| {
-        reset_period(&mut assignment.period);
+        // Dates that staff have entered do not come from the clock.
+        if assignment.during.is_none() {
+            reset_period(&mut assignment.period);
+        }
     });
 
     // A pass is also indexed by the month of its sale.

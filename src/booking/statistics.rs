@@ -70,6 +70,11 @@ impl Month {
         self.0.checked_sub(1).map(Month)
     }
 
+    /// This month and the later ones, with `last` as the last.
+    pub fn up_to(self, last: Month) -> impl Iterator<Item = Month> {
+        (self.0..=last.0).map(Month)
+    }
+
     /// Its dates, in order.
     pub fn dates(self) -> impl Iterator<Item = LocalDate> {
         let year = u16::try_from(1970 + self.0 / 12).unwrap_or(u16::MAX);

@@ -164,6 +164,10 @@ text!(
     line
 );
 text!(
+    /// The owner's text for an accounting program: an article's code, or a customer's number.
+    Code, 40, line
+);
+text!(
     /// The title of a booking, such as the subject of a meeting.
     Title, 100, line
 );

@@ -120,6 +120,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/desks/{desk}/check-in", bookings::check_in::by_code)
         // The membership plan, the team and assigned desks.
         .get("/membership", memberships::show)
+        .get("/membership/charges", admin::imports::exports::own_charges)
         .get("/team", memberships::team::show)
         .post("/team/invitations", memberships::team::invite)
         .post("/team/invitations/{id}/accept", memberships::team::accept)

@@ -131,6 +131,11 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
             "team": team.map(|team| team.to_string()),
             "from": from.map(|month| format!("{month}-01")),
         }),
+        AccountEvent::MembershipDatesChanged { from, .. } => json!({"from": from.to_string()}),
+        AccountEvent::MembershipEnded { until, .. } => json!({"until": until.to_string()}),
+        AccountEvent::AssignmentDatesChanged { desk, from, .. } => {
+            json!({"desk": desk.to_string(), "from": from.to_string()})
+        }
         AccountEvent::MonthClosed { month } => json!({"month": month.to_string()}),
         AccountEvent::TeamSaved { team } | AccountEvent::TeamDeleted { team } => {
             json!({"team": team.to_string()})

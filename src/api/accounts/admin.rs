@@ -194,7 +194,7 @@ pub(crate) async fn show(
             description = "`email_unverified`: a plan or a team for an address that must be \
                 verified first",
         ),
-        (status = 409, description = "`email_taken`; `upgrade_pending`"),
+        (status = 409, description = "`email_taken`, `month_closed`, `upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
     ),
 )]

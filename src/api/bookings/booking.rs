@@ -283,6 +283,9 @@ pub(crate) async fn show(
 ///
 /// A running booking can get another `ends_at`, another `desk` of its space, or both. At another desk it starts with the running
 /// slot, and the slots before that become a past booking of the old desk.
+///
+/// Staff can correct the times, the `desk` and the `user` of a booking that is over. It is charged again, in a closed month by a correction.
+/// A date of a series or a seat of a group that gets another `user` is replaced by a booking with a new id.
 #[utoipa::path(
     patch,
     path = "/api/v1/bookings/{id}",
@@ -311,8 +314,13 @@ pub(crate) async fn change(
     let wanted = request.value.parse(id, if_match.version()?)?;
     let edit = request.value.details()?;
 
-    let result =
-        app.service.change_booking(&caller, &request.write, Channel::Api, wanted, &edit).await?;
+    let service = &app.service;
+    let result = match request.value.user()? {
+        Some(user) => service.correct_booking(&caller, &request.write, wanted, Some(user)).await?,
+        None => {
+            service.change_booking(&caller, &request.write, Channel::Api, wanted, &edit).await?
+        }
+    };
     Ok(shown(result))
 }
 

@@ -1,6 +1,7 @@
 //! API handlers for memberships: plans, teams, passes, and assigned desks.
 
 pub(crate) mod assignments;
+pub(crate) mod leaving;
 pub(crate) mod my_team;
 pub(crate) mod passes;
 pub(crate) mod plans;

@@ -84,6 +84,35 @@ pub(crate) async fn remove(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let pass = id_in_path(&pass, "pass")?;
-    let index = app.service.remove_pass(&staff, &request.write, &user, pass).await?;
+    let index = app.service.remove_pass(&staff, &request.write, &user, pass, false).await?;
+    Ok(NoContent { index })
+}
+
+/// Take a pass back
+///
+/// For a pass that was given by mistake: it leaves the statement, and the bookings that it covers are charged again. In a closed month
+/// that makes corrections. The front desk may call this where the setting `front_desk_sees_members` is on.
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/users/{user}/passes/{pass}/take-back",
+    tag = "admin",
+    operation_id = "take_back_pass",
+    params(
+        ("user" = String, Path, description = "The user's id or email address"),
+        ("pass" = String, Path, description = "The id of the pass"),
+    ),
+    responses(
+        (status = 204, description = "The pass is removed"),
+        (status = 409, description = "`upgrade_pending`"),
+    ),
+)]
+pub(crate) async fn take_back(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    PathTexts(user, pass): PathTexts,
+    request: NoBody,
+) -> Result<NoContent, Problem> {
+    let pass = id_in_path(&pass, "pass")?;
+    let index = app.service.remove_pass(&staff, &request.write, &user, pass, true).await?;
     Ok(NoContent { index })
 }

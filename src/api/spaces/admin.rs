@@ -280,7 +280,7 @@ pub(crate) async fn show_desk(
     params(("id" = String, Path, description = "The desk's id")),
     responses(
         (status = 200, description = "The desk as it is now", body = DeskBody),
-        (status = 409, description = "`archived`"),
+        (status = 409, description = "`archived`, `month_closed`"),
     ),
 )]
 pub(crate) async fn switch_desk(
@@ -297,21 +297,22 @@ pub(crate) async fn switch_desk(
     let service = &app.service;
     let write = &request.write;
 
-    let result = match (request.value.assigned_to, request.value.active) {
-        (None, None) if changes_room => {
-            service.change_room(&admin, write, desk, room, None).await?
+    let wanted = request.value.of_desk()?;
+    let assigns = wanted.owner.is_some() || !wanted.dates.is_empty();
+
+    let result = match wanted.active {
+        None if changes_room && !assigns => {
+            service.change_room(&admin, write, desk, (room, wanted.code), None).await?
         }
         _ if changes_room => {
             let why = "send the fields of a room without active and assigned_to";
             return Err(Problem::field("", "conflicting", why));
         }
-        (Some(owner), active) => {
-            service.assign_desk(&admin, write, desk, owner.as_deref(), active).await?
+        _ if assigns || wanted.code.is_some() => {
+            service.assign_desk(&admin, write, desk, &wanted).await?
         }
-        (None, Some(active)) => {
-            service.switch_desk(&admin, write, Channel::Api, desk, active).await?
-        }
-        (None, None) => {
+        Some(active) => service.switch_desk(&admin, write, Channel::Api, desk, active).await?,
+        None => {
             let why = "send active, assigned_to or both";
             return Err(Problem::field("/active", "missing_field", why));
         }

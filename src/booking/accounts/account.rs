@@ -6,12 +6,13 @@ use crate::{
     ids::{KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId},
     instant::Instant,
     memberships::{
+        dates::MembershipDates,
         team::TeamMembership,
         terms::{MembershipChange, NextPlan, NextTeam},
     },
     secret::{KeySecret, PasswordHash, TokenHash},
     spaces::calendar::LocalDate,
-    text::{ClientLabel, DisplayName, Email, Phone, StaffNote},
+    text::{ClientLabel, Code, DisplayName, Email, Phone, StaffNote},
 };
 use serde::{Deserialize, Serialize};
 
@@ -81,6 +82,10 @@ pub struct User {
     pub next_team: Added<9, NextTeam>,
     /// The local date of [`Self::created_at`].
     pub joined_on: Added<9, LocalDate>,
+    /// Set by the first dated change. They replace the next plan and the next team.
+    pub dates: Added<10, Box<MembershipDates>>,
+    /// The member's number in the owner's accounting program.
+    pub customer_ref: Added<10, Code>,
 }
 
 /// An administrator's change of an account's details; a `None` leaves its field unchanged.
@@ -96,6 +101,7 @@ pub struct AccountDetailsChange {
     /// With a new address: the old one was somebody else's, so every credential ends.
     pub revoke_access: bool,
     pub membership: MembershipChange,
+    pub customer_ref: Added<10, Option<Code>>,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.

@@ -3,12 +3,14 @@
 
 use super::account::Role;
 use crate::{
+    format::Since,
     ids::{
         ApiTokenId, DeskId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SessionId,
         TeamId, TeamInvitationId, UserId,
     },
     instant::Interval,
     named::named,
+    spaces::calendar::LocalDate,
     statistics::Month,
 };
 use serde::{Deserialize, Serialize};
@@ -231,6 +233,29 @@ pub enum AccountEvent {
     MonthClosed {
         month: Month,
     },
+    /// A user has another plan or team on this date or later ones.
+    MembershipDatesChanged {
+        since: Since<10>,
+        user: UserId,
+        from: LocalDate,
+    },
+    /// A membership was given its last day.
+    MembershipEnded {
+        since: Since<10>,
+        user: UserId,
+        until: LocalDate,
+    },
+    /// A user gains or loses a desk on this date or later ones.
+    AssignmentDatesChanged {
+        since: Since<10>,
+        user: UserId,
+        desk: DeskId,
+        from: LocalDate,
+    },
+    CustomerRefChanged {
+        since: Since<10>,
+        user: UserId,
+    },
 }
 
 named! { AccountEvent:
@@ -248,6 +273,10 @@ named! { AccountEvent:
     AccountEvent::NextPlanSet { .. } => "next_plan_set",
     AccountEvent::NextTeamSet { .. } => "next_team_set",
     AccountEvent::MonthClosed { .. } => "month_closed",
+    AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
+    AccountEvent::MembershipEnded { .. } => "membership_ended",
+    AccountEvent::AssignmentDatesChanged { .. } => "assignment_dates_changed",
+    AccountEvent::CustomerRefChanged { .. } => "customer_ref_changed",
     AccountEvent::TeamSaved { .. } => "team_saved",
     AccountEvent::TeamDeleted { .. } => "team_deleted",
     AccountEvent::TeamSet { .. } => "team_set",
@@ -308,6 +337,10 @@ impl AccountEvent {
             | AccountEvent::NextPlanSet { user, .. }
             | AccountEvent::TeamSet { user, .. }
             | AccountEvent::NextTeamSet { user, .. }
+            | AccountEvent::MembershipDatesChanged { user, .. }
+            | AccountEvent::MembershipEnded { user, .. }
+            | AccountEvent::AssignmentDatesChanged { user, .. }
+            | AccountEvent::CustomerRefChanged { user, .. }
             | AccountEvent::PassGiven { user, .. }
             | AccountEvent::PassRemoved { user, .. }
             | AccountEvent::DeskAssigned { user, .. }

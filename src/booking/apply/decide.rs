@@ -168,7 +168,9 @@ impl Applier<'_> {
                 self.put_desks(hall, desks)
             }
             Command::SetDeskActive { desk, active } => self.set_desk_active(desk, active),
-            Command::ChangeRoom { desk, change, .. } => self.change_room(desk, change),
+            Command::ChangeRoom { desk, change, code, .. } => {
+                self.change_room(desk, change, code.into_inner())
+            }
             Command::Remove { removal, .. } => self.remove(&removal),
             Command::Restore { target, .. } => self.restore(target),
             Command::CreateBlock {

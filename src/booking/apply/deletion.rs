@@ -129,6 +129,10 @@ impl Applier<'_> {
             }
         }
 
+        let desk = &self.end_dated_assignments(desk);
+        if keys::ARCHIVED_OWNERS.get(self.store, desk.id).is_some() {
+            keys::ARCHIVED_OWNERS.delete(self.store, desk.id);
+        }
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, desk.id));
             self.end_assignment(user, desk, false);

@@ -9,9 +9,10 @@ use crate::{
     ledger::EventKind,
     reply::{Outcome, RecordKind, Refusal},
     spaces::{
-        layout::DeskKind,
+        layout::{Desk, DeskKind},
         room::{Room, RoomChange},
     },
+    text::Code,
 };
 
 impl Applier<'_> {
@@ -21,6 +22,7 @@ impl Applier<'_> {
         &mut self,
         id: DeskId,
         change: RoomChange,
+        code: Option<Option<Code>>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut desk = keys::DESK
@@ -30,6 +32,8 @@ impl Applier<'_> {
         if desk.is_archived() {
             return Err(Refusal::Archived(RecordKind::Desk));
         }
+
+        change.validate().map_err(Refusal::Invalid)?;
 
         let old = desk.room().cloned().unwrap_or_default();
         let new = old.changed(change);
@@ -43,6 +47,18 @@ impl Applier<'_> {
             let space = keys::SPACE.get(self.store, desk.space).expect("a desk's space exists");
             self.prepare_for_requests(keys::zone_rules::limits_of_desk(self.store, &space, &desk));
         }
+        if let Some(code) = code {
+            self.set_desk_code(desk, code);
+        }
         Ok(Outcome::Desks(vec![id]))
+    }
+
+    pub(super) fn set_desk_code(&mut self, mut desk: Desk, code: Option<Code>) {
+        if *desk.code != code {
+            desk.code = Added(code);
+            desk.version += 1;
+            keys::DESK.save(self.store, &desk);
+            self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
+        }
     }
 }

@@ -10,8 +10,9 @@ use crate::{
     authorization::own_booking,
     bookings::{
         booking::Booking,
-        judge::{MIN_BOOKING_MS, has_room_for_short_bookings, used_before},
+        judge::{MIN_BOOKING_MS, charged_after_leaving, has_room_for_short_bookings, used_before},
     },
+    command::Actor,
     ids::BookingId,
     instant::{Instant, Interval, MINUTE_MS},
     keys,
@@ -83,6 +84,7 @@ impl Applier<'_> {
         if new.checked_in_at.is_none() {
             new.check_in = None;
         }
+        self.charge_late_leaving(old, &mut new);
         self.commit(&mut new);
         Ok(new)
     }
@@ -111,6 +113,7 @@ impl Applier<'_> {
         let used = used_before(&old.clone().with_whole_first_slot(), new.charged())
             .filter(|used| used.ends() > old.interval.starts());
         new.waived_minutes = Added(new.waiver_after(used));
+        self.charge_late_leaving(old, &mut new);
         self.commit(&mut new);
 
         // The time that was used at the old desk becomes a booking of its own.
@@ -119,6 +122,22 @@ impl Applier<'_> {
             self.split_off(&new, Booking { check_in, ..first_part(old, interval) });
         }
         new
+    }
+
+    /// Keeps charging the time that is given back within the cancellation deadline, unless staff
+    /// give it back.
+    fn charge_late_leaving(&self, old: &Booking, new: &mut Booking) {
+        if new.charged().ends() >= old.charged().ends() {
+            return;
+        }
+        let Some(until) = charged_after_leaving(self.view(), old) else {
+            return;
+        };
+
+        let is_by_staff = self.actor != Actor::System && self.require_staff_of(old.space).is_ok();
+        if !is_by_staff && until > new.charged().ends() {
+            new.charged_until = Added(old.charged_until.max(Some(until)));
+        }
     }
 
     /// Stores the first part of a booking, which is over, as a booking of its own.
@@ -130,6 +149,7 @@ impl Applier<'_> {
             group: None,
             series: None,
             hold: None,
+            charged_until: Added(None),
             ..first_part
         };
         self.commit_new(&past, true);

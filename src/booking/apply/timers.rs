@@ -14,7 +14,7 @@
 
 use super::Applier;
 use crate::command::Actor;
-use crate::ids::{BookingId, CustomerId, SeriesId, TeamInvitationId, UserId};
+use crate::ids::{BookingId, CustomerId, DeskId, SeriesId, TeamInvitationId, UserId};
 use crate::instant::Instant;
 use crate::keys;
 use crate::keys::timer::{Timer, TimerKind};
@@ -79,6 +79,8 @@ impl Applier<'_> {
             TimerKind::EraseAddress => self.continue_address_erasure(UserId::from_number(timer.id)),
             TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
             TimerKind::NextTeam => self.begin_next_team(UserId::from_number(timer.id)),
+            TimerKind::MembershipStep => self.take_membership_step(UserId::from_number(timer.id)),
+            TimerKind::AssignmentStep => self.take_assignment_step(DeskId::from_number(timer.id)),
             TimerKind::WaiverReasonExpires => {
                 self.expire_waiver_reason(BookingId::from_number(timer.id));
             }

@@ -186,6 +186,19 @@ impl<'a> Admission<'a> {
         self.case(desk, placement)?.admit()
     }
 
+    /// As [`Self::admit`], for a visit that had the desk only for `time`.
+    pub(crate) fn admit_within_slots(
+        &self,
+        desk: DeskId,
+        placement: &Placement,
+        time: Interval,
+    ) -> Result<Admitted, Refusal> {
+        self.check_people(desk, placement)?;
+        let case = self.case(desk, placement)?;
+        case.occupy_only(time)?;
+        case.admit()
+    }
+
     /// Reads the desk, and makes the case that the rules judge. Fails if the desk does not exist.
     pub(crate) fn case<'c>(
         &'c self,
@@ -260,7 +273,7 @@ impl<'a> Admission<'a> {
         // A move within one zone adds no guest, so it passes even if the host's quota is full.
         let adds_no_guest = gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(self.view.format)
             && old.is_some_and(|old| old.space == desk.space && old.zone == desk.zone);
-        match hosting.check(self.view, &desk, placement.month()) {
+        match hosting.check(self.view, &desk, placement.local.date) {
             Err(Refusal::QuotaExceeded(_)) if adds_no_guest => Ok(()),
             result => result,
         }

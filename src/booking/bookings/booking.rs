@@ -72,6 +72,12 @@ pub struct Booking {
     pub is_closed_by_staff: AddedFlag<10>,
     /// Set if it was cancelled as an offer or a request, or by an Undo. The statistics leave it out.
     pub never_stood: AddedFlag<10>,
+    /// The weight of its hours, as its room had it when it was placed. `None` is 100.
+    pub charge_percent: Added<10, u16>,
+    /// Set if its user is invoiced for the desk's assignment, so that no allowance is charged.
+    pub is_at_own_desk: AddedFlag<10>,
+    /// Set if its member gave time back after the cancellation deadline. See [`Booking::paid_for`].
+    pub charged_until: Added<10, Instant>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -104,6 +110,20 @@ impl Booking {
     #[must_use]
     pub fn charged(&self) -> Interval {
         self.whole_slots.unwrap_or(self.interval)
+    }
+
+    /// Its [whole slots](Self::charged), and the later ones that were given back too late.
+    #[must_use]
+    pub fn paid_for(&self) -> Interval {
+        let slots = self.charged();
+        let longer = self.charged_until.filter(|until| *until > slots.ends());
+        longer.and_then(|until| Interval::new(slots.starts(), until).ok()).unwrap_or(slots)
+    }
+
+    /// Whether it has taken place and is over, so that a change of it is a correction.
+    #[must_use]
+    pub fn is_correctable(&self, now: Instant) -> bool {
+        self.is_active() && self.interval.ends() <= now && self.hold.is_none() && !self.is_pending()
     }
 
     /// Gives it its time: it occupies `interval`, and is charged for `whole_slots`.

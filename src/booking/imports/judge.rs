@@ -14,13 +14,18 @@ use crate::{
     authorization::{account_booked_for, check_role, host_booked_for, require_admin},
     bookings::{admission::Admission, booking::Booking, judge::Admitted, origin::Origin},
     command::{Actor, Grid, ImportRow, Placement},
+    format::Since,
     gate,
     ids::{SpaceId, UserId},
     instant::{DAY_MS, Instant, Interval},
     keys,
+    memberships::timeline::{Period, PeriodChange},
     memberships::{anonymous, team::MAX_TEAMS},
     reply::{Invalid, RecordKind, Refusal},
+    spaces::calendar::LocalDate,
     spaces::layout::Desk,
+    statements::closed::ClosedMonths,
+    statistics::Month,
     store::Store,
 };
 
@@ -86,9 +91,34 @@ pub(crate) fn member(
         return Err(crate::apply::full(MAX_TEAMS));
     }
 
+    let dates = row.dates.as_deref();
+    let of_plan = dates.and_then(|dates| dates.plan).map(|change| {
+        is_new_period(store, &change, row.plan.map(Some), user.as_ref().and_then(User::plan_period))
+    });
+    let of_team = dates.and_then(|dates| dates.team).map(|change| {
+        is_new_period(store, &change, team, user.as_ref().and_then(User::team_period))
+    });
+    let has_new_plan_dates = of_plan.transpose()?;
+    let has_new_team_dates = of_team.transpose()?;
+
+    let stored_until = user.as_ref().and_then(User::membership_until);
+    let new_end =
+        dates.and_then(|dates| dates.end).filter(|end| end.date.previous() != stored_until);
+    if let Some(end) = new_end {
+        check_open(store, end.date)?;
+    }
+
     let Some(user) = user else {
         return Ok(MemberVerdict { change: RowChange::Create(()), is_uninvited: true });
     };
+
+    // An old list must not bring back a member who has left since.
+    let has_undated_plan = row.plan.is_some() && has_new_plan_dates.is_none();
+    let has_undated_team = team.is_some() && has_new_team_dates.is_none();
+    let has_end = dates.is_some_and(|dates| dates.end.is_some());
+    if user.has_left() && !has_end && (has_undated_plan || has_undated_team) {
+        return Err(Refusal::Invalid(Invalid::MembershipEnded));
+    }
 
     // An importer who lost their role could neither finish the import nor undo that.
     if new_role.is_some() && actor == Actor::Member(user.id) {
@@ -105,8 +135,11 @@ pub(crate) fn member(
 
     let differs = new_role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
-        || (row.plan.is_some() && row.plan != user.plan.get())
-        || team.is_some_and(|team| team.is_none() || team != user.team())
+        || has_new_plan_dates.unwrap_or(row.plan.is_some() && row.plan != user.plan.get())
+        || has_new_team_dates
+            .unwrap_or(team.is_some_and(|team| team.is_none() || team != user.team()))
+        || new_end.is_some()
+        || (row.customer_ref.is_some() && row.customer_ref != user.customer_ref)
         || (row.phone.is_some() && row.phone != user.phone);
     if differs {
         check_proven(view, &user)?;
@@ -116,6 +149,40 @@ pub(crate) fn member(
         is_uninvited: needs_invitation(store, &user) && !has_open_invitation(view, user.id),
         change: if differs { RowChange::Update(user) } else { RowChange::Nothing },
     })
+}
+
+/// Whether a row's dates differ from the `stored` period. `named` is the row's plan or team, with
+/// `None` inside for a team that does not exist yet.
+///
+/// # Errors
+/// The period ends before it starts, or a new date is in a closed month.
+fn is_new_period<Id: Copy + Eq>(
+    store: &dyn Store,
+    change: &PeriodChange<Id>,
+    named: Option<Option<Id>>,
+    stored: Option<(Id, Period)>,
+) -> Result<bool, Refusal> {
+    let end = change.end.flatten();
+    if change.start.zip(end).is_some_and(|(start, end)| end.date <= start.date) {
+        return Err(Refusal::Invalid(Invalid::EndBeforeStart));
+    }
+
+    let same = stored.filter(|(id, _)| named.is_none_or(|named| named == Some(*id)));
+    let period = same.map(|(_, period)| period).unwrap_or_default();
+    let new_start = change.start.filter(|start| period.from != Some(start.date));
+    let new_end = end.filter(|end| period.until != end.date.previous());
+    for day in new_start.iter().chain(&new_end) {
+        check_open(store, day.date)?;
+    }
+    Ok(same.is_none() || new_start.is_some() || new_end.is_some())
+}
+
+fn check_open(store: &dyn Store, date: LocalDate) -> Result<(), Refusal> {
+    let month = Month::of(date);
+    if ClosedMonths::get(store).has(month) {
+        return Err(Refusal::MonthClosed(Since, month));
+    }
+    Ok(())
 }
 
 /// Whether a member was sent an invitation that has neither expired nor been ended.

@@ -13,9 +13,12 @@ use crate::{
     bookings::info::Guest,
     command::{Command, ImportRow},
     format::{Added, Since},
+    ids::TeamId,
     ids::{MembershipPlanId, SpaceId},
     keys,
+    memberships::timeline::{DayStart, PeriodChange},
     reply::Refusal,
+    spaces::calendar::LocalDate,
     store::Store,
     text::{DisplayName, Email, Name, Phone, Title},
 };
@@ -68,6 +71,20 @@ pub struct MemberRow {
     pub phone: Added<8, Phone>,
     /// A team that does not exist is created.
     pub team: Added<8, Name>,
+    pub dates: Added<10, Box<ImportedDates>>,
+    pub customer_ref: Added<10, crate::text::Code>,
+}
+
+/// The dates of a member's row. The row itself names the plan and the team.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ImportedDates {
+    /// The date where the member books.
+    pub today: LocalDate,
+    pub plan: Option<PeriodChange<MembershipPlanId>>,
+    /// It has no id, since the team may not exist yet.
+    pub team: Option<PeriodChange<TeamId>>,
+    /// The first day after the membership.
+    pub end: Option<DayStart>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

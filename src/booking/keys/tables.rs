@@ -40,6 +40,7 @@ use crate::{
     memberships::{
         anonymous::Sums,
         charges::{DayCharges, Quantities},
+        dates::LastChange,
         month::CountedBooking,
         pass::Pass,
         plan::MembershipPlan,
@@ -47,6 +48,7 @@ use crate::{
         settlement::SettledMonth,
         team::{FormerMember, Team, TeamInvitation},
         terms::Grant,
+        timeline::Timeline,
     },
     query::StartCursor,
     secret::{KeySecret, TokenHash},
@@ -60,6 +62,7 @@ use crate::{
     statements::{
         closed::ClosedMonths,
         customer::Customer,
+        itemised::Row,
         line::{Contact, Line, Payer, PayerMonth},
         sales::{AssignmentPeriod, PlanDates, SalesPeriod, SoldPass},
     },
@@ -67,6 +70,7 @@ use crate::{
     text::{Email, Name, Slug},
     webhooks::Webhook,
 };
+use std::collections::BTreeSet;
 
 // Accounts.
 pub(crate) const USER: Table<UserId, User> = Table::new(0x01);
@@ -216,6 +220,24 @@ pub(crate) const INVOICE_NAME: Table<(UserId, Month), (Month, Contact)> = Table:
 /// The teams that a member has left in a month, in order, with the times. A membership that was a
 /// mistake is not among them.
 pub(crate) const LEFT_TEAMS: Table<(Month, UserId), Vec<(TeamId, Instant)>> = Table::new(0xf0);
+pub(crate) const LAST_MEMBERSHIP_CHANGE: Table<UserId, LastChange> = Table::new(0x42);
+/// The log index of a member's last Undo of an ending, and those of the endings.
+pub(crate) const UNDONE_ENDINGS: Table<UserId, (u64, Vec<u64>)> = Table::new(0x49);
+/// The passes that the end of a membership has taken back, for its Undo.
+pub(crate) const LOST_PASS: Table<(UserId, PassId), Pass> = Table::new(0x4a);
+/// The owners that an archived desk was to have, for when it is restored.
+pub(crate) const ARCHIVED_OWNERS: Table<DeskId, Timeline<UserId>> = Table::new(0x4b);
+/// The users who have a record in [`ASSIGNED_DESK`] from format 10.
+pub(crate) const OWNER_OF_DESK: Index<(DeskId, UserId)> = Index::new(0x43);
+/// Deleted plans and teams, whose codes and dates an open month may still need.
+pub(crate) const DELETED_PLAN: Table<MembershipPlanId, MembershipPlan> = Table::new(0x44);
+pub(crate) const DELETED_TEAM: Table<TeamId, Team> = Table::new(0x45);
+/// The itemised rows of a payer's closed month, in parts.
+pub(crate) const CLOSED_ROWS: Table<((Month, Payer), u64), Vec<Row>> = Table::new(0x46);
+/// The closed months that have rows of a booking as it was before its corrections.
+pub(crate) const CORRECTED_FROM: Table<BookingId, BTreeSet<(Payer, Month)>> = Table::new(0x48);
+/// The earliest month to which a sale was backdated.
+pub(crate) const FIRST_BACKDATED: Single<Month> = Single::new(0x47);
 
 type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);

@@ -64,6 +64,10 @@ pub(crate) enum TimerKind {
     SeriesExpires = 53,
     /// Deletes what was saved for the Undo of a move. The id is the booking's.
     MoveExpires = 54,
+    /// Gives a user the plan and the team of a date that begins. The id is the user's.
+    MembershipStep = 55,
+    /// Gives a desk the owner of a date that begins. The id is the desk's.
+    AssignmentStep = 56,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,6 +141,8 @@ fn read(key: &[u8]) -> Timer {
             52 => TimerKind::RecipientsExpire,
             53 => TimerKind::SeriesExpires,
             54 => TimerKind::MoveExpires,
+            55 => TimerKind::MembershipStep,
+            56 => TimerKind::AssignmentStep,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -14,6 +14,7 @@ use crate::{
     ledger::{Event, EventKind, WaitNews},
     meetings::{attendee::Attendee, invitation::Meeting},
     query,
+    statements::Exception,
     store::Store,
     text::Email,
 };
@@ -430,6 +431,12 @@ fn is_news_for_user(
         EventKind::Cancelled { .. } if booking.cancelled_at.is_none() => false,
         // A desk change leaves the past part at the old desk, as a booking that has already ended.
         EventKind::Booked { interval, .. } if interval.ends() <= event.at => false,
+        // Staff have corrected a booking that is over.
+        EventKind::Moved { from, .. } | EventKind::Cancelled { interval: from, .. }
+            if from.ends() <= event.at && is_correction(store, event) =>
+        {
+            false
+        }
         // A move by the waitlist has the email of the promotion.
         EventKind::Moved { .. } if event.actor == Actor::System => {
             let is_promotion = |other: Event| matches!(other.kind, EventKind::Promoted { booking: id, .. } if id == booking.id);
@@ -447,6 +454,12 @@ fn is_news_for_user(
         }
         _ => !is_covered_by_adjacent(store, event, topic, booking.id),
     }
+}
+
+fn is_correction(store: &dyn Store, event: &Event) -> bool {
+    query::events_of_entry(store, event.index).any(|other| {
+        matches!(other.kind, EventKind::Exception { what: Exception::Corrected(_), .. })
+    })
 }
 
 /// Whether the email of the adjacent record already covers this one: a booking that came from the

@@ -79,6 +79,8 @@ pub struct ApprovedAs {
     approval: Option<Approval>,
     unavailable: Option<Unavailable>,
     pub(crate) waived_minutes: Option<u16>,
+    charge_percent: Added<10, u16>,
+    is_at_own_desk: crate::format::AddedFlag<10>,
 }
 
 impl From<&Booking> for ApprovedAs {
@@ -97,6 +99,8 @@ impl From<&Booking> for ApprovedAs {
             approval: booking.approval.get(),
             unavailable: booking.unavailable.get(),
             waived_minutes: booking.waived_minutes.get(),
+            charge_percent: booking.charge_percent,
+            is_at_own_desk: booking.is_at_own_desk,
         }
     }
 }
@@ -120,6 +124,8 @@ impl Booking {
             approval: Added(place.approval),
             unavailable: Added(place.unavailable),
             waived_minutes: Added(place.waived_minutes),
+            charge_percent: place.charge_percent,
+            is_at_own_desk: place.is_at_own_desk,
             approved_as: Added(None),
             ..self.clone()
         })

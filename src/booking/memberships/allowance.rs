@@ -47,6 +47,11 @@ impl DeskKinds {
         self.0 == 0 || self.0 & (1 << kind as u8) != 0
     }
 
+    /// Whether it names only kinds that exist.
+    pub(crate) const fn is_known(self) -> bool {
+        self.0 >> DeskKind::ALL.len() == 0
+    }
+
     /// The kinds that are named; none if it stands for all.
     pub fn listed(self) -> impl Iterator<Item = DeskKind> {
         let all = DeskKind::ALL.into_iter();
@@ -86,7 +91,7 @@ pub fn validate(allowances: &[Allowance]) -> Result<(), Invalid> {
 
     // A kind may have only one allowance.
     let count = |kind| allowances.iter().filter(|allowance| allowance.kinds.includes(kind)).count();
-    let has_unknown_kind = |allowance: &Allowance| allowance.kinds.0 >> DeskKind::ALL.len() != 0;
+    let has_unknown_kind = |allowance: &Allowance| !allowance.kinds.is_known();
     if DeskKind::ALL.into_iter().any(|kind| count(kind) > 1)
         || allowances.iter().any(has_unknown_kind)
     {

@@ -40,18 +40,25 @@ impl Sums {
         now: Instant,
         format: u32,
     ) -> Sums {
-        let mut sums = keys::ANONYMOUS_SUMS.get(store, (month, user)).unwrap_or_default();
+        let sums = keys::ANONYMOUS_SUMS.get(store, (month, user)).unwrap_or_default();
         let days = keys::CHARGED_DAY.all_of(store, (month, user));
         let parts = parts(bookings(store, user, month, format), month, format);
-        let used = Used::of(&parts, now);
+        sums.with(&parts, &days, now)
+    }
+
+    /// These figures, and those of some charged parts with their charges.
+    pub(crate) fn with(self, parts: &[ChargedPart], days: &[DayCharges], now: Instant) -> Sums {
+        let mut sums = self;
 
         for kind in DeskKind::ALL {
             for of_guests in [false, true] {
                 let is_counted = |part: &&ChargedPart| {
                     (part.booking.kind, part.booking.is_guest) == (kind, of_guests)
                 };
-                let booked_ms: u64 =
-                    parts.iter().filter(is_counted).map(|part| part.interval.length_ms()).sum();
+                let counted = parts.iter().filter(is_counted);
+                let booked_ms: u64 = counted.clone().map(ChargedPart::charged_ms).sum();
+                let held = counted.filter(|part| part.booking.released_index.is_none());
+                let held_ms: u64 = held.map(ChargedPart::charged_ms).sum();
                 let charged: u64 = days
                     .iter()
                     .filter(|day| (day.person > 0) == of_guests)
@@ -61,12 +68,12 @@ impl Sums {
                 // A no-show counts only against an allowance.
                 let uncharged = (booked_ms / MINUTE_MS).saturating_sub(charged);
                 sums.uncharged[kind as usize][usize::from(of_guests)] +=
-                    uncharged.min(used.booked_minutes(kind, of_guests));
+                    uncharged.min(held_ms / MINUTE_MS);
             }
         }
 
-        sums.used.absorb(&used);
-        sums.add_charges(&days);
+        sums.used.absorb(&Used::of(parts, now));
+        sums.add_charges(days);
         sums
     }
 

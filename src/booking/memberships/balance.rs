@@ -7,6 +7,7 @@ use super::{
     pass::Pass,
     settlement::{self, Left, Occasion, Settlement, SettlementCause},
     terms::Terms,
+    timeline::Period,
 };
 use crate::{
     Instant, Stamp,
@@ -112,12 +113,14 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
     let mut all = Vec::from_iter(
         of_plan.map(|allowance| Balance::of(AllowanceSource::Plan, allowance, &own)),
     );
-    if let Some(team) = terms.team {
-        all.extend(of_team(store, team, &terms.team_allowances, month));
+    for (team, allowances, _) in terms.teams() {
+        all.extend(of_team(store, team, allowances, month));
     }
 
     let mut passes = keys::PASS.all_of(store, user);
-    passes.retain(|pass| pass.expires_on.is_none_or(|last| month <= Month::of(last)));
+    passes.retain(|pass| {
+        Period { from: pass.covers_from.get(), until: pass.expires_on }.touches(month)
+    });
     passes.sort_by_key(|pass| (pass.expires_on.is_none(), pass.expires_on, pass.id));
     all.extend(passes.iter().map(|pass: &Pass| Balance {
         used: pass.used,
@@ -133,7 +136,7 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
 pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate) -> Option<Left> {
     let month = Month::of(date);
     let terms = settlement::terms(store, user, month);
-    if !terms.limits(kind) {
+    if !terms.limits(kind, date) {
         return None;
     }
 
@@ -248,8 +251,11 @@ impl Terms {
     /// The amount of one of its allowances.
     pub(crate) fn amount(&self, key: AllowanceKey) -> u32 {
         let own = match key.source {
-            AllowanceSource::Plan => &self.plan_allowances,
-            _ => &self.team_allowances,
+            AllowanceSource::Plan => &self.plan_allowances[..],
+            source => {
+                let team = self.teams().find(|(team, ..)| AllowanceSource::Team(*team) == source);
+                team.map_or(&self.team_allowances[..], |(_, allowances, _)| allowances)
+            }
         };
         let found = own.iter().find(|allowance| AllowanceKey::of(key.source, allowance) == key);
         found.and_then(|allowance| allowance.amount).unwrap_or(0)

@@ -22,8 +22,29 @@ pub struct ChargedPart {
 }
 
 impl ChargedPart {
+    /// Its length, weighted by its room.
+    #[must_use]
+    pub fn charged_ms(&self) -> u64 {
+        let length_ms = self.interval.length_ms();
+        match self.booking.charge_percent.get() {
+            Some(percent) => {
+                (length_ms.div_ceil(MINUTE_MS) * u64::from(percent)).div_ceil(100) * MINUTE_MS
+            }
+            None => length_ms,
+        }
+    }
+
+    pub(crate) fn charged_minutes(&self) -> u16 {
+        u16::try_from(self.charged_ms().div_ceil(MINUTE_MS)).unwrap_or(u16::MAX)
+    }
+
+    /// Whether its room counts no hours.
+    pub(crate) fn is_free(&self) -> bool {
+        self.booking.charge_percent.get() == Some(0)
+    }
+
     /// The midnights before and after it.
-    fn midnights(&self) -> (Instant, Instant) {
+    pub(crate) fn midnights(&self) -> (Instant, Instant) {
         let local = self.booking.local;
         let starts = self.booking.interval.starts();
         let day_offset = self.date.days_since_epoch() - local.date.days_since_epoch();
@@ -41,6 +62,11 @@ impl CountedBooking {
     fn unwaived(&self) -> Option<Interval> {
         let waived_ms = u64::from(self.waived_minutes) * MINUTE_MS;
         Interval::new(self.interval.starts().plus_ms(waived_ms), self.interval.ends()).ok()
+    }
+
+    /// How much its hours count, in percent.
+    fn weight(&self) -> u16 {
+        if self.is_at_own_desk.is_some() { 0 } else { self.charge_percent.unwrap_or(100) }
     }
 
     /// Whether it is the member's own, and no no-show.
@@ -74,7 +100,7 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
     let mut used_guests = BTreeSet::new();
     let mut charged = Vec::new();
     let mut previous: Vec<&CountedBooking> = Vec::new();
-    for booking in &bookings {
+    for (position, booking) in bookings.iter().enumerate() {
         charged.clear();
         charged.extend(booking.unwaived());
 
@@ -89,13 +115,21 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
             }
         }
 
-        // A member who ends a booking and takes another pays for the slot that they share once.
+        // A member who ends a booking and takes another pays for the time that they share once: for
+        // the place that counts more, or else for the first.
         if booking.is_members_stay() && gate::ENDS_WITHIN_SLOTS.is_enabled(format) {
             previous.retain(|other| other.interval.ends() > booking.interval.starts());
-            let others = previous
-                .iter()
+            let earlier =
+                previous.iter().copied().filter(|other| other.weight() >= booking.weight());
+            let later = bookings[position + 1..].iter();
+            let later = later.take_while(|other| other.interval.starts() < booking.interval.ends());
+            let later =
+                later.filter(|other| other.is_members_stay() && other.weight() > booking.weight());
+
+            let others = earlier
+                .chain(later)
                 .filter(|other| other.kind == booking.kind && other.id != booking.id);
-            for other in others.filter_map(|other| other.unwaived()) {
+            for other in others.filter_map(CountedBooking::unwaived) {
                 charged = without(&charged, other);
             }
             previous.push(booking);
@@ -134,9 +168,8 @@ pub(crate) struct DayToCharge {
 impl DayToCharge {
     fn add_part(&mut self, part: &ChargedPart, stamp: Stamp) {
         let ChargedPart { booking, interval, .. } = part;
-        let added = u16::try_from(interval.length_ms().div_ceil(MINUTE_MS)).unwrap_or(u16::MAX);
         let minutes = &mut self.minutes[booking.kind as usize];
-        *minutes = minutes.saturating_add(added);
+        *minutes = minutes.saturating_add(part.charged_minutes());
 
         self.first = self.first.min(booking.id);
         self.last = self.last.max(booking.id);
@@ -171,14 +204,9 @@ pub(crate) fn wanted_days(
             .map(|(at, day)| ((day.date, day.person), wanted(day.clone(), Some(at)))),
     );
 
-    let mut guests_leave_at: BTreeMap<(LocalDate, DeskKind), Vec<Instant>> = BTreeMap::new();
+    let mut guests = GuestNumbers::default();
     for part in parts {
-        let person = if part.booking.is_guest {
-            let leave_at = guests_leave_at.entry((part.date, part.booking.kind)).or_default();
-            number_guest(leave_at, part.interval)
-        } else {
-            0
-        };
+        let person = guests.person(part);
         days.entry((part.date, person))
             .or_insert_with(|| wanted(DayCharges::new(part.date, person), None))
             .add_part(part, stamp);
@@ -189,14 +217,25 @@ pub(crate) fn wanted_days(
     days
 }
 
-/// Gives a guest the lowest [number](DayCharges::person) that is free at their arrival, so that one
-/// who comes after another has left takes the same number. `leave_at` holds when the last guest
-/// with each number leaves.
-fn number_guest(leave_at: &mut Vec<Instant>, stay: Interval) -> u16 {
-    let free = leave_at.iter().position(|end| *end <= stay.starts()).unwrap_or(leave_at.len());
-    match leave_at.get_mut(free) {
-        Some(end) => *end = stay.ends(),
-        None => leave_at.push(stay.ends()),
+/// For each date and kind, when the last guest with each number leaves.
+#[derive(Default)]
+pub(crate) struct GuestNumbers(BTreeMap<(LocalDate, DeskKind), Vec<Instant>>);
+
+impl GuestNumbers {
+    /// The [person](DayCharges::person) of the next part. A guest gets the lowest number that is
+    /// free at their arrival, so that one who comes after another has left takes the same number.
+    pub(crate) fn person(&mut self, part: &ChargedPart) -> u16 {
+        if !part.booking.is_guest {
+            return 0;
+        }
+
+        let stay = part.interval;
+        let leave_at = self.0.entry((part.date, part.booking.kind)).or_default();
+        let free = leave_at.iter().position(|end| *end <= stay.starts()).unwrap_or(leave_at.len());
+        match leave_at.get_mut(free) {
+            Some(end) => *end = stay.ends(),
+            None => leave_at.push(stay.ends()),
+        }
+        u16::try_from(free + 1).unwrap_or(u16::MAX)
     }
-    u16::try_from(free + 1).unwrap_or(u16::MAX)
 }

@@ -5,7 +5,10 @@
 //! several of them. A day pays for the whole date, so the hours that earlier allowances would have
 //! given stay with them.
 
-use super::allowance::{Allowance, DeskKinds, Unit};
+use super::{
+    allowance::{Allowance, DeskKinds, Unit},
+    terms::DaysOfMonth,
+};
 use crate::{
     ids::{self, PassId, TeamId},
     spaces::{
@@ -169,6 +172,19 @@ pub(crate) struct Available {
     /// Minutes or days. It is negative while a lowered amount is being settled.
     pub(crate) left: i64,
     pub(crate) expires_on: Option<LocalDate>,
+    /// See [`Pass::covers_from`](super::pass::Pass::covers_from).
+    pub(crate) covers_from: Option<LocalDate>,
+    /// The days on which the member is in its team.
+    pub(crate) days: DaysOfMonth,
+}
+
+impl Available {
+    /// Whether it is for a kind, and has begun by a date.
+    pub(crate) fn is_for(&self, kind: DeskKind, date: LocalDate) -> bool {
+        self.key.kinds.includes(kind)
+            && self.days.contains(date)
+            && self.covers_from.is_none_or(|first| first <= date)
+    }
 }
 
 /// A member's budget: what is left of their allowances in a month, in the order of charging.
@@ -179,6 +195,8 @@ pub(crate) struct MonthAllowances(pub(crate) Vec<Available>);
 pub(crate) struct DayStanding {
     /// The member's team in the month.
     pub(crate) team: Option<TeamId>,
+    /// Whether the terms name the team of each day, so that no charge is left with a former one.
+    pub(crate) has_teams_by_day: bool,
     pub(crate) is_over: bool,
 }
 
@@ -189,7 +207,7 @@ impl MonthAllowances {
     pub(crate) fn is_final(
         &self,
         charge: &Charge,
-        DayStanding { team, is_over }: DayStanding,
+        DayStanding { team, has_teams_by_day, is_over }: DayStanding,
     ) -> bool {
         let limits_kind = |available: &Available| {
             !matches!(available.key.source, AllowanceSource::Pass(_))
@@ -197,7 +215,7 @@ impl MonthAllowances {
         };
         match charge.allowance.source {
             AllowanceSource::Plan => false,
-            AllowanceSource::Team(own) => Some(own) != team,
+            AllowanceSource::Team(own) => Some(own) != team && !has_teams_by_day,
             AllowanceSource::Pass(_) if is_over && charge.cover == Cover::Included => true,
             AllowanceSource::Pass(_) => {
                 self.0.iter().all(|available| available.key != charge.allowance)
@@ -317,7 +335,7 @@ impl MonthAllowances {
     ) {
         // A kind that neither the plan nor the team limits is not charged, even if a pass includes
         // it.
-        let is_for_kind = |available: &&Available| available.key.kinds.includes(kind);
+        let is_for_kind = |available: &&Available| available.is_for(kind, day.date);
         let Some(first) = self.0.iter().find(is_for_kind) else {
             return;
         };
@@ -343,9 +361,13 @@ impl MonthAllowances {
         for available in self.0.iter().filter(is_for_kind) {
             let mut wanted = rest;
             if let AllowanceSource::Pass(pass) = available.key.source {
-                wanted = wanted.min(for_passes);
+                // A pass with a first date pays whenever the booking was made.
+                let is_by_date = available.covers_from.is_some();
+                if !is_by_date {
+                    wanted = wanted.min(for_passes);
+                }
                 if wanted == 0
-                    || ids::index_of(pass.number()) > day.booked_index
+                    || (!is_by_date && ids::index_of(pass.number()) > day.booked_index)
                     || available.expires_on.is_some_and(|last| last < day.date)
                     || charges.len() + hours.len() >= MAX_CHARGES
                 {
@@ -371,7 +393,7 @@ impl MonthAllowances {
                 return charges.append(&mut hours);
             }
             if matches!(available.key.source, AllowanceSource::Pass(_)) {
-                for_passes -= taken;
+                for_passes = for_passes.saturating_sub(taken);
             }
         }
 

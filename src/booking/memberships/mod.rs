@@ -7,19 +7,25 @@ pub mod assignment;
 pub mod balance;
 pub mod charged_time;
 pub mod charges;
+pub mod dates;
 mod former_teams;
 pub mod month;
+mod new_dates;
 pub mod pass;
 pub mod plan;
 pub(crate) mod saved;
 pub mod settlement;
 pub mod team;
 pub mod terms;
+pub mod timeline;
 
 pub use self::saved::UNDO_TERMS_WITHIN_MS;
-use self::{allowance::Allowance, pass::PassDetails, plan::PlanChange, team::TeamChange};
+use self::{
+    allowance::Allowance, assignment::DeskChange, pass::PassDetails, plan::PlanChange,
+    team::TeamChange, timeline::DayStart,
+};
 use crate::{
-    format::{Added, Since},
+    format::{Added, AddedFlag, Since},
     ids::{DeskId, MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId},
     instant::Interval,
     spaces::calendar::LocalDate,
@@ -83,5 +89,27 @@ pub enum MembershipCommand {
     },
     /// Takes what is left of a pass away. The bookings that it covers stay covered. If it is unused
     /// and has not expired, its sale is taken back too. As [`Self::GivePass`].
-    RemovePass { since: Since<8>, user: UserId, pass: PassId },
+    RemovePass {
+        since: Since<8>,
+        user: UserId,
+        pass: PassId,
+        /// Set if it should never have been given: its sale is taken back, and the bookings that it
+        /// covers are charged anew.
+        is_mistake: AddedFlag<10>,
+    },
+    /// As [`Self::AssignDesk`], with dates or a code.
+    ChangeDesk { since: Since<10>, desk: DeskId, change: DeskChange },
+    /// Ends a member's plan, team and assignments. Operator and admins.
+    EndMembership {
+        since: Since<10>,
+        user: UserId,
+        /// The first day after the membership.
+        end: DayStart,
+        /// Whether the member's bookings and series from that day on are cancelled.
+        cancel_bookings: bool,
+        /// Refused if the account's version differs.
+        expected_version: Option<u32>,
+    },
+    /// Undoes a member's last dated change or ending. It restores no booking. Operator and admins.
+    UndoMembershipChange { since: Since<10>, user: UserId, expected_version: Option<u32> },
 }

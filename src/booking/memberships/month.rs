@@ -6,7 +6,8 @@
 
 use crate::{
     bookings::booking::Booking,
-    ids::{BookingId, UserId},
+    format::{Added, AddedFlag},
+    ids::{BookingId, DeskId, UserId},
     instant::{DAY_MS, Instant, Interval, UtcDay},
     keys::{self, user_timetable::Stay},
     spaces::{
@@ -27,7 +28,7 @@ const MAX_LISTED: usize = 4_096;
 pub struct CountedBooking {
     pub id: BookingId,
     pub kind: DeskKind,
-    /// See [`Booking::charged`].
+    /// See [`Booking::paid_for`].
     pub interval: Interval,
     pub local: LocalStart,
     pub is_guest: bool,
@@ -35,6 +36,13 @@ pub struct CountedBooking {
     pub waived_minutes: u16,
     /// For a no-show: the log index of its release.
     pub released_index: Option<u64>,
+    /// See [`Booking::charge_percent`].
+    pub charge_percent: Added<10, u16>,
+    /// See [`Booking::is_at_own_desk`].
+    pub is_at_own_desk: AddedFlag<10>,
+    /// `None` once it is anonymous, since it is not stored.
+    #[serde(skip)]
+    pub desk: Option<DeskId>,
 }
 
 impl From<&Booking> for CountedBooking {
@@ -42,11 +50,14 @@ impl From<&Booking> for CountedBooking {
         CountedBooking {
             id: booking.id,
             kind: booking.kind(),
-            interval: booking.charged(),
+            interval: booking.paid_for(),
             local: booking.local,
             is_guest: booking.is_guest(),
             waived_minutes: booking.waived_minutes.unwrap_or(0),
             released_index: booking.released_at.map(|_| booking.index),
+            charge_percent: booking.charge_percent,
+            is_at_own_desk: booking.is_at_own_desk,
+            desk: Some(booking.desk),
         }
     }
 }

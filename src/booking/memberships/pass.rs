@@ -6,7 +6,7 @@ use crate::{
     ids::{PassId, UserId},
     instant::Instant,
     spaces::calendar::LocalDate,
-    text::Name,
+    text::{Code, Name},
 };
 use serde::{Deserialize, Serialize};
 
@@ -24,14 +24,20 @@ pub struct Pass {
     pub used: u32,
     pub created_at: Instant,
     pub name: Added<9, Name>,
+    /// The first local date that it covers. Without one, it covers the bookings that are made
+    /// after it was given.
+    pub covers_from: Added<10, LocalDate>,
+    pub code: Added<10, Code>,
 }
 
-/// The parts of a new pass that only the statement needs.
+/// The parts of a new pass that came after its first format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PassDetails {
     pub name: Option<Name>,
     /// The local date where it is given.
     pub given_on: LocalDate,
+    pub covers_from: Added<10, LocalDate>,
+    pub code: Added<10, Code>,
 }
 
 impl Pass {

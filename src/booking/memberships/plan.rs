@@ -3,10 +3,11 @@
 use super::allowance::{self, Allowance};
 use crate::{
     format::{Added, AddedFlag},
-    ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
+    ids::{MembershipPlanId, SpaceId, ZoneId},
     instant::HOUR_MS,
     reply::Invalid,
     spaces::{desk_kind::DeskKind, layout::Desk},
+    statements::codes::{Codes, CodesChange},
     text::Name,
 };
 use serde::{Deserialize, Serialize};
@@ -43,13 +44,13 @@ pub struct MembershipPlan {
     pub members: u32,
     /// Counts changes of everything but the numbers of members, from 1.
     pub version: u32,
+    pub codes: Added<10, Codes>,
 }
 
 impl MembershipPlan {
-    /// Whether a member with this plan may book a desk. A member's own desk is part of every plan.
-    #[must_use]
-    pub fn allows(&self, member: Option<UserId>, desk: &Desk) -> bool {
-        self.includes(desk) || (member.is_some() && desk.owner() == member)
+    pub(crate) fn lose_future_member(&mut self) {
+        let left = self.future_members.map(|count| count - 1);
+        self.future_members = Added(left.filter(|count| *count > 0));
     }
 
     #[must_use]
@@ -57,7 +58,9 @@ impl MembershipPlan {
         self.allowances.as_deref().unwrap_or_default()
     }
 
-    fn includes(&self, desk: &Desk) -> bool {
+    /// Whether a desk matches its lists.
+    #[must_use]
+    pub fn includes(&self, desk: &Desk) -> bool {
         let in_zones = desk.zone.is_some_and(|zone| self.zones.contains(&zone));
         (self.spaces.is_empty() || self.spaces.contains(&desk.space))
             && (self.zones.is_empty() || in_zones)
@@ -83,6 +86,7 @@ pub struct PlanChange {
     pub hours_per_month: Option<Option<u16>>,
     pub allowances: Added<8, Vec<Allowance>>,
     pub charges_guests: Added<8, bool>,
+    pub codes: Added<10, CodesChange>,
 }
 
 impl PlanChange {
@@ -103,6 +107,9 @@ impl PlanChange {
             charges_guests: self
                 .charges_guests
                 .map_or(plan.charges_guests, |on| Added(on.then_some(()))),
+            codes: Added(
+                self.codes.into_inner().unwrap_or_default().applied_to(plan.codes.into_inner()),
+            ),
             ..plan
         };
 

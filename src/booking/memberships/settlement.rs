@@ -14,12 +14,15 @@ use super::{
     },
     former_teams,
     month::CountedBooking,
+    new_dates,
     pass::Pass,
     saved::{self, SavedDay},
-    terms::Terms,
+    terms::{DaysOfMonth, Terms},
 };
 use crate::{
-    Stamp, gate,
+    Stamp,
+    format::Added,
+    gate,
     ids::UserId,
     keys,
     spaces::{calendar::LocalDate, desk_kind::DeskKind},
@@ -126,15 +129,19 @@ pub(crate) fn settle(
         return Settlement::default();
     }
 
+    let old = keys::CHARGED_DAY.all_of(store, (month, user));
+    let has_new_dates = cause == SettlementCause::NewTerms
+        && gate::HAS_MEMBERSHIP_DATES.is_enabled(stamp.format)
+        && new_dates::applies(store, (user, month), stored.as_ref(), &terms, &old);
+
     // If the new terms are the same for this month, its charges only move to what is free.
-    if is_by_date
+    let has_same_terms = is_by_date
         && cause == SettlementCause::NewTerms
-        && stored.as_ref().is_some_and(|settled| settled.terms == terms)
-    {
+        && stored.as_ref().is_some_and(|settled| settled.terms == terms);
+    if has_same_terms || has_new_dates {
         cause = SettlementCause::Refund;
     }
 
-    let old = keys::CHARGED_DAY.all_of(store, (month, user));
     let mut days = days_of(store, (user, month), &terms, &old, stamp, edit);
     let before = quantities(&old);
 
@@ -148,7 +155,12 @@ pub(crate) fn settle(
 
     // An Undo that restores the whole month leaves nothing to charge.
     let is_restored = !saved.is_empty() && saved::restore(&mut budget, &mut days, &terms, saved);
-    if !is_restored {
+    if !is_restored && (has_new_dates || terms.teams_by_day.is_some()) {
+        if has_new_dates {
+            new_dates::release(&mut budget, &mut days, &passes);
+        }
+        charge_all(&mut budget, &mut days, &terms, cause, stamp);
+    } else if !is_restored {
         if is_by_date && cause == SettlementCause::NewTerms {
             former_teams::release(store, (user, month), terms.team, stamp.now, &mut days);
         }
@@ -220,7 +232,27 @@ fn days_of(
     let mut bookings = anonymous::bookings(store, user, month, stamp.format);
     edit(&mut bookings);
     bookings.retain(|booking| !booking.is_guest || terms.charges_guests);
-    wanted_days(stored, &parts(bookings, month, stamp.format), stamp)
+
+    // The assignment pays for a member's own desk.
+    let mut parts = parts(bookings, month, stamp.format);
+    parts.retain(|part| part.booking.is_at_own_desk.is_none());
+
+    // A weight is for hours, so a free room still uses a day where nothing else could pay.
+    for part in parts.iter_mut().filter(|part| part.is_free()) {
+        if !has_hours_for(store, user, terms, part.booking.kind) {
+            part.booking.charge_percent = Added(None);
+        }
+    }
+    wanted_days(stored, &parts, stamp)
+}
+
+/// Whether any of a member's allowances counts the hours of a kind.
+fn has_hours_for(store: &dyn Store, user: UserId, terms: &Terms, kind: DeskKind) -> bool {
+    let passes = keys::PASS.all_of(store, user);
+    let of_passes = passes.iter().map(|pass| &pass.allowance);
+    let of_teams = terms.teams().flat_map(|(_, allowances, _)| allowances);
+    let mut all = terms.plan_allowances.iter().chain(of_teams).chain(of_passes);
+    all.any(|allowance| allowance.unit == Unit::Hours && allowance.kinds.includes(kind))
 }
 
 /// A member's days as they are, to be saved before a change.
@@ -261,19 +293,24 @@ pub(crate) fn budget(
         permits_overage: allowance.overage,
         left: i64::from(allowance.quantity().unwrap_or(u32::MAX)) - i64::from(used),
         expires_on: None,
+        covers_from: None,
+        days: DaysOfMonth::ALL,
     };
 
     let mut all = Vec::new();
-    let mut add = |source, allowances: &[Allowance], sum: &Quantities| {
+    let mut add = |source, allowances: &[Allowance], sum: &Quantities, days| {
         for allowance in allowances {
             let used = sum.get(&(AllowanceKey::of(source, allowance), Cover::Included));
-            all.push(available(source, allowance, used.copied().unwrap_or(0)));
+            all.push(Available {
+                days,
+                ..available(source, allowance, used.copied().unwrap_or(0))
+            });
         }
     };
-    add(AllowanceSource::Plan, &terms.plan_allowances, own);
-    if let Some(team) = terms.team {
+    add(AllowanceSource::Plan, &terms.plan_allowances, own, DaysOfMonth::ALL);
+    for (team, allowances, days) in terms.teams() {
         let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
-        add(AllowanceSource::Team(team), &terms.team_allowances, &sum);
+        add(AllowanceSource::Team(team), allowances, &sum, days);
     }
 
     // The pass that expires first pays first.
@@ -281,6 +318,7 @@ pub(crate) fn budget(
     passes.sort_by_key(|pass| (pass.expires_on.is_none(), pass.expires_on, pass.id));
     all.extend(passes.into_iter().map(|pass| Available {
         expires_on: pass.expires_on,
+        covers_from: pass.covers_from.get(),
         ..available(AllowanceSource::Pass(pass.id), &pass.allowance, pass.used)
     }));
     MonthAllowances(all)
@@ -298,7 +336,7 @@ pub(super) fn charge_all(
     stamp: Stamp,
 ) {
     let charge = |budget: &mut MonthAllowances, wanted: &mut DayToCharge| {
-        let standing = DayStanding { team: terms.team, is_over: wanted.is_over };
+        let standing = standing(terms, wanted);
         budget.charge(&mut wanted.day, wanted.minutes, standing);
     };
     let is_undone_in_part = days.iter().any(|wanted| wanted.is_restored);
@@ -314,6 +352,10 @@ pub(super) fn charge_all(
         if cause == SettlementCause::NewTerms {
             release_for_new_terms(budget, wanted, terms, stamp);
         }
+    }
+
+    if new_dates::has_dated_allowance(budget, days) {
+        return new_dates::charge_afresh(budget, days, terms);
     }
 
     // Under new terms, every day is charged in the last step.
@@ -344,6 +386,14 @@ pub(super) fn charge_all(
     }
 }
 
+pub(super) fn standing(terms: &Terms, wanted: &DayToCharge) -> DayStanding {
+    DayStanding {
+        team: terms.team,
+        has_teams_by_day: terms.teams_by_day.is_some(),
+        is_over: wanted.is_over,
+    }
+}
+
 /// How a day's booked minutes differ from its charged ones.
 enum TimeChange {
     /// A kind that an allowance limits has gained minutes, whatever the others have lost.
@@ -368,7 +418,7 @@ fn update_pass_minutes(
     for kind in DeskKind::ALL {
         let old = day.minutes(kind);
         let new = minutes[kind as usize];
-        let added = if terms.limits(kind) { new.saturating_sub(old) } else { 0 };
+        let added = if terms.limits(kind, day.date) { new.saturating_sub(old) } else { 0 };
 
         if added > 0
             && let SettlementCause::Booked(index) = cause
@@ -403,7 +453,7 @@ fn release_for_new_terms(
     terms: &Terms,
     stamp: Stamp,
 ) {
-    let standing = DayStanding { team: terms.team, is_over: wanted.is_over };
+    let standing = standing(terms, wanted);
     let DayToCharge { day, minutes, .. } = wanted;
     if gate::CHARGES_BY_DATE.is_enabled(stamp.format) && !standing.is_over {
         // The member did not agree to overage for this day, so any pass in hand pays first.
@@ -462,8 +512,7 @@ impl MonthAllowances {
     pub(crate) fn left(&self, kind: DeskKind, date: LocalDate) -> Left {
         let mut left = Left::default();
         let is_usable = |available: &&Available| {
-            available.key.kinds.includes(kind)
-                && available.expires_on.is_none_or(|last| date <= last)
+            available.is_for(kind, date) && available.expires_on.is_none_or(|last| date <= last)
         };
 
         for available in self.0.iter().filter(is_usable) {

@@ -1,6 +1,9 @@
 //! Teams: the people of one company, who share allowances and may have zones to themselves.
 
-use super::allowance::{self, Allowance};
+use super::{
+    allowance::{self, Allowance},
+    timeline::Period,
+};
 use crate::{
     accounts::account::User,
     format::Added,
@@ -8,9 +11,10 @@ use crate::{
     instant::{DAY_MS, Instant},
     keys,
     reply::Invalid,
-    spaces::layout::Desk,
+    spaces::{calendar::LocalDate, layout::Desk},
+    statements::codes::{Codes, CodesChange},
     store::Store,
-    text::{Email, Name},
+    text::{Code, Email, Name},
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -37,6 +41,11 @@ pub struct Team {
     pub members: u32,
     /// Counts changes of everything but `members`, from 1.
     pub version: u32,
+    /// The dates on which it pays and is invoiced, as far as staff have entered any.
+    pub dates: Added<10, Period>,
+    pub codes: Added<10, Codes>,
+    /// Its number in the owner's accounting program.
+    pub customer_ref: Added<10, Code>,
 }
 
 /// Changes to a team. A field that is `None` stays as it is.
@@ -45,12 +54,26 @@ pub struct TeamChange {
     pub name: Option<Name>,
     pub allowances: Option<Vec<Allowance>>,
     pub zones: Option<BTreeSet<ZoneId>>,
+    pub from: Added<10, Option<LocalDate>>,
+    pub until: Added<10, Option<LocalDate>>,
+    pub codes: Added<10, CodesChange>,
+    pub customer_ref: Added<10, Option<Code>>,
 }
 
 impl TeamChange {
     /// The team after the change, with its old version.
     pub(crate) fn applied_to(self, team: Team) -> Result<Team, Invalid> {
+        let old_dates = team.dates.unwrap_or_default();
+        let dates = Period {
+            from: self.from.unwrap_or(old_dates.from),
+            until: self.until.unwrap_or(old_dates.until),
+        };
+        let codes = self.codes.into_inner().unwrap_or_default();
+
         let team = Team {
+            dates: Added((dates != Period::default()).then_some(dates)),
+            codes: Added(codes.applied_to(team.codes.into_inner())),
+            customer_ref: self.customer_ref.into_inner().map_or(team.customer_ref, Added),
             name: self.name.unwrap_or(team.name),
             allowances: self.allowances.unwrap_or(team.allowances),
             zones: self.zones.unwrap_or(team.zones),
@@ -118,18 +141,36 @@ impl User {
     }
 }
 
-/// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs
-/// in any zone.
+/// A team, even if it has been deleted in format 10 or later.
+pub(crate) fn present_or_deleted(store: &dyn Store, id: TeamId) -> Option<Team> {
+    keys::TEAM.get(store, id).or_else(|| keys::DELETED_TEAM.get(store, id))
+}
+
+/// The dates that staff have given a team.
+pub(crate) fn team_period(store: &dyn Store, id: TeamId) -> Period {
+    present_or_deleted(store, id).and_then(|team| team.dates.get()).unwrap_or_default()
+}
+
+/// Whether a desk's zone is kept for teams that this user is not in on a date. A member's own desk
+/// is theirs in any zone.
 #[must_use]
-pub fn is_reserved_for_other_teams(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
+pub fn is_reserved_for_other_teams(
+    store: &dyn Store,
+    user: UserId,
+    desk: &Desk,
+    date: LocalDate,
+) -> bool {
     let Some(zone) = desk.zone else {
         return false;
     };
-    if keys::TEAMS_OF_ZONE.get(store, zone).is_none() || desk.owner() == Some(user) {
+    if keys::TEAMS_OF_ZONE.get(store, zone).is_none() || desk.is_assigned_to(user, date) {
         return false;
     }
 
-    let team =
-        keys::USER.get(store, user).and_then(|account| keys::TEAM.get(store, account.team()?));
+    let team = keys::USER.get(store, user).and_then(|account| match account.dates.as_deref() {
+        Some(dates) => dates.team_on(store, date),
+        None => account.team(),
+    });
+    let team = team.and_then(|id| keys::TEAM.get(store, id));
     !team.is_some_and(|team| team.zones.contains(&zone))
 }

@@ -5,8 +5,16 @@
 //! is stored under the month before, so the value for any month is the first one stored under that
 //! month or a later one, and else the present one. New terms that begin with the next month leave
 //! the former ones under the current month.
+//!
+//! A member with [dates](super::dates) has the last plan that touches the month, and each team on
+//! its own days.
 
-use super::{allowance::Allowance, plan::MembershipPlan, team::Team};
+use super::{
+    allowance::Allowance,
+    dates::{DatedChange, MembershipDates},
+    plan::MembershipPlan,
+    team::Team,
+};
 use crate::{
     accounts::account::User,
     format::Added,
@@ -69,6 +77,7 @@ pub struct MembershipChange {
     pub manages_team: Option<bool>,
     pub next_plan: Option<Option<NextPlan>>,
     pub next_team: Added<9, Option<NextTeam>>,
+    pub dated: Added<10, DatedChange>,
 }
 
 /// The part of a plan or a team that a month's figures depend on.
@@ -168,6 +177,66 @@ pub struct Terms {
     pub charges_guests: bool,
     pub team: Option<TeamId>,
     pub team_allowances: Vec<Allowance>,
+    /// Set unless one team, or none, pays for the whole month. [`Self::team`] is then the last of
+    /// these.
+    pub teams_by_day: Added<10, Vec<TeamTerms>>,
+}
+
+/// A team that pays for some days of a month.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TeamTerms {
+    pub team: TeamId,
+    pub allowances: Vec<Allowance>,
+    pub days: DaysOfMonth,
+}
+
+/// A set of days within one month.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DaysOfMonth(u32);
+
+impl DaysOfMonth {
+    pub(crate) const ALL: DaysOfMonth = DaysOfMonth(u32::MAX);
+
+    #[must_use]
+    pub const fn contains(self, date: LocalDate) -> bool {
+        self.0 & (1 << date.day()) != 0
+    }
+}
+
+impl FromIterator<LocalDate> for DaysOfMonth {
+    fn from_iter<Dates: IntoIterator<Item = LocalDate>>(dates: Dates) -> Self {
+        DaysOfMonth(dates.into_iter().fold(0, |days, date| days | 1 << date.day()))
+    }
+}
+
+/// The teams that pay in a month, in order of their last days.
+fn teams_by_day(store: &dyn Store, dates: &MembershipDates, month: Month) -> Vec<TeamTerms> {
+    let mut all: Vec<TeamTerms> = Vec::new();
+    for team in BTreeSet::from_iter(dates.teams.ids_in(month)) {
+        let period = super::team::team_period(store, team);
+        let pays =
+            |date: &LocalDate| dates.teams.on(*date).id() == Some(team) && period.contains(*date);
+        let days = DaysOfMonth::from_iter(month.dates().filter(pays));
+        if days.0 != 0 {
+            let allowances = team_grant(store, team, month).map(|grant| grant.allowances);
+            all.push(TeamTerms { team, allowances: allowances.unwrap_or_default(), days });
+        }
+    }
+    all.sort_by_key(|terms| terms.days.0);
+    all
+}
+
+/// A user's own plan and team in a month that no dates decide.
+pub(crate) fn own_terms_by_month(
+    store: &dyn Store,
+    user: &User,
+    month: Month,
+) -> (Option<MembershipPlanId>, Option<TeamId>) {
+    let last_undated = user.dates.as_deref().and_then(|dates| dates.since.previous());
+    let month = month.max(user.first_month().min(last_undated.unwrap_or(Month::LAST)));
+    keys::FORMER_MEMBERSHIP
+        .first_from(store, user.id, month)
+        .unwrap_or_else(|| (user.plan_in(month), user.team_in(month)))
 }
 
 impl Terms {
@@ -175,12 +244,34 @@ impl Terms {
     /// made, which only an import can fill, have the terms of its first month.
     #[must_use]
     pub fn of(store: &dyn Store, user: &User, month: Month) -> Terms {
-        let month = month.max(user.first_month());
-        let (plan, team) = keys::FORMER_MEMBERSHIP
-            .first_from(store, user.id, month)
-            .unwrap_or_else(|| (user.plan_in(month), user.team_in(month)));
-        let plan = plan.or_else(|| default_plan_in(store, month));
+        if let Some(dates) = user.dates_in(month) {
+            return Terms::by_dates(store, dates, month);
+        }
 
+        let (plan, team) = own_terms_by_month(store, user, month);
+        let month = month.max(user.first_month());
+        Terms::with(store, plan.or_else(|| default_plan_in(store, month)), team, month)
+    }
+
+    fn by_dates(store: &dyn Store, dates: &MembershipDates, month: Month) -> Terms {
+        if dates.is_away_in(month) {
+            return Terms::default();
+        }
+
+        let plan = dates.plans.ids_in(month).last().or_else(|| default_plan_in(store, month));
+        let teams = teams_by_day(store, dates, month);
+        let terms = Terms::with(store, plan, teams.last().map(|last| last.team), month);
+
+        let is_partial = |team: &TeamTerms| !month.dates().all(|date| team.days.contains(date));
+        Terms { teams_by_day: Added(teams.iter().any(is_partial).then_some(teams)), ..terms }
+    }
+
+    fn with(
+        store: &dyn Store,
+        plan: Option<MembershipPlanId>,
+        team: Option<TeamId>,
+        month: Month,
+    ) -> Terms {
         let of_plan = plan.and_then(|id| plan_grant(store, id, month));
         let of_team = team.and_then(|id| team_grant(store, id, month));
         Terms {
@@ -189,20 +280,37 @@ impl Terms {
             plan_allowances: of_plan.map(|grant| grant.allowances).unwrap_or_default(),
             team,
             team_allowances: of_team.map(|grant| grant.allowances).unwrap_or_default(),
+            teams_by_day: Added(None),
         }
     }
 
-    /// Whether the plan or the team has an allowance for this kind. Otherwise it is unlimited, and
-    /// spends no pass.
+    /// Each team that pays in the month, with its allowances and its days.
+    pub fn teams(&self) -> impl Iterator<Item = (TeamId, &[Allowance], DaysOfMonth)> {
+        let by_day = self.teams_by_day.iter().flatten();
+        let by_day = by_day.map(|terms| (terms.team, &terms.allowances[..], terms.days));
+        let whole_month = if self.teams_by_day.is_some() { None } else { self.team };
+        by_day.chain(whole_month.map(|team| (team, &self.team_allowances[..], DaysOfMonth::ALL)))
+    }
+
+    /// Whether both have the same plan, and the same team on each day.
+    pub(crate) fn has_dates_of(&self, other: &Terms) -> bool {
+        let own_days = self.teams().map(|(team, _, days)| (team, days));
+        self.plan == other.plan && own_days.eq(other.teams().map(|(team, _, days)| (team, days)))
+    }
+
+    /// Whether the plan or the team of a date has an allowance for this kind. Otherwise it is
+    /// unlimited, and spends no pass.
     #[must_use]
-    pub fn limits(&self, kind: DeskKind) -> bool {
-        let mut all = self.plan_allowances.iter().chain(&self.team_allowances);
-        all.any(|allowance| allowance.kinds.includes(kind))
+    pub fn limits(&self, kind: DeskKind, date: LocalDate) -> bool {
+        let teams = self.teams().filter(|(.., days)| days.contains(date));
+        let of_team = teams.flat_map(|(_, allowances, _)| allowances);
+        self.plan_allowances.iter().chain(of_team).any(|allowance| allowance.kinds.includes(kind))
     }
 
     #[must_use]
     pub fn has_allowances(&self) -> bool {
-        !self.plan_allowances.is_empty() || !self.team_allowances.is_empty()
+        !self.plan_allowances.is_empty()
+            || self.teams().any(|(_, allowances, _)| !allowances.is_empty())
     }
 }
 
@@ -210,6 +318,9 @@ impl User {
     /// The user's own plan in the current month or a later one.
     #[must_use]
     pub fn plan_in(&self, month: Month) -> Option<MembershipPlanId> {
+        if let Some(dates) = self.dates.as_deref() {
+            return dates.plans.ids_in(month).last();
+        }
         match self.next_plan.get() {
             Some(next) if next.from <= month => next.plan,
             _ => self.plan.get(),
@@ -219,6 +330,9 @@ impl User {
     /// The user's team in the current month or a later one.
     #[must_use]
     pub fn team_in(&self, month: Month) -> Option<TeamId> {
+        if let Some(dates) = self.dates.as_deref() {
+            return dates.teams.ids_in(month).last();
+        }
         match self.next_team.get() {
             Some(next) if next.from <= month => next.team,
             _ => self.team(),
@@ -290,6 +404,7 @@ pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Opti
         future_members: Added(None),
         members: 0,
         version: 0,
+        codes: present.map_or(Added(None), |plan| plan.codes),
     })
 }
 

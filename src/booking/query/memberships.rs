@@ -1,17 +1,19 @@
 //! Queries of membership plans, teams, passes and assigned desks.
 
 use crate::{
+    View,
     accounts::account::User,
     ids::{MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId},
     keys,
     memberships::{
+        dates::PlanAccess,
         month,
         pass::Pass,
         plan::MembershipPlan,
         team::{FormerMember, Team, TeamInvitation},
         terms::{default_plan, plan_in_force},
     },
-    spaces::layout::Desk,
+    spaces::{calendar::LocalDate, layout::Desk},
     statistics::Month,
     store::Store,
     text::Email,
@@ -57,6 +59,13 @@ pub fn plan_in_month(
 ) -> Option<MembershipPlan> {
     let own = keys::USER.get(store, user)?.plan_in(month);
     plan_in_force(store, own.or_else(|| default_plan(store, month))?, month, format)
+}
+
+/// Which desks a user's plan lets them book on a date that has not passed.
+#[must_use]
+pub fn plan_access(view: View<'_>, user: UserId, date: LocalDate) -> PlanAccess {
+    let user = keys::USER.get(view.store, user);
+    user.map_or(PlanAccess::Everything, |user| PlanAccess::of(view.store, &user, date, view.format))
 }
 
 #[must_use]
@@ -117,4 +126,10 @@ pub fn has_charges(store: &dyn Store, user: UserId, month: Month) -> bool {
 #[must_use]
 pub fn former_members(store: &dyn Store, team: TeamId) -> Vec<FormerMember> {
     keys::FORMER_MEMBER.all_of(store, team)
+}
+
+/// The users who join a team on a later date.
+#[must_use]
+pub fn future_members(store: &dyn Store, team: TeamId) -> Vec<UserId> {
+    keys::FUTURE_MEMBER.all_of(store, team)
 }

@@ -15,6 +15,7 @@ mod feeds;
 mod history;
 mod invitation_outlook;
 mod invitations;
+pub mod leaving;
 mod listing;
 mod mail;
 pub(crate) mod meetings;
@@ -72,9 +73,9 @@ pub use meetings::{
     visitors_within,
 };
 pub use memberships::{
-    booked_in_month_ms, desks_of_owner, former_members, has_charges, invitations_of_team,
-    members_of_team, membership_plan, membership_plans, pass, passes, plan_in_month, plan_of_user,
-    team, team_invitation, team_invitations_to, teams,
+    booked_in_month_ms, desks_of_owner, former_members, future_members, has_charges,
+    invitations_of_team, members_of_team, membership_plan, membership_plans, pass, passes,
+    plan_access, plan_in_month, plan_of_user, team, team_invitation, team_invitations_to, teams,
 };
 pub use people::{Presence, people};
 pub use presence::is_present_beside;

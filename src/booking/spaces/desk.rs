@@ -51,6 +51,10 @@ pub struct Desk {
     pub assignment: Added<7, Assignment>,
     /// See [`Desk::room()`].
     pub room: Added<9, Box<Room>>,
+    /// Its present and later owners, if staff have entered dates. The assignment follows them.
+    pub owners: Added<10, Box<crate::memberships::timeline::Timeline<crate::ids::UserId>>>,
+    /// The owner's code for it on a statement.
+    pub code: Added<10, crate::text::Code>,
 }
 
 /// The attributes of a desk that an admin sets. `Z` is the type that identifies its zone.
@@ -121,6 +125,8 @@ impl Desk {
             archived: Added(None),
             assignment: Added(old.and_then(|old| old.assignment.cloned())),
             room: Added(room_after(old, room.as_deref())),
+            owners: Added(old.and_then(|old| old.owners.cloned())),
+            code: Added(old.and_then(|old| old.code.cloned())),
         }
     }
 
@@ -158,6 +164,12 @@ impl Desk {
     #[must_use]
     pub fn room(&self) -> Option<&Room> {
         if self.kind() == DeskKind::Room { self.room.as_deref() } else { None }
+    }
+
+    /// See [`Room::charge_percent`].
+    #[must_use]
+    pub fn charge_percent(&self) -> Added<10, u16> {
+        self.room().map_or(Added(None), |room| room.charge_percent)
     }
 
     /// Whether it needs approval by a rule of its own, which forbids booking the running slot.
@@ -213,6 +225,10 @@ impl<Z> DeskDraft<Z> {
 
 impl DeskSpec {
     pub fn validate(&self) -> Result<(), Invalid> {
+        if let Some(room) = self.room.as_deref() {
+            room.validate()?;
+        }
+
         let capacity = self.capacity.flatten();
         if capacity.is_some_and(|people| !(1..=MAX_CAPACITY).contains(&people)) {
             return Err(Invalid::DeskCapacity);

@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{branding::image::ImageId, text::RoomDescription};
+use crate::{branding::image::ImageId, format::Added, reply::Invalid, text::RoomDescription};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Room {
@@ -17,7 +17,12 @@ pub struct Room {
     /// In place of [`Rules::public_requests`](super::rules::Rules::public_requests) of its zone or
     /// space.
     pub public_requests: Option<bool>,
+    /// The weight of its hours in a charge. It is never 100 if it is set.
+    pub charge_percent: Added<10, u16>,
 }
+
+/// The largest weight of a room's hours.
+pub const MAX_CHARGE_PERCENT: u16 = 1_000;
 
 /// A change of a [`Room`]. `None` leaves a field unchanged, and `Some(None)` removes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,6 +31,16 @@ pub struct RoomChange {
     pub photo: Option<Option<ImageId>>,
     pub approval: Option<Option<bool>>,
     pub public_requests: Option<Option<bool>>,
+    pub charge_percent: Added<10, u16>,
+}
+
+impl RoomChange {
+    pub(crate) fn validate(&self) -> Result<(), Invalid> {
+        if self.charge_percent.get() > Some(MAX_CHARGE_PERCENT) {
+            return Err(Invalid::ChargePercent);
+        }
+        Ok(())
+    }
 }
 
 impl Room {
@@ -36,6 +51,12 @@ impl Room {
             photo: change.photo.unwrap_or(self.photo),
             approval: change.approval.unwrap_or(self.approval),
             public_requests: change.public_requests.unwrap_or(self.public_requests),
+            charge_percent: Added(
+                change
+                    .charge_percent
+                    .or(self.charge_percent.get())
+                    .filter(|percent| *percent != 100),
+            ),
         }
     }
 }

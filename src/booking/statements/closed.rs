@@ -8,9 +8,12 @@ use super::{
 };
 use crate::{
     Actor, View,
+    format::Added,
+    gate,
     ids::{BookingId, CustomerId, TeamId, UserId},
     instant::Instant,
     keys,
+    memberships::team::present_or_deleted,
     statistics::Month,
     store::{Store, StoreMut},
 };
@@ -74,7 +77,9 @@ pub fn first_to_close(store: &dyn Store) -> Option<Month> {
         spaces.filter_map(|space| keys::desk_scan::first_month_from(store, space.id, before));
     let of_corrections = keys::CHANGED_MONTH.list(store, None, 1).pop().map(|(_, month)| month);
 
-    let first = of_teams.chain(of_accounts).chain(of_bookings).chain(of_corrections).min()?;
+    let backdated = keys::FIRST_BACKDATED.get(store);
+    let recorded = of_teams.chain(of_accounts).chain(backdated);
+    let first = recorded.chain(of_bookings).chain(of_corrections).min()?;
     Some(first.max(from))
 }
 
@@ -127,6 +132,7 @@ pub fn payer_month(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMo
         && let Some(mut stored) = keys::CLOSED_PAYER.get(view.store, (month, payer))
     {
         stored.lines = keys::CLOSED_LINE.all_of(view.store, (month, payer));
+        stored.rows = keys::CLOSED_ROWS.all_of(view.store, (month, payer)).concat();
         return Some(stored);
     }
 
@@ -160,13 +166,18 @@ pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Op
         },
         ..PayerMonth::empty(payer)
     });
+    if let Payer::Team(id) = payer
+        && let Some(team) = present_or_deleted(view.store, id)
+    {
+        own.customer_ref = team.customer_ref;
+    }
     own.lines.extend(corrections);
     Some(own)
 }
 
 fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     match payer {
-        Payer::Team(id) => team::lines_now(view.store, id, month),
+        Payer::Team(id) => team::lines_now(view, id, month),
         Payer::Member(id) => member::lines_now(view, &keys::USER.get(view.store, id)?, month, &[]),
         Payer::Customer(id) => customer::lines_now(view, id, month),
     }
@@ -199,12 +210,15 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
 
     // Only a pass that was given shows an amount, which takes the sign of the correction.
     let changed = sums.into_values().filter(|line| (line.used, line.overage) != (0, 0));
+    let former_plan = gate::ITEMISES_STATEMENTS
+        .is_enabled(view.format)
+        .then(|| keys::CLOSED_PAYER.get(view.store, (month, payer)).and_then(|stored| stored.plan));
     let with_amount = |line: Line| {
         let included = match line.item {
             Item::PassGiven(_) => line.included.map(|amount| amount.abs() * line.used),
             _ => None,
         };
-        Line { included, ..line }
+        Line { included, former_plan: Added(former_plan.clone()), ..line }
     };
     changed.map(with_amount).collect()
 }
@@ -237,6 +251,7 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
             }
 
             keys::CLOSED_LINE.delete_all_of(store, (month, payer));
+            keys::CLOSED_ROWS.delete_all_of(store, (month, payer));
             if let Payer::Member(user) = payer {
                 keys::INVOICE_NAME.delete(store, (user, month));
             }

@@ -2,16 +2,21 @@
 //! who have the same name and address are one.
 
 use super::{
+    itemised::{Rows, describe_lines},
     line::{Item, Line, Payer, PayerMonth},
     used::Used,
 };
 use crate::{
     View,
     bookings::{booking::Booking, info::Guest},
-    codec,
+    codec, gate,
     ids::CustomerId,
+    instant::MINUTE_MS,
     keys,
-    memberships::{charged_time::parts, month::CountedBooking},
+    memberships::{
+        charged_time::{ChargedPart, parts},
+        month::CountedBooking,
+    },
     spaces::desk_kind::DeskKind,
     statistics::Month,
 };
@@ -31,6 +36,20 @@ pub(crate) struct Customer {
 /// The key by which a customer is found from their name and address.
 pub(crate) fn key_of(person: &Guest) -> [u8; 32] {
     blake3::derive_key("mesto 2026 outside customer", &codec::encode(person))
+}
+
+/// As [`key_of`], whatever the case of the name's letters.
+pub(crate) fn caseless_key_of(person: &Guest) -> [u8; 32] {
+    // Every build must fold alike, so only the alphabets whose cases no Unicode version changes
+    // are: Latin, Greek and Cyrillic.
+    let fold = |letter: char| match letter {
+        ..='\u{17f}' | '\u{386}'..='\u{3ce}' | '\u{400}'..='\u{4ff}' => {
+            letter.to_lowercase().next().unwrap_or(letter)
+        }
+        _ => letter,
+    };
+    let name = String::from_iter(person.name.as_str().chars().map(fold));
+    blake3::derive_key("mesto 2027 outside customer", &codec::encode(&(name, &person.email)))
 }
 
 pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<PayerMonth> {
@@ -54,12 +73,30 @@ pub fn lines_of(
         let counts =
             |booking: &&Booking| booking.is_active() && (has_requests || !booking.is_pending());
         let booked = bookings.iter().filter(counts).map(CountedBooking::from).collect();
-        Used::of(&parts(booked, month, view.format), view.now)
+        parts(booked, month, view.format)
     };
-    let used = time(true);
+    let used = Used::of(&time(true), view.now);
     let sold = time(false);
 
-    let line = |kind| Line::of_minutes(Item::OutsideGuest, kind, sold.booked_minutes(kind, true));
-    let lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
-    (!used.is_empty()).then(|| PayerMonth { used, lines, ..PayerMonth::empty(Payer::Customer(id)) })
+    let line = |kind| {
+        let of_kind = sold.iter().filter(|part| part.booking.kind == kind);
+        let sold_ms: u64 = of_kind.map(ChargedPart::charged_ms).sum();
+        Line::of_minutes(Item::OutsideGuest, kind, sold_ms / MINUTE_MS)
+    };
+    let mut lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
+
+    let mut rows = Rows::new(view.store);
+    if gate::ITEMISES_STATEMENTS.is_enabled(view.format) {
+        for part in &sold {
+            rows.add_minutes(part, Item::OutsideGuest, part.charged_minutes());
+        }
+        describe_lines(&mut lines, &rows.all);
+    }
+
+    (!used.is_empty()).then(|| PayerMonth {
+        used,
+        lines,
+        rows: rows.all,
+        ..PayerMonth::empty(Payer::Customer(id))
+    })
 }

@@ -1,8 +1,9 @@
 //! The lines of a statement, and their payers.
 
-use super::used::Used;
+use super::{itemised::Row, used::Used};
 use crate::{
     accounts::account::User,
+    format::{Added, AddedFlag},
     ids::{CustomerId, DeskId, PassId, TeamId, UserId},
     memberships::{
         allowance::{Allowance, DeskKinds, Unit},
@@ -11,10 +12,10 @@ use crate::{
     named::named,
     spaces::{calendar::LocalDate, desk_kind::DeskKind},
     statistics::Month,
-    text::{DisplayName, Email, Name},
+    text::{Code, DisplayName, Email, Name, Slug},
 };
 use serde::{Deserialize, Serialize};
-use std::fmt;
+use std::{fmt, str::FromStr};
 
 /// The recipient of an invoice. Payers sort in the order of a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -34,16 +35,31 @@ impl fmt::Display for Payer {
     }
 }
 
+impl FromStr for Payer {
+    type Err = <UserId as FromStr>::Err;
+
+    fn from_str(text: &str) -> Result<Payer, Self::Err> {
+        let team = text.parse().map(Payer::Team);
+        let customer = text.parse().map(Payer::Customer);
+        team.or(customer).or_else(|_| text.parse().map(Payer::Member))
+    }
+}
+
 /// The name and address for an invoice. It is empty for a team, and once it is erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
     pub name: Option<DisplayName>,
     pub email: Option<Email>,
+    pub customer_ref: Added<10, Code>,
 }
 
 impl From<&User> for Contact {
     fn from(user: &User) -> Contact {
-        Contact { name: user.display_name.clone(), email: user.email.clone() }
+        Contact {
+            name: user.display_name.clone(),
+            email: user.email.clone(),
+            customer_ref: user.customer_ref.clone(),
+        }
     }
 }
 
@@ -57,11 +73,24 @@ pub struct PayerMonth {
     /// Empty for a team.
     pub used: Used,
     pub lines: Vec<Line>,
+    /// A team's customer number. A member's is in the [`Contact`].
+    pub customer_ref: Added<10, Code>,
+    /// The bookings behind the lines. A team has none: its members' rows name it.
+    #[serde(skip)]
+    pub rows: Vec<Row>,
 }
 
 impl PayerMonth {
     pub(crate) fn empty(payer: Payer) -> PayerMonth {
-        PayerMonth { payer, plan: None, team: None, used: Used::default(), lines: Vec::new() }
+        PayerMonth {
+            payer,
+            plan: None,
+            team: None,
+            used: Used::default(),
+            lines: Vec::new(),
+            customer_ref: Added(None),
+            rows: Vec::new(),
+        }
     }
 
     /// The lines to invoice.
@@ -84,6 +113,23 @@ pub enum Item {
     Unlimited,
     Guests,
     OutsideGuest,
+}
+
+impl Item {
+    /// Whether it is booked time without an allowance, whose code is that of its desk.
+    #[must_use]
+    pub const fn is_priced_by_desk(self) -> bool {
+        matches!(self, Item::Unlimited | Item::Guests | Item::OutsideGuest)
+    }
+
+    /// The item of a member's line for an allowance.
+    pub(crate) const fn of_member(source: AllowanceSource) -> Item {
+        match source {
+            AllowanceSource::Plan => Item::PlanAllowance,
+            AllowanceSource::Team(team) => Item::TeamShare(team),
+            AllowanceSource::Pass(pass) => Item::PassUsed(pass),
+        }
+    }
 }
 
 named! { Item:
@@ -119,6 +165,14 @@ pub struct Line {
     pub note: Option<String>,
     /// The closed month that it corrects.
     pub corrects: Option<Month>,
+    /// The owner's code for what it invoices.
+    pub code: Added<10, Code>,
+    /// Its space, unless it spans several.
+    pub space: Added<10, Slug>,
+    /// In a correction, the plan of the month that it corrects.
+    pub former_plan: Added<10, Option<Name>>,
+    /// Set on a plan or an assigned desk whose member is suspended.
+    pub is_suspended: AddedFlag<10>,
 }
 
 impl Line {
@@ -134,6 +188,29 @@ impl Line {
             until: None,
             note: None,
             corrects: None,
+            code: Added(None),
+            space: Added(None),
+            former_plan: Added(None),
+            is_suspended: Added(None),
+        }
+    }
+
+    /// Whether `used` is what to invoice. For an allowance that is the overage, and time that no
+    /// allowance limits is free.
+    #[must_use]
+    pub const fn invoices_use(&self) -> bool {
+        match self.item {
+            Item::Team
+            | Item::Plan
+            | Item::AssignedDesk(_)
+            | Item::PassGiven(_)
+            | Item::OutsideGuest => true,
+            Item::TeamAllowance
+            | Item::PlanAllowance
+            | Item::TeamShare(_)
+            | Item::PassUsed(_)
+            | Item::Unlimited
+            | Item::Guests => false,
         }
     }
 

@@ -1,19 +1,26 @@
 //! A member's lines in a month, as the stored facts are now.
 
 use super::{
+    itemised::{Place, Rows, describe_lines, only_space, shared},
     line::{Item, Line, Payer, PayerMonth},
     sales::SoldPass,
 };
 use crate::{
     View,
     accounts::account::{User, UserStatus},
+    format::Added,
+    gate,
     ids::MembershipPlanId,
     keys,
     memberships::{
         allowance::DeskKinds,
-        anonymous::Sums,
+        anonymous,
+        charged_time::parts,
         charges::AllowanceSource,
+        dates::MembershipDates,
+        plan::MembershipPlan,
         terms::{Terms, default_plan_in, plan_grant, team_grant},
+        timeline::{Period, Status},
     },
     spaces::desk_kind::DeskKind,
     statistics::Month,
@@ -36,15 +43,25 @@ pub fn lines_now(
         None if is_member => Terms::of(store, user, month),
         None => Terms::default(),
     };
-    let sums = Sums::of_month(store, user.id, month, now, format);
-    let mut lines = plan_lines(store, user, month, terms.plan);
+    let days = keys::CHARGED_DAY.all_of(store, (month, user.id));
+    let parts = parts(anonymous::bookings(store, user.id, month, format), month, format);
+    let sums = keys::ANONYMOUS_SUMS.get(store, (month, user.id)).unwrap_or_default();
+    let sums = sums.with(&parts, &days, now);
+
+    let plans = match user.dates_in(month) {
+        Some(dates) if dates.plans.ids_in(month).next().is_none() => {
+            // A plan that was given up before the account had dates keeps its line of 0 months.
+            let mut plans = plans_by_month(store, user, month, None);
+            plans.extend(dated_plans(user, dates, month, terms.plan));
+            plans
+        }
+        Some(dates) => dated_plans(user, dates, month, terms.plan),
+        None => plans_by_month(store, user, month, terms.plan),
+    };
+    let mut lines = Vec::from_iter(plans.iter().map(|plan| plan.line(view, month)));
 
     // What was charged to each allowance.
-    let item = |source| match source {
-        AllowanceSource::Plan => Item::PlanAllowance,
-        AllowanceSource::Team(team) => Item::TeamShare(team),
-        AllowanceSource::Pass(pass) => Item::PassUsed(pass),
-    };
+    let item = Item::of_member;
     let sold = |pass| {
         let former = || unrecorded.iter().find(|sale| sale.pass.id == pass).cloned();
         keys::SOLD_PASS.get(store, (user.id, pass)).or_else(former)
@@ -68,7 +85,7 @@ pub fn lines_now(
     let former = unrecorded.iter().filter(|sale| Month::of(sale.date) == month);
     lines.extend(former.cloned().chain(given.into_iter().filter_map(sold)).map(|sale| sale.line()));
 
-    lines.extend(assigned_desk_lines(store, user, month));
+    lines.extend(assigned_desk_lines(view, user, month));
 
     // The time that no allowance is charged for: the member's own, and the guests'.
     for (item, whose) in [(Item::Unlimited, 0), (Item::Guests, 1)] {
@@ -77,18 +94,127 @@ pub fn lines_now(
         lines.extend(DeskKind::ALL.into_iter().filter_map(line));
     }
 
+    let mut rows = Rows::new(store);
+    if gate::ITEMISES_STATEMENTS.is_enabled(format) {
+        rows.add_member(&parts, &days, terms.charges_guests);
+        describe(store, user, terms.plan, &mut lines);
+        describe_lines(&mut lines, &rows.all);
+    }
+
+    // A member who has left a team is not listed under it, unless they have left altogether.
+    let team = match user.dates_in(month) {
+        Some(dates) => {
+            let last_day = month.dates().filter(|date| !user.is_away_on(*date)).last();
+            terms
+                .team
+                .filter(|team| last_day.and_then(|date| dates.teams.on(date).id()) == Some(*team))
+        }
+        None => terms.team,
+    };
+
     (is_member || !lines.is_empty()).then(|| PayerMonth {
         payer: Payer::Member(user.id),
         plan: terms.plan.and_then(|id| Some(plan_grant(store, id, month)?.name)),
-        team: terms.team.and_then(|id| Some((id, team_grant(store, id, month)?.name))),
+        team: team.and_then(|id| Some((id, team_grant(store, id, month)?.name))),
         used: sums.used,
         lines,
+        customer_ref: Added(None),
+        rows: rows.all,
     })
+}
+
+/// Adds what the lines have from the plan, the cluster's only space, and a suspension.
+fn describe(store: &dyn Store, user: &User, plan: Option<MembershipPlanId>, lines: &mut [Line]) {
+    if lines.is_empty() {
+        return;
+    }
+    let codes = plan.and_then(|id| present_or_deleted(store, id)?.codes.into_inner());
+    let only_space = only_space(store);
+
+    for line in lines {
+        if line.item == Item::PlanAllowance {
+            *line.code =
+                codes.as_ref().and_then(|codes| codes.of_allowances.get(&line.kinds)).cloned();
+        }
+        if line.space.is_none() {
+            (*line.space).clone_from(&only_space);
+        }
+        if line.unit.is_none() && line.used > 0 && user.status == UserStatus::Disabled {
+            line.is_suspended = Added(Some(()));
+        }
+    }
+}
+
+fn present_or_deleted(store: &dyn Store, id: MembershipPlanId) -> Option<MembershipPlan> {
+    keys::MEMBERSHIP_PLAN.get(store, id).or_else(|| keys::DELETED_PLAN.get(store, id))
+}
+
+/// A plan that a member has had within a month.
+struct PlanOfMonth {
+    id: MembershipPlanId,
+    /// 1 for the month's last plan. Allowances hold by whole months, so an earlier one counts 0.
+    months: i64,
+    dates: Period,
+}
+
+impl PlanOfMonth {
+    fn line(&self, view: View<'_>, month: Month) -> Line {
+        let store = view.store;
+        let mut line = Line {
+            from: self.dates.from,
+            until: self.dates.until,
+            note: plan_grant(store, self.id, month).map(|grant| grant.name.into()),
+            ..Line::new(Item::Plan, DeskKinds::default(), None, self.months)
+        };
+
+        if gate::ITEMISES_STATEMENTS.is_enabled(view.format)
+            && let Some(plan) = present_or_deleted(store, self.id)
+        {
+            let space = shared(&plan.spaces).and_then(|id| keys::space::get_shared(store, *id));
+            *line.space = space.map(|space| space.details.slug.clone());
+            *line.code = plan.codes.into_inner().and_then(|codes| codes.own);
+        }
+        line
+    }
+}
+
+/// The member's own plans that touch a month, or else the `default` one.
+fn dated_plans(
+    user: &User,
+    dates: &MembershipDates,
+    month: Month,
+    default: Option<MembershipPlanId>,
+) -> Vec<PlanOfMonth> {
+    let spans = Vec::from_iter(dates.plans.spans().filter(|span| span.period().touches(month)));
+    let own = spans.iter().filter_map(|span| {
+        Some(PlanOfMonth { id: span.status.id()?, months: 0, dates: span.period().edges_in(month) })
+    });
+    let mut plans = Vec::from_iter(own);
+    if let Some(last) = plans.last_mut() {
+        last.months = 1;
+        return plans;
+    }
+
+    // The default plan holds for as long as the membership does.
+    let away = || spans.iter().filter(|span| span.status == Status::Left);
+    let returned = away().filter_map(|span| span.end).map(|day| day.date).next_back();
+    let left = away().filter_map(|span| span.start?.date.previous()).next_back();
+    let period = Period { from: returned.or(user.joined_on.get()), until: left }.edges_in(month);
+    let period = Period { until: period.until.filter(|last| period.from <= Some(*last)), ..period };
+
+    let default = if dates.is_away_in(month) { None } else { default };
+    Vec::from_iter(default.map(|id| PlanOfMonth { id, months: 1, dates: period }))
 }
 
 /// Whether an account existed in a month. An erased one counts while its history names a plan, the
 /// default plan or a team.
 fn was_member(store: &dyn Store, user: &User, month: Month) -> bool {
+    if let Some(dates) = user.dates_in(month) {
+        let has_own = dates.plans.ids_in(month).next().is_some()
+            || dates.teams.ids_in(month).next().is_some();
+        return has_own || (user.first_month() <= month && !dates.is_away_in(month));
+    }
+
     let had_terms = || {
         let former = keys::FORMER_MEMBERSHIP.first_from(store, user.id, month);
         former.is_some_and(|both| both != (None, None) || default_plan_in(store, month).is_some())
@@ -96,21 +222,15 @@ fn was_member(store: &dyn Store, user: &User, month: Month) -> bool {
     user.first_month() <= month && (user.status != UserStatus::Erased || had_terms())
 }
 
-/// The plan of the month, after those that the member gave up within it. Terms hold by whole
-/// months, so those count no month.
-fn plan_lines(
+/// The plan of a month without dates, after those that the member gave up within it.
+fn plans_by_month(
     store: &dyn Store,
     user: &User,
     month: Month,
     present: Option<MembershipPlanId>,
-) -> Vec<Line> {
+) -> Vec<PlanOfMonth> {
     let dates = keys::PLAN_DATES.get(store, (month, user.id)).unwrap_or_default();
-    let line = |plan, months, from, until| Line {
-        from,
-        until,
-        note: plan_grant(store, plan, month).map(|grant| grant.name.into()),
-        ..Line::new(Item::Plan, DeskKinds::default(), None, months)
-    };
+    let line = |id, months, from, until| PlanOfMonth { id, months, dates: Period { from, until } };
 
     let mut from = user.joined_on.filter(|date| Month::of(*date) == month);
     let mut lines = Vec::new();
@@ -137,7 +257,8 @@ fn plan_lines(
 }
 
 /// The lines of a member's assigned desks, in order of date.
-fn assigned_desk_lines(store: &dyn Store, user: &User, month: Month) -> Vec<Line> {
+fn assigned_desk_lines(view: View<'_>, user: &User, month: Month) -> Vec<Line> {
+    let store = view.store;
     let mut lines = Vec::new();
     for mut assigned in keys::ASSIGNED_DESK.all_of(store, user.id) {
         // While it is assigned, a desk has its present kind and label.
@@ -148,7 +269,14 @@ fn assigned_desk_lines(store: &dyn Store, user: &User, month: Month) -> Vec<Line
             assigned.label = desk.label;
         }
         if let Some(line) = assigned.period.line(Item::AssignedDesk(assigned.desk), month) {
+            let place = if gate::ITEMISES_STATEMENTS.is_enabled(view.format) {
+                Place::of(store, assigned.desk)
+            } else {
+                None
+            };
             lines.push(Line {
+                space: Added(place.as_ref().map(|place| place.slug.clone())),
+                code: Added(place.and_then(|place| place.code)),
                 kinds: DeskKinds::from_iter([assigned.kind]),
                 note: Some(assigned.label.into()),
                 ..line

@@ -13,7 +13,9 @@
 //! on, it is counted once.
 
 pub mod closed;
+pub mod codes;
 pub mod customer;
+pub mod itemised;
 pub mod line;
 pub mod member;
 pub mod names;
@@ -22,10 +24,10 @@ pub mod team;
 pub mod used;
 
 use crate::{
-    Command,
+    Command, Interval,
     bookings::info::NewInfo,
     command::Placement,
-    format::Since,
+    format::{Added, Since},
     ids::{BookingId, DeskId, PassId, UserId},
     named::named,
     spaces::calendar::LocalDate,
@@ -35,10 +37,6 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(
-    clippy::large_enum_variant,
-    reason = "it lives only inside a `Command`, which is as large"
-)]
 pub enum StatementCommand {
     /// Begins to close a month and the earlier ones. The proposer has checked that it has ended in
     /// every space. Operator and admins.
@@ -58,6 +56,8 @@ pub enum StatementCommand {
         desk: DeskId,
         placement: Placement,
         info: Option<NewInfo>,
+        /// Set if a visit began or ended within the placement's slots: when it had the desk.
+        occupied: Added<10, Interval>,
     },
     /// Records the sales from before format 9 of the next [`sales::USERS_PER_STEP`] users. System
     /// only.
@@ -66,6 +66,24 @@ pub enum StatementCommand {
         /// The local dates on which their passes were given.
         passes: Vec<(PassId, LocalDate)>,
     },
+    /// Gives a booking that is over another time, desk or user. Staff of both spaces.
+    Correct { since: Since<10>, correction: Correction },
+}
+
+/// How a booking that is over really was.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Correction {
+    pub booking: BookingId,
+    /// `None` keeps its user.
+    pub user: Option<UserId>,
+    pub desk: DeskId,
+    pub placement: Placement,
+    /// Set if it began or ended within the placement's slots: when it had the desk.
+    pub occupied: Option<Interval>,
+    /// The version that was placed. Refused as stale if the booking has another.
+    pub placed_from: u32,
+    /// Refused if the booking's version differs.
+    pub expected_version: Option<u32>,
 }
 
 impl From<StatementCommand> for Command {
@@ -81,6 +99,7 @@ pub enum Exception {
     WaiverRemoved,
     OverageAllowed,
     VisitRecorded,
+    Corrected(Since<10>),
 }
 
 named! { Exception:
@@ -88,4 +107,5 @@ named! { Exception:
     Exception::WaiverRemoved => "waiver_removed",
     Exception::OverageAllowed => "overage_allowed",
     Exception::VisitRecorded => "visit_recorded",
+    Exception::Corrected(_) => "corrected",
 }

@@ -43,7 +43,11 @@ pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contac
             if let Some(customer) = keys::CUSTOMER.get(view.store, id)
                 && (is_named(view.store, id) || kept_months.next().is_some())
             {
-                Contact { name: Some(customer.person.name), email: customer.person.email }
+                Contact {
+                    name: Some(customer.person.name),
+                    email: customer.person.email,
+                    ..Contact::default()
+                }
             } else {
                 Contact::default()
             }

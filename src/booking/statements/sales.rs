@@ -3,10 +3,11 @@
 
 use super::line::{Item, Line};
 use crate::{
+    format::Added,
     ids::{DeskId, MembershipPlanId, UserId},
-    instant::Instant,
+    instant::{Instant, Interval},
     keys,
-    memberships::{allowance::DeskKinds, pass::Pass},
+    memberships::{allowance::DeskKinds, pass::Pass, timeline::Period},
     spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Desk},
     statistics::Month,
     store::Store,
@@ -40,6 +41,7 @@ impl SoldPass {
     pub(crate) fn describe(&self, line: &mut Line) {
         line.until = self.pass.expires_on;
         line.note = self.pass.name.cloned().map(String::from);
+        line.code = self.pass.code.clone();
     }
 }
 
@@ -55,6 +57,14 @@ pub(crate) struct SalesPeriod {
 impl SalesPeriod {
     pub(crate) fn starting(date: LocalDate) -> SalesPeriod {
         SalesPeriod { first: Month::of(date), from: Some(date), until: None }
+    }
+
+    pub(crate) fn first_day(self) -> LocalDate {
+        self.from.or(self.first.dates().next()).unwrap_or(LocalDate::LAST)
+    }
+
+    pub(crate) fn dates(self) -> Period {
+        Period { from: Some(self.first_day()), until: self.until }
     }
 
     /// Its line for a month that it touches.
@@ -80,6 +90,8 @@ pub(crate) struct AssignmentPeriod {
     pub(crate) kind: DeskKind,
     pub(crate) period: SalesPeriod,
     pub(crate) changed_at: Instant,
+    /// Set if staff have entered its dates: from the first day's start to the last day's end.
+    pub(crate) during: Added<10, Interval>,
 }
 
 /// Whether a desk or its space is archived. Such a desk stays assigned, but is not invoiced.

@@ -1,26 +1,60 @@
 //! A team's lines in a month, as the stored facts are now.
 
-use super::line::{Item, Line, Payer, PayerMonth};
+use super::{
+    itemised::only_space,
+    line::{Item, Line, Payer, PayerMonth},
+    sales::SalesPeriod,
+};
 use crate::{
+    View, gate,
     ids::TeamId,
     keys,
-    memberships::{charges::AllowanceSource, terms::team_grant},
+    memberships::{
+        charges::AllowanceSource, team::present_or_deleted, terms::team_grant, timeline::Period,
+    },
     statistics::Month,
     store::Store,
 };
 
 /// A team's lines; `None` if the team is not known to have existed then, and has no charges.
 #[must_use]
-pub fn lines_now(store: &dyn Store, team: TeamId, month: Month) -> Option<PayerMonth> {
-    let period = keys::TEAM_PERIOD.get(store, team).flatten();
-    let own = period.and_then(|period| period.line(Item::Team, month));
-    if own.is_none() && keys::TEAM_MONTH.get(store, (month, team)).is_none() {
+pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth> {
+    let store = view.store;
+    let team = present_or_deleted(store, id);
+    let dates = team.as_ref().and_then(|team| team.dates.get()).unwrap_or_default();
+
+    let recorded = keys::TEAM_PERIOD.get(store, id).flatten();
+    let own = recorded.and_then(|period| with_dates(period, dates)?.line(Item::Team, month));
+    if own.is_none() && keys::TEAM_MONTH.get(store, (month, id)).is_none() {
         return None;
     }
 
-    let mut found = allowances(store, team, month)?;
+    let mut found = allowances(store, id, month)?;
     found.lines.splice(0..0, own);
+
+    if let Some(team) = team
+        && gate::ITEMISES_STATEMENTS.is_enabled(view.format)
+    {
+        let codes = team.codes.into_inner().unwrap_or_default();
+        let space = only_space(store);
+        for line in &mut found.lines {
+            *line.code = match line.item {
+                Item::Team => codes.own.clone(),
+                _ => codes.of_allowances.get(&line.kinds).cloned(),
+            };
+            (*line.space).clone_from(&space);
+        }
+        found.customer_ref = team.customer_ref;
+    }
     Some(found)
+}
+
+/// The time from a team's creation to its deletion, with the dates that staff have entered. `None`
+/// if it was deleted before its first day.
+fn with_dates(recorded: SalesPeriod, dates: Period) -> Option<SalesPeriod> {
+    let mut period = dates.from.map_or(recorded, SalesPeriod::starting);
+    period.until = recorded.until.into_iter().chain(dates.until).min();
+    (!period.dates().ends_before(period.first_day())).then_some(period)
 }
 
 /// The lines of its allowances alone.

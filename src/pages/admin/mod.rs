@@ -18,7 +18,7 @@ pub(crate) mod context;
 mod desk_codes;
 mod editor;
 mod editor_tools;
-mod imports;
+pub(crate) mod imports;
 mod inputs;
 mod invites;
 mod layout;

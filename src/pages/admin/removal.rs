@@ -6,7 +6,11 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::RemovalRequest};
-use mesto_booking::{Refusal, spaces::block::InTheWay, text::TimeZoneName};
+use mesto_booking::{
+    Refusal,
+    spaces::{block::InTheWay, layout::Desk},
+    text::TimeZoneName,
+};
 use mesto_service::{
     Failure,
     bookings::booking_list::ListedBooking,
@@ -104,8 +108,8 @@ async fn removal_page(
     };
     let title = locale.t_with(id, &[("name", name.into())]);
 
-    let desks = Vec::from_iter(desk);
-    let owners = read(|consistency| service.owners(admin, consistency, &desks)).await?;
+    let owner_ids = Vec::from_iter(desk.iter().filter_map(Desk::owner));
+    let owners = read(|consistency| service.owners(admin, consistency, &owner_ids)).await?;
     let owner = owners.indexed.value.into_iter().flatten().next();
 
     let mut lines = Vec::new();

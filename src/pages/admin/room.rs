@@ -4,10 +4,16 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, wire::Fields};
-use mesto_booking::{gate, spaces::room::RoomChange};
+use mesto_booking::{
+    format::Added, gate, spaces::room::MAX_CHARGE_PERCENT, spaces::room::RoomChange,
+};
 use mesto_service::{Consistency, limits::IMAGE_FILE_BYTES, spaces::rooms::ShownRoom};
 
 use super::{branding::image_field, context::AdminContext, form_problem};
+use super::{
+    inputs::{number, require_valid},
+    memberships::dates,
+};
 use crate::{
     PageResult,
     meetings::public,
@@ -18,6 +24,8 @@ use crate::{
     },
 };
 
+const CHARGE_PERCENT: &str = "charge_percent";
+const CODE: &str = "code";
 const APPROVAL: &str = "approval";
 const PUBLIC_REQUESTS: &str = "public_requests";
 
@@ -68,6 +76,17 @@ fn details_form(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Probl
         }
     };
 
+    let text_field = |field: Field, stored: String| {
+        let name = field.name().to_owned();
+        let value = sent.map_or(stored.clone(), |(form, _)| form.text(&name));
+        html! {
+            (field.value(value).show(ctx, problem))
+            input type="hidden" name={ "was_" (name) } value=(stored);
+        }
+    };
+    let percent = own.charge_percent.unwrap_or(100).to_string();
+    let code = desk.code.cloned().map(String::from).unwrap_or_default();
+
     let link = Field::text("public_link", locale.t("room-public-link"))
         .value(format!("{}{}", ctx.origin(), public::link(&room.space, desk.id)))
         .attribute("id", "public-link")
@@ -97,6 +116,13 @@ fn details_form(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Probl
                 }
             } @else if rules.public_requests.is_some() && desk.active {
                 p.alert { (locale.t("room-public-teams")) }
+            }
+
+            @if dates::are_offered(ctx) {
+                div.columns {
+                    (text_field(Field::input("number", CHARGE_PERCENT, locale.t("room-weight")).hint(locale.t("room-weight-hint")), percent))
+                    (text_field(Field::text(CODE, locale.t("invoice-code")), code))
+                }
             }
 
             (description.show(ctx, problem))
@@ -138,7 +164,15 @@ pub(super) async fn save(
         let description = is_edited.then(|| {
             form.optional("description").and_then(|text| fields.text("/description", &text))
         });
+        let has_edit = |name: &str| form.text(name) != form.text(&format!("was_{name}"));
+        let code = fields.code("/code", has_edit(CODE).then(|| form.optional(CODE)).as_ref());
+        let mut wrong = Vec::new();
+        let percent =
+            number(form, CHARGE_PERCENT, 0..=MAX_CHARGE_PERCENT, &mut wrong).unwrap_or(100);
+        require_valid(wrong)?;
+
         let change = fields.finish(Some(RoomChange {
+            charge_percent: Added(has_edit(CHARGE_PERCENT).then_some(percent)),
             description,
             photo: form.has("remove_photo").then_some(None),
             approval: rule(APPROVAL, inherited.approval.is_some()),
@@ -147,7 +181,15 @@ pub(super) async fn save(
 
         let write = form.write();
         let photo = upload.file("image").map(|file| file.bytes.clone());
-        let call = || ctx.service().change_room(admin, &write, id, change.clone(), photo.clone());
+        let call = || {
+            ctx.service().change_room(
+                admin,
+                &write,
+                id,
+                (change.clone(), code.clone()),
+                photo.clone(),
+            )
+        };
         with_retries(call).await
     };
 

@@ -57,6 +57,15 @@ pub(super) fn message(
     id: &str,
     shown: ShownBooking,
 ) -> Result<Notice, Failure> {
+    summary(staff_ctx, id, shown).map(Notice::new)
+}
+
+/// A message with a booking's person, desk and time.
+pub(super) fn summary(
+    staff_ctx: &StaffContext,
+    id: &str,
+    shown: ShownBooking,
+) -> Result<String, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let user = ctx.service().user_of_booking(caller, &shown.details.booking)?;
     let listed = ListedBooking { shown, user };
@@ -66,7 +75,7 @@ pub(super) fn message(
         ("desk", details.desk_label.to_string().into()),
         ("when", ctx.interval(details.booking.interval, &details.time_zone).into()),
     ];
-    Ok(Notice::new(ctx.locale.t_with(id, &arguments)))
+    Ok(ctx.locale.t_with(id, &arguments))
 }
 
 /// Reverses the action that the form names.

@@ -126,7 +126,7 @@ pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEn
 /// Says which whole slots a booking is charged for.
 pub(super) fn charged_time(ctx: &PageContext, details: &BookingDetails) -> String {
     let locale = &ctx.locale;
-    let charged = details.booking.charged();
+    let charged = details.booking.paid_for();
     let values = [
         ("time", locale.span(charged, &details.time_zone).into()),
         ("length", locale.length(charged.length_ms()).into()),
@@ -207,7 +207,7 @@ pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) ->
         (Ok(shown), waited) => {
             let details = &shown.value.details;
             let booking = &details.booking;
-            let text = with_charge(&ctx, "done-ended", details, booking.charged().ends());
+            let text = with_charge(&ctx, "done-ended", details, booking.paid_for().ends());
             let notice = Notice::new(text).named("ended").about(booking).waited(waited);
             return Ok(with_promotions(&ctx, notice, booking).at(&ctx, &page, ""));
         }

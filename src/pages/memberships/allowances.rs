@@ -150,3 +150,11 @@ pub(crate) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
         }
     }
 }
+
+/// The sentence that says how long a booking of a room with a weight counts.
+pub(crate) fn weight(locale: &Locale, percent: u16, length_ms: u64) -> Markup {
+    let minutes = (length_ms / MINUTE_MS * u64::from(percent)).div_ceil(100);
+    let with =
+        [("percent", percent.into()), ("length", quantity(locale, Unit::Hours, minutes).into())];
+    html! { p #room-weight { (locale.t_with("room-weight-counts", &with)) } }
+}

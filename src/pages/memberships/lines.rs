@@ -4,7 +4,11 @@ use maud::{Markup, html};
 use mesto_booking::{
     memberships::allowance::Unit,
     spaces::calendar::LocalDate,
-    statements::line::{Item, Line, Overage},
+    statements::{
+        itemised::Row,
+        line::{Item, Line, Overage},
+    },
+    statistics::Month,
 };
 use mesto_service::statements::read::{PayerStatement, Statement};
 
@@ -88,25 +92,86 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
 /// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only
 /// for its dates.
 pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>) -> Markup {
-    let is_shown = |line: &&Line| {
-        line.corrects.is_none()
-            && (!matches!(line.item, Item::Plan | Item::Team) || line.from.or(line.until).is_some())
-    };
-
     html! {
-        @for line in lines.into_iter().filter(is_shown) {
-            div.user-text data-item=(line.item.name()) {
-                (subject(locale, line))
-                @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) {
-                    ": " (amount(locale, line, line.used))
+        @for line in lines.into_iter().filter(|line| is_shown(line)) {
+            div.user-text data-item=(line.item.name()) { (in_words(locale, line)) }
+        }
+    }
+}
+
+fn is_shown(line: &Line) -> bool {
+    let has_remark = line.from.or(line.until).is_some() || line.is_suspended.is_some();
+    line.corrects.is_none() && (has_remark || !matches!(line.item, Item::Plan | Item::Team))
+}
+
+fn in_words(locale: &Locale, line: &Line) -> Markup {
+    html! {
+        (subject(locale, line))
+        @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) {
+            ": " (amount(locale, line, line.used))
+        }
+        @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) {
+            " / " (limit(locale, line))
+        }
+        @if matches!(line.item, Item::TeamShare(_)) { " " (overage(locale, Overage::of([line]))) }
+        (dates(locale, line))
+        @if line.is_suspended.is_some() { " " span.tag.bad { (locale.t("account-disabled")) } }
+    }
+}
+
+/// As [`own`], for all lines of a payer. Each opens to its bookings.
+pub(crate) fn itemised(locale: &Locale, statement: &Statement, entry: &PayerStatement) -> Markup {
+    html! {
+        @for line in entry.figures.lines.iter().filter(|line| is_shown(line)) {
+            @let rows = Vec::from_iter(entry.figures.rows.iter().filter(|row| row.is_of(line)));
+            @if rows.is_empty() {
+                (own(locale, [line]))
+            } @else {
+                details.itemised {
+                    summary.user-text data-item=(line.item.name()) { (in_words(locale, line)) }
+                    ul { @for row in rows { li { (row_in_words(locale, statement, entry, row)) } } }
                 }
-                @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) {
-                    " / " (limit(locale, line))
+            }
+        }
+    }
+}
+
+/// Such as "Mon 1 Mar, 09:00–12:00, Boardroom: 2 h +1 h".
+fn row_in_words(
+    locale: &Locale,
+    statement: &Statement,
+    entry: &PayerStatement,
+    row: &Row,
+) -> Markup {
+    html! {
+        (locale.short_date(row.date))
+        @if let Some(zone) = statement.time_zones.get(&row.place.space) {
+            ", " (locale.span(row.interval, zone))
+        }
+        ", " span.user-text { (row.place.label) }
+        @if let Some(percent) = row.charge_percent { " (" (percent) " %)" }
+        @if let Some(member) = entry.members.get(&row.booking) {
+            ", " span.user-text { (name_or_erased(locale, member)) }
+        }
+
+        @if row.used > 0 { ": " (quantity(locale, row.unit, row.used)) }
+        @if row.overage > 0 { " " span.tag.bad { "+" (quantity(locale, row.unit, row.overage)) } }
+        @if row.is_no_show { " " span.tag { (locale.t("kind-no-show")) } }
+    }
+}
+
+/// For a payer: the links to their itemised file of a month.
+pub(crate) fn own_file_links(locale: &Locale, month: Month) -> Markup {
+    let name = locale.t("statement-itemised");
+    html! {
+        p.links.files {
+            span { (name) ":" }
+            @for (format, id) in [("xlsx", "export-xlsx"), ("csv", "export-csv")] {
+                a href={ "/membership/charges?month=" (month) "&format=" (format) }
+                    aria-label={ (locale.t(id)) ": " (name) }
+                {
+                    (locale.t(id))
                 }
-                @if matches!(line.item, Item::TeamShare(_)) {
-                    " " (overage(locale, Overage::of([line])))
-                }
-                (dates(locale, line))
             }
         }
     }
@@ -186,12 +251,12 @@ pub(crate) fn card(
                 (locale.t("statement-own")) ": " (month_name(locale, statement.month)) " "
                 (closed_tag(locale, statement))
             }
-            @if let Some(PayerStatement { figures, .. }) =
+            @if let Some(entry @ PayerStatement { figures, .. }) =
                 entry.filter(|entry| !entry.figures.lines.is_empty())
             {
                 div {
                     @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
-                    (own(locale, &figures.lines))
+                    (itemised(locale, statement, entry))
                     @let over = Overage::of(figures.invoiced());
                     @if !over.is_none() {
                         p { (locale.t("statement-overage")) ": " (overage(locale, over)) }

@@ -13,7 +13,7 @@ use mesto_booking::{
     ids::ZoneId,
     instant::HOUR_MS,
     memberships::{allowance::Unit, charges::AllowanceSource, plan::MembershipPlan},
-    spaces::desk_kind::DeskKind,
+    spaces::{calendar::LocalDate, desk_kind::DeskKind},
     statements::{line::Payer, used::Used},
     statistics::Month,
 };
@@ -80,13 +80,17 @@ async fn page(
             }
 
             section.card {
-                @if let Some(plan) = &allowance.plan {
+                @if allowance.has_ended {
+                    h2 { (locale.t("membership-no-plan")) }
+                    p { (locale.t("membership-ended-why")) }
+                } @else if let Some(plan) = &allowance.plan {
                     h2 { (plan.name) }
                     (terms(locale, plan, &places))
                 } @else {
                     h2 { (locale.t("membership-no-plan")) }
                     @if allowance.team.is_none() { p { (locale.t("membership-no-plan-why")) } }
                 }
+                @if let Some(end) = last_day(locale, allowance) { p { (end) } }
                 @if let Some(next) = next_plan(locale, allowance) { p { (next) } }
                 @if let Some(next) = next_team(locale, allowance) { p.user-text { (next) } }
                 @if let Some(team) = &allowance.team {
@@ -99,6 +103,7 @@ async fn page(
         div.own-statement {
             (month_links(locale, "/membership", statement.month))
             (lines::card(locale, &statement, own))
+            @if own.is_some() { (lines::own_file_links(locale, statement.month)) }
         }
     };
 
@@ -141,7 +146,9 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
             }
         }
 
-        @if allowance.plan.is_some()
+        @if allowance.has_ended {
+            div.banner.waiting data-membership { p { (locale.t("membership-ended-why")) } }
+        } @else if allowance.plan.is_some()
             || allowance.team.is_some()
             || !allowance.balances.is_empty()
             || !desks.is_empty()
@@ -169,6 +176,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                         }
                         (allowances::balances(locale, &balances))
                     }
+                    @if let Some(end) = last_day(locale, &allowance) { p { (end) } }
                     @for own in &desks { p { (desks::title(locale, own)) } }
                 }
                 a.button.small href="/membership" { (locale.t("membership")) }
@@ -190,24 +198,34 @@ fn hours_left(locale: &Locale, allowance: &MemberMonth) -> Option<String> {
     Some(locale.t_with("membership-left", &with))
 }
 
-/// The sentence about a change of plan that is scheduled for a later month.
+/// The sentence about a change of plan that is scheduled for a later date.
 pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, plan) = membership.next_plan.as_ref()?;
     let plan = plan.as_ref().map_or_else(|| locale.t("membership-no-plan"), ToString::to_string);
     Some(locale.t_with(
         "next-plan-is",
-        &[("month", month_name(locale, *from).into()), ("plan", plan.into())],
+        &[("month", start_name(locale, *from).into()), ("plan", plan.into())],
     ))
 }
 
-/// The sentence about a change of team that is scheduled for a later month.
+/// The sentence about a change of team that is scheduled for a later date.
 pub(crate) fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, team) = membership.next_team.as_ref()?;
     let team = team.as_ref().map_or_else(|| locale.t("team-no-team"), ToString::to_string);
     Some(locale.t_with(
         "next-plan-is",
-        &[("month", month_name(locale, *from).into()), ("plan", team.into())],
+        &[("month", start_name(locale, *from).into()), ("plan", team.into())],
     ))
+}
+
+/// The sentence about the end of a membership, if it has one.
+pub(crate) fn last_day(locale: &Locale, membership: &MemberMonth) -> Option<String> {
+    Some(locale.t_with("membership-last-day", &[("date", locale.date(membership.until?).into())]))
+}
+
+/// The day on which a change begins. The first of a month is named by its month alone.
+pub(crate) fn start_name(locale: &Locale, date: LocalDate) -> String {
+    if date.day() == 1 { month_name(locale, Month::of(date)) } else { locale.date(date) }
 }
 
 /// A month between the links to the one before and the one after, which set the parameter `month`

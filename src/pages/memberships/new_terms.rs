@@ -37,6 +37,21 @@ pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
     }
 }
 
+/// As [`choice`], for a member who accepts an invitation. They join from today, and change no day
+/// that is over.
+pub(crate) fn choice_of_joining(ctx: &PageContext) -> Markup {
+    if !ctx.service().is_enabled(gate::HAS_MEMBERSHIP_DATES) {
+        return choice(ctx, None);
+    }
+
+    let locale = &ctx.locale;
+    let options = [
+        (THIS_MONTH.to_owned(), locale.t("date-today")),
+        (NEXT_MONTH.to_owned(), locale.t("terms-next-month")),
+    ];
+    Field::select(TERMS_FROM, locale.t("terms-from"), options, THIS_MONTH).show(ctx, None)
+}
+
 /// The field of an Undo, which asks nothing and names the month of the change.
 pub(crate) fn undo_field(ctx: &PageContext) -> (&'static str, String) {
     let month = ctx.service().month_of_terms();
@@ -64,6 +79,7 @@ fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
                 }
             }
         }
+        @if past.is_unlimited { div { span.tag.bad { (locale.t("terms-unlimited")) } } }
         @if past.charges.is_empty() && !other.charges.is_empty() {
             div { (locale.t("terms-not-charged")) }
         }
@@ -73,13 +89,19 @@ fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
 /// The page that asks first, and then sends the form again.
 pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Response<Body> {
     let locale = &ctx.locale;
-    let title = ctx.locale.t("terms-title");
+    let title = locale.t(if effects.is_dated { "terms-title-dated" } else { "terms-title" });
     let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
 
     let main = html! {
         section.narrow #new-terms {
             h1 { (title) }
-            p { (with_month("terms-why", effects.month)) }
+            p {
+                @if effects.is_dated {
+                    (locale.t("terms-why-dated"))
+                } @else {
+                    (with_month("terms-why", effects.month))
+                }
+            }
 
             @if !effects.members.is_empty() {
                 div.scroll tabindex="0" role="region" aria-label=(title) {
@@ -110,13 +132,17 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
                 @for (name, value) in form.pairs().filter(|(name, _)| *name != TERMS_FROM) {
                     input type="hidden" name=(name) value=(value);
                 }
-                @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                @if ctx.service().is_enabled(gate::HAS_STATEMENTS) && !effects.is_dated {
                     button.main name=(TERMS_FROM) value=(NEXT_MONTH) {
                         (with_month("terms-begin-next", effects.month.next()))
                     }
                 }
-                button name=(TERMS_FROM) value=(THIS_MONTH) {
-                    (with_month("terms-begin-this", effects.month))
+                button.main[effects.is_dated] name=(TERMS_FROM) value=(THIS_MONTH) {
+                    @if effects.is_dated {
+                        (locale.t("terms-confirm-dated"))
+                    } @else {
+                        (with_month("terms-begin-this", effects.month))
+                    }
                 }
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }

@@ -23,7 +23,7 @@ use mesto_service::{
     text,
 };
 
-use super::{allowances, booked_kinds, lines, month_links, month_name, new_terms};
+use super::{allowances, booked_kinds, lines, month_links, new_terms};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -102,7 +102,7 @@ fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) 
                 data-send
             {
                 (ctx.hidden_fields())
-                (new_terms::choice(ctx, None))
+                (new_terms::choice_of_joining(ctx))
                 button.main { (locale.t("team-accept")) }
                 button formaction={ (PATH) "/invitations/" (invitation.id) "/delete" } {
                     (locale.t("team-decline"))
@@ -136,6 +136,7 @@ async fn managed(
 
     Ok(html! {
         (lines::card(locale, &statement, statement.teams().next()))
+        (lines::own_file_links(locale, mine.month))
 
         section.card #members {
             div.page-head {
@@ -235,12 +236,12 @@ fn member_row(
                 @if *has_left {
                     " "
                     span.tag { (locale.t("team-has-left")) }
-                } @else if let Some(next) = user.next_team.get() {
+                } @else if let Some(next) = user.upcoming_team() {
                     " "
                     span.tag {
                         (locale.t_with(
                             "team-leaves",
-                            &[("month", month_name(locale, next.from).into())],
+                            &[("month", super::start_name(locale, next.from).into())],
                         ))
                     }
                 }

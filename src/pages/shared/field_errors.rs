@@ -22,11 +22,16 @@ const GAP: &str = "<!--field errors-->";
 const ERROR_TAG: &str = "<p class=\"wrong";
 
 /// The limits of the domain, with the messages that name them. They all have one error code.
-const LIMITS: [(Invalid, &str); 17] = [
+const LIMITS: [(Invalid, &str); 22] = [
     (Invalid::BlockDesks, "limit-block-desks"),
     (Invalid::BlockLength, "limit-block-length"),
     (Invalid::BulkCancelLength, "limit-cancel-length"),
     (Invalid::ClosureReasons, "limit-texts-together"),
+    (Invalid::DateOutOfRange, "limit-date-range"),
+    (Invalid::EndBeforeStart, "limit-end-before-start"),
+    (Invalid::MembershipEnded, "limit-membership-ended"),
+    (Invalid::NoMembershipChange, "limit-nothing-to-undo"),
+    (Invalid::NothingToDate, "limit-nothing-to-date"),
     (Invalid::DeskCapacity, "limit-desk-capacity"),
     (Invalid::DeskFeatures, "field-features-too-many"),
     (Invalid::DeskPosition, "limit-desk-position"),

@@ -101,7 +101,7 @@ impl Service {
                 if matches!(plan, Some(Some(_))) || grants_membership(&membership) {
                     check_recipient(view, name, &user)?;
                 }
-                let resolved = membership.resolve(view, user.id)?;
+                let resolved = membership.resolve(view, user.id, plan.as_ref())?;
                 Ok((user, resolved))
             })
             .await
@@ -111,6 +111,8 @@ impl Service {
             Some(requested) => self.role(admin, requested).await.map(Some),
         };
         let plan = match &plan {
+            // A plan with dates is part of the details.
+            _ if !membership.plan_dates.is_empty() => Ok(None),
             Some(Some(name)) => {
                 self.plan_for_user(admin, "/plan", name).await.map(|id| Some(Some(id)))
             }
@@ -129,10 +131,10 @@ impl Service {
                 expected_version,
             }))
         });
-        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await;
+        let proposed = proposed.map_err(|failure| membership.at_field(failure))?;
 
         // If the address changed, the old one is told, and the new one may need verifying.
-
         if let Some(old) = &old {
             self.tell_old_address(old);
         }

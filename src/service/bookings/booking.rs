@@ -16,6 +16,7 @@
 use mesto_booking::{
     Command, Instant, Interval,
     bookings::{booking::Booking, info::NewInfo},
+    gate,
     ids::{BookingId, DeskId, UserId},
     query,
     text::Notice,
@@ -144,7 +145,13 @@ fn prepare_booking(
     let schedule = Schedule::of(&space)?;
     let ends_at = wanted.ends_at.unwrap_or_else(|| schedule.slot_end(wanted.starts_at));
     let interval = interval(wanted.starts_at, ends_at, "/ends_at")?;
-    let placement = place_in(view.format, &schedule, interval)?;
+    let is_visit = details.exception == Some(StaffException::Visit);
+    let (placement, occupied) = if is_visit && gate::CORRECTS_PAST_BOOKINGS.is_enabled(view.format)
+    {
+        super::correction::place_visit(view, &schedule, interval)?
+    } else {
+        (place_in(view.format, &schedule, interval)?, None)
+    };
 
     // Resolve the answers against the desk's questions. A program that books for a guest may leave
     // out the required ones.
@@ -159,6 +166,7 @@ fn prepare_booking(
         for_user: wanted.user,
         desk: wanted.desk,
         placement,
+        occupied,
         info: NewInfo { answers, ..details.info.clone() },
         exception: details.exception,
     };

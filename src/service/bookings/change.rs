@@ -14,6 +14,7 @@ use mesto_booking::{
 use super::{
     booking::visible_booking,
     channel::Channel,
+    correction::is_correction,
     placement::{for_move, place_on, space_at},
     proposal::RequestedBooking,
     running::{Running, moved_span},
@@ -119,9 +120,15 @@ impl Service {
 
         // The views in which the command is prepared have no caller, so this read checks that the
         // caller may see the booking.
-        let find = |view: &ReadView<'_>| visible_booking(view, wanted.booking);
+        let find = |view: &ReadView<'_>| {
+            let booking = visible_booking(view, wanted.booking)?;
+            Ok((is_correction(view, &booking, &wanted), booking))
+        };
         let booking = match self.read_own(caller, Consistency::Linearizable, find).await?.value {
-            Ok(booking) => booking,
+            Ok((true, _)) if *edit == DetailsEdit::default() => {
+                return self.correct_booking(caller, write, wanted, None).await;
+            }
+            Ok((_, booking)) => booking,
             Err(failure) => return self.replay_booking_or(caller, write, failure).await,
         };
 

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Command, Instant, Interval,
-    bookings::booking::Booking,
+    bookings::{booking::Booking, judge::charged_after_leaving},
     format::{Added, Since},
     gate,
     ids::BookingId,
@@ -71,8 +71,14 @@ impl Running {
         let is_at_once = gate::ENDS_WITHIN_SLOTS.is_enabled(view.format);
         let mut early_end = EarlyEnd::of(&schedule, booking, view.now, is_at_once);
         early_end.charged_until = early_end.charged_until.min(ends);
+        let gives_slots_back = early_end.charged_until < ends;
+        if !view.caller.is_some_and(|caller| caller.manages(booking.space)) {
+            let within_deadline = charged_after_leaving(view.judged(), booking);
+            early_end.charged_until =
+                within_deadline.into_iter().fold(early_end.charged_until, Instant::max);
+        }
         early_end.is_rest_bookable = space.details.rules.book_running_slot.get() == Some(true);
-        let gives_time_back = is_at_once || early_end.charged_until < ends;
+        let gives_time_back = is_at_once || gives_slots_back;
 
         Some(Self {
             rest_from: running_slot.map_or(booking.charged().starts(), Interval::starts),
@@ -156,6 +162,8 @@ pub(super) fn moved_span(
     let is_own_start = |at: &Instant| (old.starts()..=booking.interval.starts()).contains(at);
     let starts_at = starts_at.map(|at| if is_own_start(&at) { old.starts() } else { at });
     let starts = starts_at.unwrap_or(old.starts());
+    // The same goes for the end of a booking that was ended at once.
+    let ends_at = ends_at.map(|at| if at == booking.interval.ends() { old.ends() } else { at });
 
     if can_change(view, booking) && starts <= view.now {
         let changes_desk = to.desk.is_some_and(|desk| desk != booking.desk);

@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     Command, Instant,
+    bookings::group_and_series::Series,
     bookings::{booking::Booking, series::SeriesCommand},
     command::MoveTo,
     format::Added,
@@ -69,6 +70,13 @@ impl Service {
     }
 }
 
+/// The command that undoes a series' last cancellation, for the dates that are still free.
+pub(crate) fn restore_command(view: &ReadView<'_>, series: &Series) -> Result<Command, Failure> {
+    let bookings = series.bookings().filter_map(|id| query::booking(view.store, id)).collect();
+    let (dates, _) = place_again(view, &cancelled_last_of(view, series, bookings))?;
+    Ok(SeriesCommand::Restore { series: series.id, dates, skips_conflicts: true }.into())
+}
+
 fn cancel_command(
     view: &ReadView<'_>,
     id: SeriesId,
@@ -98,7 +106,15 @@ fn cancel_command(
 
 /// The bookings that a series' last cancellation has cancelled, and that have not begun.
 fn cancelled_last(view: &ReadView<'_>, id: SeriesId) -> Result<Vec<Booking>, Failure> {
-    let (series, mut bookings, _) = own_series(view, id)?;
+    let (series, bookings, _) = own_series(view, id)?;
+    Ok(cancelled_last_of(view, &series, bookings))
+}
+
+fn cancelled_last_of(
+    view: &ReadView<'_>,
+    series: &Series,
+    mut bookings: Vec<Booking>,
+) -> Vec<Booking> {
     let index = series.intent.as_ref().and_then(|intent| Some(intent.last_cancellation?.index));
     bookings.retain(|booking| {
         booking.cancelled_at.is_some()
@@ -106,7 +122,7 @@ fn cancelled_last(view: &ReadView<'_>, id: SeriesId) -> Result<Vec<Booking>, Fai
             && booking.interval.starts() > view.now
             && series.intent.as_ref().is_none_or(|intent| !intent.is_replaced(booking.id))
     });
-    Ok(bookings)
+    bookings
 }
 
 /// Each booking with the placement of its desk and time, and the same for explaining conflicts.

@@ -42,6 +42,8 @@ pub(super) struct BookingDraft {
     pub(super) for_user: Option<UserId>,
     pub(super) desk: DeskId,
     pub(super) placement: Placement,
+    /// The time of a visit that began or ended within a slot.
+    pub(super) occupied: Option<mesto_booking::Interval>,
     pub(super) info: NewInfo,
     pub(super) exception: Option<StaffException>,
 }
@@ -58,13 +60,21 @@ pub(super) struct ChangeDraft {
 
 /// Returns the oldest command that creates this booking.
 pub(super) fn create(draft: BookingDraft) -> Command {
-    let BookingDraft { for_user, desk, placement, info, exception } = draft;
+    let BookingDraft { for_user, desk, placement, occupied, info, exception } = draft;
     let has_info = info != NewInfo::default();
 
     if let Some(exception) = exception {
         let is_visit = exception == StaffException::Visit;
         let info = has_info.then_some(info);
-        StatementCommand::Book { is_visit, for_user, desk, placement, info }.into()
+        StatementCommand::Book {
+            is_visit,
+            for_user,
+            desk,
+            placement,
+            info,
+            occupied: Added(occupied),
+        }
+        .into()
     } else if has_info {
         Command::CreateBookingWithInfo { since: Since, for_user, desk, placement, info }
     } else {

@@ -75,22 +75,42 @@ pub(super) fn members(writer: &mut SpreadsheetWriter, service: &Service) -> Resu
         }
     }
 
-    let headings =
-        [EMAIL, NAME, ("role", 12), PLAN, SPACE, ("status", 12), ("phone", 20), ("team", 24)];
-    // The last two columns, phone and team, appear only if a member fills them.
+    let headings = [
+        EMAIL,
+        NAME,
+        ("role", 12),
+        PLAN,
+        SPACE,
+        ("status", 12),
+        ("phone", 20),
+        ("team", 24),
+        ("plan_from", 12),
+        ("plan_until", 12),
+        ("team_from", 12),
+        ("team_until", 12),
+        ("membership_until", 12),
+        ("customer_ref", 14),
+    ];
+    // The columns from the phone number on appear only if a member fills them.
     let is_used = |column: &usize| *column < 6 || rows.iter().any(|row| !row[*column].is_empty());
     let columns = Vec::from_iter((0..headings.len()).filter(is_used));
 
     writer.header(&Vec::from_iter(columns.iter().map(|column| headings[*column])))?;
 
     for row in &rows {
-        writer.row(columns.iter().map(|column| Text(&row[*column])))?;
+        let cell = |column: &usize| match headings[*column].0 {
+            name if name.ends_with("_from") || name.ends_with("_until") => {
+                ExportCell::Date(&row[*column])
+            }
+            _ => Text(&row[*column]),
+        };
+        writer.row(columns.iter().map(cell))?;
     }
     Ok(())
 }
 
 /// Returns the cells of a member's row, or `None` for an erased account.
-fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
+fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 14]> {
     let (role, space) = match user.role {
         Role::Member => ("member", None),
         Role::Admin => ("admin", None),
@@ -102,15 +122,29 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
         UserStatus::Erased => return None,
     };
 
+    // A member without a plan or a team today is listed with the next one.
+    let (plan, plan_dates) = user.plan_period().unzip();
+    let (team, team_dates) = user.team_period().unzip();
+    let plan = plan.or(user.plan.get()).and_then(|id| query::membership_plan(view.store, id));
+    let team = team.or(user.team()).and_then(|id| query::team(view.store, id));
+    let plan_dates = plan_dates.unwrap_or_default();
+    let team_dates = team_dates.unwrap_or_default();
+
     Some([
         text(user.email.as_ref()),
         text(user.display_name.as_ref()),
         role.to_owned(),
-        text(query::plan_of_user(view.store, user.id).map(|plan| plan.name)),
+        text(plan.map(|plan| plan.name)),
         text(space.map(|space| space.details.slug)),
         status.to_owned(),
         text(user.phone.as_ref()),
-        text(user.team().and_then(|id| query::team(view.store, id)).map(|team| team.name)),
+        text(team.map(|team| team.name)),
+        text(plan_dates.from),
+        text(plan_dates.until),
+        text(team_dates.from),
+        text(team_dates.until),
+        text(user.membership_until()),
+        text(user.customer_ref.as_ref()),
     ])
 }
 

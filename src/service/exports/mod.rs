@@ -1,5 +1,6 @@
 //! Exports of members, desks, bookings, usage and the statement as CSV and XLSX files.
 
+mod charges;
 pub mod csv;
 mod lists;
 mod spreadsheet;
@@ -8,10 +9,14 @@ mod statement;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use mesto_booking::{query, spaces::layout::Space, statistics::Month};
+use mesto_booking::{query, spaces::layout::Space, statements::line::Payer, statistics::Month};
+use tokio::sync::OwnedSemaphorePermit;
 
 use self::spreadsheet::SpreadsheetWriter;
-use crate::{Admin, Consistency, Failure, Indexed, ReadView, Service, memberships::all_spaces};
+use crate::{
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service,
+    memberships::{all_spaces, balances::today_for},
+};
 
 /// The most rows in one export. An Excel worksheet holds slightly more.
 pub const MAX_EXPORTED_ROWS: u32 = 1_000_000;
@@ -26,11 +31,13 @@ pub enum ExportKind {
     Bookings,
     Usage,
     Statement,
+    /// The statement, itemised.
+    Charges,
 }
 
 impl ExportKind {
-    pub const ALL: [Self; 5] =
-        [Self::Members, Self::Desks, Self::Bookings, Self::Usage, Self::Statement];
+    pub const ALL: [Self; 6] =
+        [Self::Members, Self::Desks, Self::Bookings, Self::Usage, Self::Statement, Self::Charges];
 
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -40,6 +47,7 @@ impl ExportKind {
             Self::Bookings => "bookings",
             Self::Usage => "usage",
             Self::Statement => "statement",
+            Self::Charges => "charges",
         }
     }
 
@@ -69,6 +77,8 @@ pub struct Selection {
     pub until: Option<Date>,
     /// The month of usage or of the statement; the current one if `None`.
     pub month: Option<Month>,
+    /// Only this payer of the statement or of its charges.
+    pub payer: Option<Payer>,
 }
 
 /// A file to download.
@@ -97,7 +107,7 @@ impl Service {
     ) -> Result<Indexed<Export>, Failure> {
         let named_space = match subject {
             ExportKind::Members | ExportKind::Statement => None,
-            ExportKind::Desks | ExportKind::Bookings | ExportKind::Usage => {
+            ExportKind::Desks | ExportKind::Bookings | ExportKind::Usage | ExportKind::Charges => {
                 selection.space.as_deref()
             }
         };
@@ -106,10 +116,8 @@ impl Service {
             .await?
             .found_or(Failure::NotFound("space"))?;
 
-        let acquire = Arc::clone(&self.export_turns).acquire_owned();
-        let Ok(Ok(turn)) = tokio::time::timeout(self.read_deadline(), acquire).await else {
-            return Err(Failure::Busy);
-        };
+        let turn = self.export_turn().await?;
+        let is_one_space = named_space.is_some();
 
         let mut name = subject.name().to_owned();
         if let (Some(_), [space]) = (named_space, &spaces[..]) {
@@ -125,8 +133,11 @@ impl Service {
             usage = Some(read);
         }
         let mut statement = None;
-        if subject == ExportKind::Statement {
-            let read = self.statement(admin, Consistency::LOCAL, selection.month).await?.value;
+        if matches!(subject, ExportKind::Statement | ExportKind::Charges) {
+            let mut read = self.statement(admin, Consistency::LOCAL, selection.month).await?.value;
+            if let Some(payer) = selection.payer {
+                read.entries.retain(|entry| entry.figures.payer == payer);
+            }
             name = format!("{name}-{}", read.month);
             statement = Some(read);
         }
@@ -141,6 +152,11 @@ impl Service {
             let mut writer = SpreadsheetWriter::new(format, subject.name())?;
             match (subject, usage, statement) {
                 (_, Some(usage), _) => lists::usage(&mut writer, &usage),
+                (ExportKind::Charges, _, Some(statement)) => {
+                    let space = if is_one_space { spaces.first() } else { None };
+                    let space = space.map(|space| (space.id, space.details.slug.as_str()));
+                    charges::write(&mut writer, &statement, space)
+                }
                 (.., Some(statement)) => statement::write(&mut writer, &statement),
                 (ExportKind::Desks, ..) => lists::desks(&mut writer, &service, &spaces),
                 (ExportKind::Bookings, ..) => {
@@ -153,6 +169,39 @@ impl Service {
 
         let value = written.await.map_err(|_| Failure::Internal("an export panicked"))??;
         Ok(Indexed { value, index })
+    }
+
+    /// The itemised file of the caller's own lines, and of those of the team that they manage. It
+    /// is for the current month unless another is given.
+    #[crate::boxed]
+    pub async fn export_own_charges(
+        &self,
+        caller: &Caller,
+        format: ExportFormat,
+        month: Option<Month>,
+    ) -> Result<Indexed<Export>, Failure> {
+        let today = self.read_local(|view| today_for(view, caller.user))?.value;
+        let month = month.unwrap_or(Month::of(today));
+        let Indexed { value: statement, index } =
+            self.own_statement(caller, Consistency::Linearizable, month).await?;
+
+        let turn = self.export_turn().await?;
+        let written = tokio::task::spawn_blocking(move || {
+            let _turn = turn;
+            let name = ExportKind::Charges.name();
+            let mut writer = SpreadsheetWriter::new(format, name)?;
+            charges::write(&mut writer, &statement, None)?;
+            writer.finish(&format!("{name}-{month}"))
+        });
+
+        let value = written.await.map_err(|_| Failure::Internal("an export panicked"))??;
+        Ok(Indexed { value, index })
+    }
+
+    async fn export_turn(&self) -> Result<OwnedSemaphorePermit, Failure> {
+        let acquire = Arc::clone(&self.export_turns).acquire_owned();
+        let turn = tokio::time::timeout(self.read_deadline(), acquire).await;
+        turn.ok().and_then(Result::ok).ok_or(Failure::Busy)
     }
 }
 

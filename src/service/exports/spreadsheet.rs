@@ -13,6 +13,8 @@ pub(super) enum ExportCell<'a> {
     Text(&'a str),
     /// A month or a date in ISO 8601, which programs read.
     Date(&'a str),
+    /// A key that an accounting program looks up, so `0042` gets no apostrophe.
+    Key(&'a str),
     Number(Option<u64>),
     /// A number with up to two decimals.
     Hundredths(Option<i64>),
@@ -97,7 +99,7 @@ impl SpreadsheetWriter {
                 for cell in cells {
                     match cell {
                         ExportCell::Text(text) => csv.name(text),
-                        ExportCell::Date(text) => csv.text(text),
+                        ExportCell::Date(text) | ExportCell::Key(text) => csv.text(text),
                         ExportCell::Number(number) => csv.optional(number),
                         ExportCell::Hundredths(number) => csv.hundredths(number),
                         ExportCell::Time(at) => csv.text(&time_text(at)),
@@ -138,6 +140,7 @@ impl Xlsx {
         match *cell {
             ExportCell::Text("")
             | ExportCell::Date("")
+            | ExportCell::Key("")
             | ExportCell::Number(None)
             | ExportCell::Hundredths(None) => {
                 return Ok(());
@@ -147,12 +150,8 @@ impl Xlsx {
                 column,
                 f64::from(i32::try_from(number).unwrap_or(i32::MAX)) / 100.0,
             ),
-            ExportCell::Text(text) | ExportCell::Date(text) => worksheet.write_string_with_format(
-                row,
-                column,
-                guarded_for_workbook(text),
-                &self.text,
-            ),
+            ExportCell::Text(text) | ExportCell::Date(text) | ExportCell::Key(text) => worksheet
+                .write_string_with_format(row, column, guarded_for_workbook(text), &self.text),
             ExportCell::Number(Some(number)) => {
                 worksheet.write_number(row, column, u32::try_from(number).unwrap_or(u32::MAX))
             }

@@ -3,7 +3,7 @@
 use mesto_booking::spaces::desk_kind::DeskKind;
 
 use super::spreadsheet::{
-    ExportCell::{Date, Hundredths, Text},
+    ExportCell::{Date, Hundredths, Key, Text},
     Heading, SpreadsheetWriter,
 };
 use crate::{
@@ -11,7 +11,7 @@ use crate::{
     statements::{read::Statement, row::StatementRow},
 };
 
-const HEADINGS: [Heading<'_>; 16] = [
+const HEADINGS: [Heading<'_>; 20] = [
     ("month", 10),
     ("team", 24),
     ("email", 32),
@@ -28,6 +28,10 @@ const HEADINGS: [Heading<'_>; 16] = [
     ("until", 12),
     ("note", 24),
     ("corrects", 10),
+    ("quantity", 10),
+    ("code", 14),
+    ("customer_ref", 14),
+    ("space", 16),
 ];
 
 pub(super) fn write(writer: &mut SpreadsheetWriter, statement: &Statement) -> Result<(), Failure> {
@@ -52,6 +56,10 @@ pub(super) fn write(writer: &mut SpreadsheetWriter, statement: &Statement) -> Re
             Date(&until),
             Text(&note),
             Date(&corrects),
+            Hundredths(Some(row.quantity)),
+            Key(row.code.unwrap_or_default()),
+            Key(row.customer_ref.unwrap_or_default()),
+            Text(row.space.unwrap_or_default()),
         ]))?;
     }
     Ok(())

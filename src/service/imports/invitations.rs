@@ -73,6 +73,8 @@ impl Service {
                     plan: None,
                     phone: Added(None),
                     team: Added(None),
+                    dates: Added(None),
+                    customer_ref: Added(None),
                 }),
                 _ if is_active => report.can_sign_in += 1,
                 _ => report.inactive += 1,

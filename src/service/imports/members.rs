@@ -9,9 +9,11 @@ use mesto_booking::{
     format::Added,
     gate,
     ids::{MembershipPlanId, SpaceId, UserId},
-    imports::{Batch, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
+    imports::{Batch, ImportedDates, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
+    memberships::{dates::MAX_BACKDATE_DAYS, timeline::Period},
     query,
-    reply::RecordKind,
+    reply::{Invalid, RecordKind},
+    spaces::calendar::LocalDate,
     text::{Email, Name},
 };
 
@@ -23,7 +25,14 @@ use super::{
     only_space,
     report::{RowError, Tally, parse},
 };
-use crate::{Admin, Failure, Indexed, ReadView, Service, text};
+use crate::{
+    Admin, Failure, Indexed, ReadView, Service,
+    memberships::{
+        balances::{time_zone_for, today_for},
+        dates::{RequestedDates, day_after},
+    },
+    text,
+};
 
 pub(super) async fn import(
     job: &Job<'_>,
@@ -100,6 +109,13 @@ impl RowResolver for MemberResolver {
     /// This many of the longest rows with phone numbers and teams fit into a command.
     const BATCH_ROWS: usize = MAX_MEMBER_ROWS / 2;
 
+    fn size_in_rows(record: &RowValues) -> usize {
+        match record {
+            RowValues::Member(row) if has_dates(row) || row.customer_ref.is_some() => 2,
+            _ => 1,
+        }
+    }
+
     fn resolve(
         &mut self,
         service: &Service,
@@ -136,8 +152,26 @@ impl RowResolver for MemberResolver {
         }
 
         let role = row.role.map(|kind| self.role(service, &email, kind, row)).transpose()?;
-        self.first_rows.insert(email.clone(), number);
-        Ok(MemberRow { email, name, role, plan, phone: Added(phone), team: Added(team) })
+        let mut member = MemberRow {
+            email,
+            name,
+            role,
+            plan,
+            phone: Added(phone),
+            team: Added(team),
+            dates: Added(None),
+            customer_ref: Added(None),
+        };
+        if gate::HAS_MEMBERSHIP_DATES.is_enabled(service.replica.format()) {
+            let number = row.customer_ref.as_deref().filter(|cell| !is_placeholder(cell));
+            *member.customer_ref =
+                number.map(|cell| parse(Field::CustomerRef, cell)).transpose()?;
+            let dates = service.read_local(|view| dates_of(view, &member.email, row))?;
+            *member.dates = dates.value?.map(Box::new);
+        }
+
+        self.first_rows.insert(member.email.clone(), number);
+        Ok(member)
     }
 
     fn batch(&self, rows: Vec<MemberRow>) -> Batch {
@@ -173,6 +207,15 @@ impl RowResolver for MemberResolver {
             ),
             Refusal::NotFound(RecordKind::MembershipPlan) => {
                 RowError::new(Field::Plan, "unknown_plan", refusal.to_string())
+            }
+            Refusal::MonthClosed(..) => {
+                RowError::new(Field::PlanFrom, refusal.code(), refusal.to_string())
+            }
+            Refusal::Invalid(Invalid::MembershipEnded) => {
+                RowError::new(Field::Plan, "membership_ended", refusal.to_string())
+            }
+            Refusal::Invalid(_) => {
+                RowError::new(Field::PlanUntil, "invalid_date", refusal.to_string())
             }
             Refusal::Full { .. } => RowError::new(Field::Team, refusal.code(), refusal.to_string()),
             _ => RowError::new(Field::Role, refusal.code(), refusal.to_string()),
@@ -261,6 +304,46 @@ impl MemberResolver {
     }
 }
 
+fn has_dates(row: &file::MemberValues) -> bool {
+    [row.plan_dates, row.team_dates] != [Period::default(); 2] || row.membership_until.is_some()
+}
+
+/// A row's dates, in the time zone where its member books; `None` if it has none.
+fn dates_of(
+    view: &ReadView<'_>,
+    email: &Email,
+    row: &file::MemberValues,
+) -> Result<Option<ImportedDates>, RowError> {
+    if !has_dates(row) {
+        return Ok(None);
+    }
+
+    let user = query::user_by_email(view.store, email).map_or(UserId::NOBODY, |user| user.id);
+    let zone = time_zone_for(view, user);
+    let today = today_for(view, user);
+    let out_of_range =
+        |field| move |_| RowError::new(field, "invalid_date", Invalid::DateOutOfRange.to_string());
+
+    // A start from years ago says only that the member has the plan, and invoices no past month.
+    let requested = |period: Period| {
+        let is_recent = |from: &LocalDate| from.plus_days(MAX_BACKDATE_DAYS) > Some(today);
+        let dates =
+            RequestedDates { from: period.from.filter(is_recent), until: period.until.map(Some) };
+        (!dates.is_empty()).then_some(dates)
+    };
+    let plan = requested(row.plan_dates).map(|dates| dates.resolve(None, &zone, ("", "")));
+    let team = requested(row.team_dates).map(|dates| dates.resolve(None, &zone, ("", "")));
+    let end = row.membership_until.map(|last| day_after(last, &zone, ""));
+
+    let dates = ImportedDates {
+        today,
+        plan: plan.transpose().map_err(out_of_range(Field::PlanUntil))?,
+        team: team.transpose().map_err(out_of_range(Field::TeamUntil))?,
+        end: end.transpose().map_err(out_of_range(Field::MembershipUntil))?,
+    };
+    Ok((dates.plan.is_some() || dates.team.is_some() || dates.end.is_some()).then_some(dates))
+}
+
 /// Visits all accounts, with one read for each page, so that `apply` does not wait.
 pub(super) fn for_each_user(
     service: &Service,
@@ -282,8 +365,8 @@ pub(super) fn for_each_user(
     }
 }
 
-/// Whether a company's cell only says that there is none, as `-` and `N/A` do.
-fn is_placeholder(cell: &str) -> bool {
+/// Whether a cell only says that there is none, as `-` and `N/A` do.
+pub(super) fn is_placeholder(cell: &str) -> bool {
     let letters: String = cell
         .chars()
         .filter(|character| character.is_alphanumeric() || "&+".contains(*character))

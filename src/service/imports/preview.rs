@@ -3,7 +3,10 @@
 use std::fmt;
 
 use jiff::{Timestamp, tz::TimeZone};
-use mesto_booking::{Instant, accounts::account::Role, imports::Batch, query, text::TimeZoneName};
+use mesto_booking::{
+    Instant, accounts::account::Role, imports::Batch, memberships::timeline::DayStart, query,
+    text::TimeZoneName,
+};
 
 use super::file::{Field, UNNAMED_GUEST};
 use crate::ReadView;
@@ -63,13 +66,23 @@ pub(super) fn of_batch(
                 None => (None, None),
             };
             let plan = row.plan.and_then(|id| query::membership_plan(view.store, id));
+            let dates = row.dates.as_deref();
+            let of_plan = dates.and_then(|dates| dates.plan);
+            let of_team = dates.and_then(|dates| dates.team);
+            let last_day = |end: Option<DayStart>| end?.date.previous();
 
             vec![
                 text(Field::Email, Some(&row.email)),
                 text(Field::Name, row.name.as_ref()),
                 text(Field::Role, role),
                 text(Field::Plan, plan.map(|plan| plan.name)),
+                text(Field::PlanFrom, of_plan.and_then(|plan| Some(plan.start?.date))),
+                text(Field::PlanUntil, of_plan.and_then(|plan| last_day(plan.end?))),
                 text(Field::Team, row.team.as_ref()),
+                text(Field::TeamFrom, of_team.and_then(|team| Some(team.start?.date))),
+                text(Field::TeamUntil, of_team.and_then(|team| last_day(team.end?))),
+                text(Field::MembershipUntil, dates.and_then(|dates| last_day(dates.end))),
+                text(Field::CustomerRef, row.customer_ref.as_ref()),
                 text(Field::Phone, row.phone.as_ref()),
                 text(Field::Space, space.map(|space| space.details.slug)),
             ]

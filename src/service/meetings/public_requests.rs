@@ -119,7 +119,7 @@ pub struct PublicRoom {
 /// The state of a request, for the holder of its link.
 #[derive(Debug, Clone)]
 pub enum RequestState {
-    Unconfirmed { room: Desk, interval: Interval, time_zone: TimeZoneName },
+    Unconfirmed { room: Box<Desk>, interval: Interval, time_zone: TimeZoneName },
     Confirmed(Box<ShownBooking>),
 }
 
@@ -307,7 +307,7 @@ impl Service {
         let state = self.read_local(|view| {
             let room = query::desk(view.store, desk)?;
             let time_zone = query::space(view.store, room.space)?.details.time_zone;
-            Some(RequestState::Unconfirmed { room, interval, time_zone })
+            Some(RequestState::Unconfirmed { room: Box::new(room), interval, time_zone })
         });
         state?.value.ok_or_else(invalid_token)
     }

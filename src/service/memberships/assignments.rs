@@ -3,20 +3,25 @@
 use mesto_booking::{
     Instant, Interval,
     accounts::account::{User, UserStatus},
+    format::Since,
     ids::{DeskId, UserId},
-    memberships::MembershipCommand,
+    memberships::{MembershipCommand, assignment::DeskChange},
     query,
     spaces::{
         calendar::LocalDate,
         layout::{Desk, Space},
     },
+    text::Code,
 };
 
-use super::command;
+use super::{
+    command,
+    dates::{DateFields, RequestedDates},
+};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     accounts::user_list::{check_recipient, user_named},
-    spaces::schedule::Schedule,
+    spaces::{local_time::LocalTime, schedule::Schedule},
 };
 
 /// An end of a release: a whole local day, or a moment.
@@ -48,9 +53,58 @@ pub struct AssignedDesk {
     pub releases: Vec<Interval>,
 }
 
+/// An administrator's change of a desk. A `None` leaves its part unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct AssignmentRequest {
+    /// By id or email address, or nobody.
+    pub owner: Option<Option<String>>,
+    pub dates: RequestedDates,
+    pub active: Option<bool>,
+    pub code: Option<Option<Code>>,
+}
+
+const DATES: DateFields = ("/assigned_from", "/assigned_until");
+
+impl AssignmentRequest {
+    /// The oldest command that makes this change, once its `owner` is found.
+    fn command(
+        &self,
+        view: &ReadView<'_>,
+        desk: DeskId,
+        mut owner: Option<Option<UserId>>,
+    ) -> Result<MembershipCommand, Failure> {
+        let stored = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
+        let code = self.code.clone().filter(|code| *code != *stored.code);
+        if let Some(owner) = owner
+            && self.dates.is_empty()
+            && code.is_none()
+        {
+            return Ok(MembershipCommand::AssignDesk { desk, owner, active: self.active });
+        }
+
+        // Nobody, with only a last day, means that the present assignment ends then.
+        if owner == Some(None) && self.dates.from.is_none() && self.dates.until.flatten().is_some()
+        {
+            owner = None;
+        }
+
+        let space = query::space(view.store, stored.space).ok_or(Failure::NotFound("space"))?;
+        let zone = &space.details.time_zone;
+        let assignment = if owner.is_some() || !self.dates.is_empty() {
+            Some(self.dates.resolve(owner, zone, DATES)?)
+        } else {
+            None
+        };
+
+        let today = LocalTime::of(view.now, zone).date;
+        let change = DeskChange { today, assignment, active: self.active, code };
+        Ok(MembershipCommand::ChangeDesk { since: Since, desk, change })
+    }
+}
+
 impl Service {
-    /// Assigns a desk to the user with this id or email address, or to nobody. Can switch the desk
-    /// on or off in the same step.
+    /// Assigns a desk, or changes the dates of its assignment. Can switch the desk on or off and
+    /// set its code in the same step.
     ///
     /// # Errors
     /// Fails if the desk or the user is unknown, or the user has too many desks.
@@ -60,8 +114,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         desk: DeskId,
-        owner: Option<&str>,
-        active: Option<bool>,
+        request: &AssignmentRequest,
     ) -> Result<Indexed<Desk>, Failure> {
         let found = self.read_as_admin(admin, |view| {
             let why = "no account has this id or email address; send null for nobody";
@@ -76,28 +129,28 @@ impl Service {
                 {
                     check_recipient(view, name, &user)?;
                 }
-                Ok(user.id)
+                Ok::<_, Failure>(user.id)
             };
-            owner.map(find).transpose()
+            let owner = request.owner.as_ref().map(|name| name.as_deref().map(find).transpose());
+            request.command(view, desk, owner.transpose()?)
         });
 
-        let assign = |owner| MembershipCommand::AssignDesk { desk, owner, active };
-        let command = found.await?.value.map(assign).map(command);
-        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+        let command = found.await?.value.map(command);
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await;
+        let proposed = proposed.map_err(|failure| request.dates.at_field(failure, DATES))?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
     }
 
-    /// The owners of desks, in the same order.
+    /// The accounts with these ids, in the same order.
     #[crate::boxed]
     pub async fn owners(
         &self,
         admin: &Admin,
         consistency: Consistency,
-        desks: &[&Desk],
+        ids: &[UserId],
     ) -> Result<Indexed<Vec<Option<User>>>, Failure> {
         self.read_as_admin_at(admin, consistency, |view| {
-            let owner = |desk: &&Desk| query::user(view.store, desk.owner()?);
-            desks.iter().map(owner).collect()
+            ids.iter().map(|id| query::user(view.store, *id)).collect()
         })
         .await
     }

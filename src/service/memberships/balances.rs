@@ -2,13 +2,15 @@
 //! them.
 
 use mesto_booking::{
+    accounts::account::User,
     ids::{SpaceId, UserId},
     instant::MINUTE_MS,
     memberships::{
         balance::{self, Balance},
+        dates::{PlanAccess, Upcoming},
         plan::MembershipPlan,
         settlement,
-        terms::{NextPlan, NextTeam, plan_as_of},
+        terms::plan_as_of,
     },
     query,
     spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Space},
@@ -26,15 +28,21 @@ pub struct MemberMonth {
     /// The plan of that month, which may be the default plan.
     pub plan: Option<MembershipPlan>,
     pub month: Month,
+    /// The date where the member books.
+    pub today: LocalDate,
     pub booked_ms: u64,
     /// The allowances of plan, team and passes, in the order of charging.
     pub balances: Vec<Balance>,
     /// The name of the member's present team.
     pub team: Option<Name>,
-    /// The month in which the plan changes, and the name of the plan from then on.
-    pub next_plan: Option<(Month, Option<Name>)>,
+    /// The date on which the plan changes, and the name of the plan from then on.
+    pub next_plan: Option<(LocalDate, Option<Name>)>,
     /// The same for the team.
-    pub next_team: Option<(Month, Option<Name>)>,
+    pub next_team: Option<(LocalDate, Option<Name>)>,
+    /// The last day of the membership, if it has ended or is going to.
+    pub until: Option<LocalDate>,
+    /// Whether the member's plan or membership has ended, so that they can book nothing today.
+    pub has_ended: bool,
 }
 
 impl MemberMonth {
@@ -60,31 +68,43 @@ impl Service {
 }
 
 pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>) -> MemberMonth {
-    let current = Month::of(today_for(view, id));
-    let month = month.unwrap_or(current);
+    let today = today_for(view, id);
+    let month = month.unwrap_or(Month::of(today));
     let plan = settlement::terms(view.store, id, month)
         .plan
         .and_then(|plan_id| plan_as_of(view.store, plan_id, month));
     let user = query::user(view.store, id);
     let team = user.as_ref().and_then(|user| query::team(view.store, user.team()?));
 
-    let with_plan_name = |next: NextPlan| {
-        let plan = query::plan_in_month(view.store, id, next.from, view.format);
-        (next.from, plan.map(|plan| plan.name))
+    let with_plan_name = |next: Upcoming<_>| match query::plan_access(view.judged(), id, next.from)
+    {
+        PlanAccess::Plan(plan) => (next.from, Some(plan.name)),
+        PlanAccess::Everything | PlanAccess::Team(_) | PlanAccess::Nothing => (next.from, None),
     };
-    let with_team_name = |next: NextTeam| {
-        let team = next.team.and_then(|team_id| query::team(view.store, team_id));
+    let with_team_name = |next: Upcoming<_>| {
+        let team = next.id.and_then(|team_id| query::team(view.store, team_id));
         (next.from, team.map(|team| team.name))
     };
 
+    // The end of the membership is said once, and not as the end of its plan and team too.
+    let until = user.as_ref().and_then(User::membership_until);
+    let is_the_end = |from: LocalDate| until.is_some() && from.previous() == until;
+    let next_plan =
+        user.as_ref().and_then(User::upcoming_plan).filter(|next| !is_the_end(next.from));
+    let next_team =
+        user.as_ref().and_then(User::upcoming_team).filter(|next| !is_the_end(next.from));
+
     MemberMonth {
+        today,
+        until,
+        has_ended: query::plan_access(view.judged(), id, today) == PlanAccess::Nothing,
         plan,
         month,
         booked_ms: query::booked_in_month_ms(view.store, id, month),
         balances: balance::of_member(view.store, id, month),
         team: team.map(|team| team.name),
-        next_plan: user.as_ref().and_then(|user| user.next_plan.get()).map(with_plan_name),
-        next_team: user.and_then(|user| user.next_team.get()).map(with_team_name),
+        next_plan: next_plan.map(with_plan_name),
+        next_team: next_team.map(with_team_name),
     }
 }
 

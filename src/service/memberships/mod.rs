@@ -2,6 +2,8 @@
 
 pub mod assignments;
 pub mod balances;
+pub mod dates;
+pub mod leaving;
 pub mod my_team;
 pub mod new_terms;
 pub mod passes;

@@ -14,6 +14,7 @@ use mesto_booking::{
         allowance::Allowance,
         balance::charged_days,
         charges::{AllowanceKey, Cover, quantities},
+        dates::{DatedChange, PlanAccess},
         terms::{Grant, ProposerCalendar, default_plan, plan_as_of, plan_grant, team_grant},
     },
     query,
@@ -51,6 +52,9 @@ pub struct Effects {
     pub members: Vec<Effect>,
     /// Whether others are affected too, or may be.
     pub has_more: bool,
+    /// Whether the change has dates of its own. It is then shown with the later bookings that would
+    /// exceed a limit, and cannot begin with another month instead.
+    pub is_dated: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,9 +71,37 @@ pub struct Past {
     pub plan: Option<String>,
     /// Minutes or days, by who pays and by whether they are overage.
     pub charges: BTreeMap<(AllowanceKey, bool), u32>,
+    /// Whether the member could book without any limit in the end.
+    pub is_unlimited: bool,
 }
 
+/// How many months before and after the current one a dated change can reach.
+const DATED_MONTHS: u32 = 13;
+
 impl Past {
+    /// As [`Self::of`], for all months that a dated change can reach. Of the days that are not
+    /// over, only the overage counts that no allowance permits.
+    fn around(view: View<'_>, user: UserId, today: LocalDate, from: LocalDate) -> Self {
+        let current = Month::of(today).number();
+        let first = Month::from_number(current.saturating_sub(DATED_MONTHS));
+
+        let mut past = Self::default();
+        for month in first.up_to(Month::from_number(current + DATED_MONTHS)) {
+            for day in charged_days(view.store, user, month) {
+                for ((key, cover), quantity) in quantities([&day]) {
+                    if day.date < today || cover == Cover::Excess {
+                        *past.charges.entry((key, cover != Cover::Included)).or_default() +=
+                            quantity;
+                    }
+                }
+            }
+        }
+
+        past.is_unlimited =
+            query::plan_access(view, user, from.max(today)) == PlanAccess::Everything;
+        past
+    }
+
     fn of(view: View<'_>, user: UserId, today: LocalDate) -> Self {
         let mut past = Self::default();
         let days = charged_days(view.store, user, Month::of(today));
@@ -228,6 +260,11 @@ fn check_effects(
     let before = view.judged();
     let today = timing.today;
 
+    let dated = commands.iter().find_map(|command| match command {
+        Command::ChangeUser { details, .. } => details.as_ref()?.membership.dated.get(),
+        _ => None,
+    });
+
     let compare = |after: View<'_>, is_complete: bool| {
         let (users, is_all) = match &named {
             Some(ids) => (ids.iter().filter_map(|id| query::user(view.store, *id)).collect(), true),
@@ -235,13 +272,14 @@ fn check_effects(
         };
 
         // One more than is listed shows whether there are more.
-        let effects = users
-            .into_iter()
-            .filter_map(|user| effect_on(user, before, after, today, named.is_some()));
+        let effects = users.into_iter().filter_map(|user| match &dated {
+            Some(change) => effect_of_dates(user, before, after, change),
+            None => effect_on(user, before, after, today, named.is_some()),
+        });
         let mut members = Vec::from_iter(effects.take(MAX_LISTED + 1));
         let has_more = members.len() > MAX_LISTED || !is_complete || !is_all;
         members.truncate(MAX_LISTED);
-        Effects { month: Month::of(today), members, has_more }
+        Effects { month: Month::of(today), members, has_more, is_dated: dated.is_some() }
     };
     let effects =
         mesto_booking::preview_terms(before, view.index, actor, timing, commands, compare);
@@ -275,6 +313,22 @@ fn effect_on(
         }
     }
 
+    (old != new).then_some(Effect { user, before: old, after: new })
+}
+
+/// How a dated change alters a member's charges; `None` if it does not.
+fn effect_of_dates(
+    user: User,
+    before: View<'_>,
+    after: View<'_>,
+    change: &DatedChange,
+) -> Option<Effect> {
+    let from = change.plan.and_then(|plan| plan.start).map_or(change.today, |start| start.date);
+    let mut old = Past::around(before, user.id, change.today, from);
+    let new = Past::around(after, user.id, change.today, from);
+
+    // Only losing the last limit is a surprise.
+    old.is_unlimited &= new.is_unlimited;
     (old != new).then_some(Effect { user, before: old, after: new })
 }
 

@@ -11,11 +11,12 @@ use mesto_booking::{
         pass::{Pass, PassDetails},
     },
     query,
+    reply::Invalid,
     spaces::calendar::LocalDate,
-    text::Name,
+    text::{Code, Name},
 };
 
-use super::{balances::today_for, command};
+use super::{balances::today_for, command, dates::RequestedDates};
 use crate::{
     Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
     accounts::{directory::member_named, user_list::check_recipient},
@@ -29,6 +30,8 @@ pub struct NewPass {
     pub allowance: Allowance,
     pub expires_on: Option<LocalDate>,
     pub name: Option<Name>,
+    pub covers_from: Option<LocalDate>,
+    pub code: Option<Code>,
 }
 
 impl Service {
@@ -55,12 +58,18 @@ impl Service {
         staff: &Staff,
         write: &Write,
         name: &str,
-        NewPass { allowance, expires_on, name: pass_name }: &NewPass,
+        NewPass { allowance, expires_on, name: pass_name, covers_from, code }: &NewPass,
     ) -> Result<Indexed<Pass>, Failure> {
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let user = member_named(view, name)?;
             check_recipient(view, name, &user)?;
-            if expires_on.is_some_and(|last| last < today_for(view, user.id)) {
+            if covers_from.zip(*expires_on).is_some_and(|(first, last)| last < first) {
+                let why = Invalid::EndBeforeStart.to_string();
+                return Err(Failure::field("/expires_on", "before_start", why));
+            }
+            if covers_from.is_none()
+                && expires_on.is_some_and(|last| last < today_for(view, user.id))
+            {
                 return Err(Failure::field("/expires_on", "out_of_range", "that date has passed"));
             }
 
@@ -73,11 +82,16 @@ impl Service {
             let details = PassDetails {
                 name: pass_name.clone(),
                 given_on: given_on.unwrap_or_else(|| today_for(view, user.id)),
+                covers_from: Added(*covers_from),
+                code: Added(code.clone()),
             };
 
-            // The details are left out for a cluster that cannot store them, unless the pass has a
-            // name, which must not be lost.
-            let has_details = pass_name.is_some() || gate::STORES_SALES.is_enabled(view.format);
+            // The details are left out for a cluster that cannot store them, unless they have
+            // something that must not be lost.
+            let has_details = pass_name.is_some()
+                || covers_from.is_some()
+                || code.is_some()
+                || gate::STORES_SALES.is_enabled(view.format);
             Ok(command(MembershipCommand::GivePass {
                 since: Since,
                 user: user.id,
@@ -88,11 +102,14 @@ impl Service {
         });
 
         let command = prepared.await?.value;
-        let proposed = self.propose_or_replay(staff.actor(), write, command).await?;
+        let dates = RequestedDates { from: *covers_from, until: None };
+        let proposed = self.propose_or_replay(staff.actor(), write, command).await;
+        let proposed =
+            proposed.map_err(|failure| dates.at_field(failure, ("/covers_from", "/expires_on")))?;
         outcome!(proposed, Pass)
     }
 
-    /// Takes a pass away. The bookings that it covers stay covered.
+    /// Takes a pass away. The bookings that it covers stay covered, unless it `is_mistake`.
     #[crate::boxed]
     pub async fn remove_pass(
         &self,
@@ -100,10 +117,16 @@ impl Service {
         write: &Write,
         name: &str,
         pass: PassId,
+        is_mistake: bool,
     ) -> Result<u64, Failure> {
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let user = member_named(view, name)?.id;
-            Ok(command(MembershipCommand::RemovePass { since: Since, user, pass }))
+            Ok(command(MembershipCommand::RemovePass {
+                since: Since,
+                user,
+                pass,
+                is_mistake: Added(is_mistake.then_some(())),
+            }))
         });
         let command = prepared.await?.value;
         Ok(self.propose_or_replay(staff.actor(), write, command).await?.index)

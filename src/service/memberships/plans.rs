@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
+    format::Added,
     gate,
     ids::{MembershipPlanId, SpaceId, ZoneId},
     memberships::{
@@ -163,6 +164,10 @@ fn resolve(
         change.allowances.take_if(|all| all.is_empty());
         change.charges_guests.take_if(|on| !*on);
     }
+
+    let old_codes = old.and_then(|old| old.codes.as_ref());
+    change.codes =
+        Added(change.codes.into_inner().and_then(|codes| codes.unless_same_as(old_codes)));
 
     if let Some(name) = &mut change.name {
         // `apply` compares bytes, so a name that equals another plan's gets that spelling.

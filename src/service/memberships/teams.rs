@@ -5,6 +5,7 @@ use mesto_booking::{
     ids::{UserId, ZoneId},
     memberships::{
         MembershipCommand,
+        dates::DatedChange,
         month::in_utc,
         team::{Team, TeamChange},
         terms::{MembershipChange, NextPlan, NextTeam},
@@ -15,8 +16,9 @@ use mesto_booking::{
 };
 
 use super::{
-    balances::time_zone_for,
+    balances::{time_zone_for, today_for},
     command,
+    dates::{DateFields, RequestedDates},
     plans::{ids, places, plan_named},
 };
 use crate::{
@@ -45,7 +47,12 @@ pub struct MembershipRequest {
     pub next_plan: Option<Option<(Option<String>, Month)>>,
     /// The team, or none, whether the user manages it, and its first month.
     pub next_team: Option<Option<(Option<String>, bool, Month)>>,
+    pub plan_dates: RequestedDates,
+    pub team_dates: RequestedDates,
 }
+
+const PLAN_DATES: DateFields = ("/plan_from", "/plan_until");
+const TEAM_DATES: DateFields = ("/team_from", "/team_until");
 
 impl Service {
     /// All teams, oldest first.
@@ -94,7 +101,12 @@ impl Service {
         });
 
         let command = prepared.await?.value;
-        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+        let dates = RequestedDates {
+            from: request.change.from.flatten(),
+            until: request.change.until.get(),
+        };
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await;
+        let proposed = proposed.map_err(|failure| dates.at_field(failure, ("/from", "/until")))?;
         outcome!(proposed, Team)
     }
 
@@ -141,6 +153,17 @@ fn resolve(
         change.name = Some(other.name);
     }
 
+    // A form sends the fields that it leaves as they are, which must not need a new format.
+    let old_dates = old.and_then(|old| old.dates.get()).unwrap_or_default();
+    let old_codes = old.and_then(|old| old.codes.as_ref());
+    change.from.take_if(|from| *from == old_dates.from);
+    change.until.take_if(|until| *until == old_dates.until);
+    change
+        .customer_ref
+        .take_if(|number| number.as_ref() == old.and_then(|old| old.customer_ref.as_ref()));
+    change.codes =
+        Added(change.codes.into_inner().and_then(|codes| codes.unless_same_as(old_codes)));
+
     if let Some(names) = &request.zones {
         let halls: Vec<Hall> = places(view).into_iter().flat_map(|(_, halls)| halls).collect();
         let find = |name: &str| {
@@ -155,21 +178,39 @@ fn resolve(
 }
 
 impl MembershipRequest {
+    fn has_dates(&self) -> bool {
+        !self.plan_dates.is_empty() || !self.team_dates.is_empty()
+    }
+
+    /// Points a refusal of its dates at their field.
+    pub(crate) fn at_field(&self, failure: Failure) -> Failure {
+        let is_reversed = |dates: RequestedDates| {
+            dates.from.zip(dates.until.flatten()).is_some_and(|(first, last)| last < first)
+        };
+        if self.plan_dates.is_empty() || is_reversed(self.team_dates) {
+            self.team_dates.at_field(failure, TEAM_DATES)
+        } else {
+            self.plan_dates.at_field(failure, PLAN_DATES)
+        }
+    }
+
     /// Turns names into ids, and first months into the moments at which they begin for `user`.
+    /// `dated_plan` is the plan that the plan's dates are for, if the request names one.
     pub(crate) fn resolve(
         &self,
         view: &ReadView<'_>,
         user: UserId,
+        dated_plan: Option<&Option<String>>,
     ) -> Result<MembershipChange, Failure> {
         let team = |pointer: &str, name: &String| {
             let why = "no team has this id or name; send null for no team";
             let found = team_named(view, name).map(|team| team.id);
             found.ok_or_else(|| Failure::field(pointer, "unknown_value", why))
         };
-        let plan = |name: &String| {
+        let plan = |pointer: &str, name: &String| {
             let why = "no membership plan has this id or name; send null for no plan";
             let found = plan_named(view, name).map(|plan| plan.id);
-            found.ok_or_else(|| Failure::field("/next_plan/plan", "unknown_value", why))
+            found.ok_or_else(|| Failure::field(pointer, "unknown_value", why))
         };
         let start = |pointer: &str, from: Month| {
             let why = "it must be the first of a month that has not begun";
@@ -179,7 +220,7 @@ impl MembershipRequest {
 
         let next_plan = |(name, from): &(Option<String>, Month)| {
             Ok(NextPlan {
-                plan: name.as_ref().map(plan).transpose()?,
+                plan: name.as_ref().map(|name| plan("/next_plan/plan", name)).transpose()?,
                 from: *from,
                 starts_at: start("/next_plan/from", *from)?,
             })
@@ -193,8 +234,24 @@ impl MembershipRequest {
             })
         };
 
+        let mut team_id = resolve_field(&self.team, |name| team("/team", name))?;
+        let mut dated = None;
+        if self.has_dates() {
+            let zone = time_zone_for(view, user);
+            let mut change = DatedChange { today: today_for(view, user), plan: None, team: None };
+            if !self.plan_dates.is_empty() {
+                let id = resolve_field(&dated_plan.cloned(), |name| plan("/plan", name))?;
+                change.plan = Some(self.plan_dates.resolve(id, &zone, PLAN_DATES)?);
+            }
+            if !self.team_dates.is_empty() {
+                change.team = Some(self.team_dates.resolve(team_id.take(), &zone, TEAM_DATES)?);
+            }
+            dated = Some(change);
+        }
+
         Ok(MembershipChange {
-            team: resolve_field(&self.team, |name| team("/team", name))?,
+            team: team_id,
+            dated: Added(dated),
             next_team: Added(resolve_field(&self.next_team, next_team)?),
             manages_team: self.manages_team,
             next_plan: resolve_field(&self.next_plan, next_plan)?,

@@ -17,7 +17,6 @@ use mesto_booking::{
         desk_kind::DeskKind,
         layout::{Desk, Hall, Space, ZoneRules},
     },
-    statistics::Month,
     text::Reason,
 };
 
@@ -407,13 +406,13 @@ fn contents(
 
     // Staff also book for others, whose plans differ.
     let member = view.caller.filter(|caller| !caller.manages(space.id));
-    let plan = member.and_then(|member| {
-        query::plan_in_month(view.store, member.user, Month::of(date), view.format)
-    });
+    let access =
+        member.map(|member| (member.user, query::plan_access(view.judged(), member.user, date)));
     let is_in_plan = |desk: &Desk| {
-        plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk))
-            && !member
-                .is_some_and(|member| is_reserved_for_other_teams(view.store, member.user, desk))
+        access.as_ref().is_none_or(|(user, access)| {
+            access.allows(desk, desk.is_assigned_to(*user, date))
+                && !is_reserved_for_other_teams(view.store, *user, desk, date)
+        })
     };
     let desks_outside_plan =
         desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.id).collect();

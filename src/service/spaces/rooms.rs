@@ -11,6 +11,7 @@ use mesto_booking::{
         layout::{Desk, DeskKind, Hall, Rules, Space},
         room::RoomChange,
     },
+    text::Code,
 };
 
 use crate::{
@@ -82,7 +83,7 @@ impl Service {
         .found_or(Failure::NotFound("image"))
     }
 
-    /// Changes a room. `photo` is an uploaded file, which replaces its photo.
+    /// Changes a room, and its code. `photo` is an uploaded file, which replaces its photo.
     ///
     /// # Errors
     /// Fails if there is no such room, and at the field `/image` if the file is not a usable image.
@@ -92,7 +93,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         desk: DeskId,
-        mut change: RoomChange,
+        (mut change, code): (RoomChange, Option<Option<Code>>),
         photo: Option<Bytes>,
     ) -> Result<Indexed<Desk>, Failure> {
         let mut image = None;
@@ -102,7 +103,7 @@ impl Service {
             image = Some(converted);
         }
 
-        let command = Command::ChangeRoom { since: Since, desk, change };
+        let command = Command::ChangeRoom { since: Since, desk, change, code: Added(code) };
         let proposed = self.propose_with_image(admin, write, image.as_ref(), command).await?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
     }

@@ -1,17 +1,21 @@
 //! One member's month: their own statement, and its bookings for an administrator.
 
+use std::collections::BTreeSet;
+
 use mesto_booking::{
     accounts::account::User,
+    ids::{TeamId, UserId},
     memberships::{balance::charged_days, charges::DayCharges, month},
     query,
     statements::line::Payer,
     statistics::Month,
 };
 
-use super::read::{Statement, payer_statement};
+use super::read::{PAYERS_PER_VIEW, Statement, payer_statement};
 use crate::{
-    Admin, Caller, Consistency, Failure, Indexed, Service, accounts::user_list::user_named,
-    bookings::shown::ShownBooking, memberships::balances::today_for,
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service,
+    accounts::user_list::user_named, bookings::shown::ShownBooking,
+    memberships::balances::today_for,
 };
 
 /// One member's month, down to the bookings.
@@ -35,15 +39,30 @@ impl Service {
         consistency: Consistency,
         month: Month,
     ) -> Result<Indexed<Statement>, Failure> {
-        self.read_own(caller, consistency, |view| {
-            let team = query::managed_team(view.store, caller.actor()).map(Payer::Team);
-            let payers = team.into_iter().chain([Payer::Member(caller.user)]);
-            Statement {
+        let first = self.read_own(caller, consistency, |view| {
+            let team = query::managed_team(view.store, caller.actor());
+            let payers = team.map(Payer::Team).into_iter().chain([Payer::Member(caller.user)]);
+            let statement = Statement {
                 entries: payers.filter_map(|payer| payer_statement(view, payer, month)).collect(),
                 ..Statement::empty(view, month)
-            }
-        })
-        .await
+            };
+            (statement, team.map(|team| people_of(view, team)).unwrap_or_default())
+        });
+        let Indexed { value: (mut statement, mut colleagues), index } = first.await?;
+
+        // The team's rows come from its members, whose own lines are not the manager's to see.
+        let own_entries = statement.entries.len();
+        colleagues.remove(&caller.user);
+        for users in Vec::from_iter(colleagues).chunks(PAYERS_PER_VIEW) {
+            self.read_local(|view| {
+                let entry = |user: &UserId| payer_statement(view, Payer::Member(*user), month);
+                statement.entries.extend(users.iter().filter_map(entry));
+            })?;
+            tokio::task::yield_now().await;
+        }
+        statement.itemise_teams();
+        statement.entries.truncate(own_entries);
+        Ok(Indexed { value: statement, index })
     }
 
     /// The month of one member, who is named by id or email.
@@ -77,4 +96,11 @@ impl Service {
         .await?
         .found_or(Failure::NotFound("user"))
     }
+}
+
+/// Everybody whose bookings a team may pay for.
+fn people_of(view: &ReadView<'_>, team: TeamId) -> BTreeSet<UserId> {
+    let present = query::members_of_team(view.store, team).into_iter().map(|user| user.id);
+    let former = query::former_members(view.store, team).into_iter().map(|former| former.user);
+    present.chain(former).chain(query::future_members(view.store, team)).collect()
 }

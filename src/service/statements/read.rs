@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant,
-    accounts::account::User,
+    accounts::account::{User, UserStatus},
     bookings::booking::Booking,
-    ids::{CustomerId, TeamId},
+    ids::{BookingId, CustomerId, SpaceId, TeamId},
     memberships::pass::Pass,
     query,
     statements::{
@@ -20,6 +20,7 @@ use mesto_booking::{
         used::Used,
     },
     statistics::Month,
+    text::TimeZoneName,
 };
 
 use super::closing::has_ended;
@@ -32,7 +33,7 @@ use crate::{
     spaces::local_time::LocalTime,
 };
 
-const PAYERS_PER_VIEW: usize = 50;
+pub(super) const PAYERS_PER_VIEW: usize = 50;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statement {
@@ -43,6 +44,8 @@ pub struct Statement {
     /// Teams, every account of that month, and outside customers; each oldest first, so that
     /// erasing a name moves no line.
     pub entries: Vec<PayerStatement>,
+    /// For the times of the itemised rows.
+    pub time_zones: BTreeMap<SpaceId, TimeZoneName>,
 }
 
 /// One payer's part of a statement.
@@ -50,9 +53,17 @@ pub struct Statement {
 pub struct PayerStatement {
     pub figures: PayerMonth,
     pub contact: Contact,
+    /// For a team: the name of the member who made each of its bookings.
+    pub members: BTreeMap<BookingId, String>,
+    /// An erased member's name is kept for their own invoice, and not for their team's.
+    pub(super) is_erased: bool,
 }
 
 impl PayerStatement {
+    fn new(figures: PayerMonth, contact: Contact) -> Self {
+        Self { figures, contact, members: BTreeMap::new(), is_erased: false }
+    }
+
     /// The team's name, or the person's name or address; empty once it is erased.
     #[must_use]
     pub fn name(&self) -> &str {
@@ -87,6 +98,10 @@ impl Statement {
             closed_at,
             has_ended: closed_at.is_some() || has_ended(view, month),
             entries: Vec::new(),
+            time_zones: all_spaces(view)
+                .into_iter()
+                .map(|space| (space.id, space.details.time_zone))
+                .collect(),
         }
     }
 
@@ -164,6 +179,7 @@ impl Service {
         if !is_complete {
             self.add_unrecorded(admin, &mut statement).await?;
         }
+        statement.itemise_teams();
         Ok(Indexed { value: statement, index })
     }
 
@@ -183,7 +199,11 @@ impl Service {
             if booking.has_no_host() {
                 let person = view.details(&booking, admin.actor()).guest.map(|guest| guest.person);
                 let contact = person
-                    .map(|person| Contact { name: Some(person.name), email: person.email })
+                    .map(|person| Contact {
+                        name: Some(person.name),
+                        email: person.email,
+                        ..Contact::default()
+                    })
                     .unwrap_or_default();
                 let key = (
                     contact.name.clone().map(String::from),
@@ -214,9 +234,7 @@ impl Service {
 
         self.read_local(|view| {
             let teams = teams.iter().filter_map(|id| team::allowances(view.store, *id, month));
-            entries.extend(
-                teams.map(|figures| PayerStatement { figures, contact: Contact::default() }),
-            );
+            entries.extend(teams.map(|figures| PayerStatement::new(figures, Contact::default())));
             for (contact, bookings) in guests.into_values() {
                 let first = bookings.iter().map(|booking| booking.id.number()).min();
                 let id = match first {
@@ -224,7 +242,7 @@ impl Service {
                     _ => UNNAMED,
                 };
                 let figures = customer::lines_of(view.judged(), id, month, &bookings);
-                entries.extend(figures.map(|figures| PayerStatement { figures, contact }));
+                entries.extend(figures.map(|figures| PayerStatement::new(figures, contact)));
             }
         })?;
 
@@ -247,7 +265,13 @@ pub(crate) fn payer_statement(
         _ => payer_month(view.judged(), payer, month),
     }?;
     let contact = names::contact(view.judged(), month, &figures);
-    Some(PayerStatement { figures, contact })
+    let is_erased = match payer {
+        Payer::Member(id) if !figures.rows.is_empty() => {
+            query::user(view.store, id).is_none_or(|user| user.status == UserStatus::Erased)
+        }
+        _ => false,
+    };
+    Some(PayerStatement { is_erased, ..PayerStatement::new(figures, contact) })
 }
 
 /// A user's passes from before format 9, which are dated by the space where the user books.

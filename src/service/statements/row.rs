@@ -3,7 +3,7 @@
 use mesto_booking::{
     memberships::allowance::Unit,
     statements::line::{Item, Line, Payer},
-    text::{DisplayName, Email, Name},
+    text::{Code, DisplayName, Email, Name, Slug},
 };
 
 use super::read::{PayerStatement, Statement};
@@ -23,6 +23,11 @@ pub struct StatementRow<'a> {
     pub used: Option<i64>,
     pub overage: Option<i64>,
     pub note: Option<String>,
+    /// The amount to invoice: months, passes, overage, or an outside customer's hours.
+    pub quantity: i64,
+    pub code: Option<&'a str>,
+    pub customer_ref: Option<&'a str>,
+    pub space: Option<&'a str>,
 }
 
 impl<'a> StatementRow<'a> {
@@ -30,7 +35,10 @@ impl<'a> StatementRow<'a> {
         statement.lines().map(|(entry, line)| Self::of(entry, line))
     }
 
-    fn of(PayerStatement { figures, contact }: &'a PayerStatement, line: &'a Line) -> Self {
+    pub(crate) fn of(
+        PayerStatement { figures, contact, .. }: &'a PayerStatement,
+        line: &'a Line,
+    ) -> Self {
         let is_correction = line.corrects.is_some();
         let item = line.item.name();
         let has_overage =
@@ -41,8 +49,18 @@ impl<'a> StatementRow<'a> {
         };
 
         let (plan, note) = match (line.item, &line.note) {
-            (Item::Plan, name) => (name.as_deref(), None),
-            (_, note) => (figures.plan.as_ref().map(Name::as_str), note.clone()),
+            (Item::Plan, name) => {
+                (name.as_deref(), line.is_suspended.map(|()| "suspended".to_owned()))
+            }
+            (_, note) => {
+                let plan = line.former_plan.as_ref().unwrap_or(&figures.plan);
+                (plan.as_ref().map(Name::as_str), note.clone())
+            }
+        };
+        let quantity = match line.item {
+            Item::PassGiven(_) => line.used * 100,
+            _ if line.invoices_use() => line.hundredths(line.used),
+            _ => line.hundredths(line.overage),
         };
         let corrected = || {
             let is_taken_back = matches!(line.item, Item::PassGiven(_)) && line.used < 0;
@@ -66,6 +84,14 @@ impl<'a> StatementRow<'a> {
             used: used.map(|quantity| line.hundredths(quantity)),
             overage: (has_overage || is_correction).then(|| line.hundredths(line.overage)),
             note: if is_correction { Some(corrected()) } else { note },
+            quantity,
+            code: line.code.as_ref().map(Code::as_str),
+            customer_ref: contact
+                .customer_ref
+                .as_ref()
+                .or(figures.customer_ref.as_ref())
+                .map(Code::as_str),
+            space: line.space.as_ref().map(Slug::as_str),
         }
     }
 }

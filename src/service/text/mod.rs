@@ -93,6 +93,7 @@ pub trait Typed: FromStr<Err = TextError> + fmt::Display + Clone + Ord {
     }
 }
 
+impl Typed for mesto_booking::text::Code {}
 impl Typed for DisplayName {}
 impl Typed for Label {}
 impl Typed for Name {}

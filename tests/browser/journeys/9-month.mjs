@@ -119,11 +119,13 @@ export const alone = {
     await owner.goto(`/admin/statement?month=${MONTH}`);
     assert.match(await owner.innerText(".statement tbody tr:nth-child(2)"), /Somebody/, "overage comes first");
     await looked(owner, { language: "en" }, "statement");
+    const [download] = await Promise.all([owner.waitForEvent("download"), owner.click(".files a[href*='format=csv']")]);
     await owner.getByRole("link", { name: "By team" }).click();
     await owner.getByRole("link", { name: TEAM }).click();
     await owner.locator("h1 small").waitFor();
     assert.match(await owner.innerText(".statement .total"), new RegExp(`\\+${roomHours - TEAM_HOURS}\\sh`));
-    const [download] = await Promise.all([owner.waitForEvent("download"), owner.click(".files a[href*='format=csv']")]);
+    const [ofTeam] = await Promise.all([owner.waitForEvent("download"), owner.click(".files a[href*='format=csv']")]);
+    assert.doesNotMatch(readFileSync(await ofTeam.path(), "utf8"), /@/, "a team's file names no other payer");
     await owner.locator(`#${id} a`).click();
     await owner.getByRole("link", { name: "Board" }).first().waitFor();
     await looked(owner, { language: "en" }, "statement-of-member");

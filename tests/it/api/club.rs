@@ -254,7 +254,7 @@ impl Club {
         assert_eq!(file.status, 200, "{file:?}");
         let without_month = |line: &str| {
             let cells = Vec::from_iter(line.split(','));
-            cells[1..cells.len() - 5].join(",").replace("@example.com", "")
+            cells[1..cells.len() - 9].join(",").replace("@example.com", "")
         };
         file.text.lines().skip(1).map(without_month).collect()
     }

@@ -5,11 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::tz::TimeZone;
 use mesto_booking::{
-    Instant,
+    Instant, Store,
     accounts::account::UserStatus,
     bookings::booking::Booking,
+    format::Added,
     ids::{BookingId, UserId},
-    memberships::{settlement, terms::Terms},
+    memberships::{
+        dates::MembershipDates,
+        settlement,
+        terms::{TeamTerms, Terms, team_grant},
+        timeline::Status,
+    },
     query,
     statistics::Month,
 };
@@ -68,6 +74,9 @@ pub(super) fn follow(world: &mut World) {
                 if has_returned && month == current {
                     return settlement::terms(store, user.id, month);
                 }
+                if let Some(dates) = user.dates.as_deref() {
+                    return by_dates(store, dates, month);
+                }
                 let next = user.next_plan.filter(|next| next.from <= month);
                 let own = next.map_or(user.plan.get(), |next| next.plan);
                 let id = own.or(query::settings(store).default_plan.get());
@@ -81,6 +90,7 @@ pub(super) fn follow(world: &mut World) {
                         .unwrap_or_default(),
                     team: user.team(),
                     team_allowances: team.map(|it| it.allowances).unwrap_or_default(),
+                    teams_by_day: Added(None),
                 }
             });
             history.terms.insert((user.id, month), terms);
@@ -102,6 +112,37 @@ pub(super) fn follow(world: &mut World) {
         history.versions.insert(booking.id, booking.version);
     }
     world.history = history;
+}
+
+/// The last plan that touches a month gives its allowances, and each team pays for its own days.
+fn by_dates(store: &dyn Store, dates: &MembershipDates, month: Month) -> Terms {
+    if month.dates().all(|date| dates.plans.on(date) == Status::Left) {
+        return Terms::default();
+    }
+    let own = month.dates().filter_map(|date| dates.plans.on(date).id()).last();
+    let id = own.or(query::settings(store).default_plan.get());
+    let plan = id.and_then(|id| query::membership_plan(store, id));
+
+    let mut teams: Vec<TeamTerms> = Vec::new();
+    for team in month.dates().filter_map(|date| dates.teams.on(date).id()) {
+        let days = month.dates().filter(|date| dates.teams.on(*date) == Status::Has(team));
+        // A team that has been deleted keeps what the month had.
+        let allowances = team_grant(store, team, month).map(|grant| grant.allowances);
+        teams.retain(|earlier| earlier.team != team);
+        teams.push(TeamTerms {
+            team,
+            allowances: allowances.unwrap_or_default(),
+            days: days.collect(),
+        });
+    }
+
+    Terms {
+        plan: id,
+        charges_guests: plan.as_ref().is_some_and(|plan| plan.charges_guests.is_some()),
+        plan_allowances: plan.and_then(|plan| plan.allowances.into_inner()).unwrap_or_default(),
+        teams_by_day: Added(Some(teams)),
+        ..Terms::default()
+    }
 }
 
 pub(super) fn present_zone(world: &World, booking: &Booking) -> TimeZone {

@@ -11,16 +11,16 @@ use crate::api::{
     fixture::Response,
 };
 
-async fn id_of(club: &Club, path: &str) -> String {
+pub(super) async fn id_of(club: &Club, path: &str) -> String {
     club.read(path).await["id"].as_str().expect("an id").to_owned()
 }
 
-async fn page_of(club: &Club, name: &str) -> String {
+pub(super) async fn page_of(club: &Club, name: &str) -> String {
     format!("/admin/users/{}", id_of(club, &format!("users/{}", email(name))).await)
 }
 
 /// The Undo of the message that follows a form.
-async fn undo_of(browser: &mut Browser<'_>, sent: &Response) -> Form {
+pub(super) async fn undo_of(browser: &mut Browser<'_>, sent: &Response) -> Form {
     let page = browser.follow(sent).await.text;
     let (_, toast) = page.split_once("class=\"banner done toast").expect("a message");
     let action = toast.split("action=\"").nth(1).and_then(|it| it.split('"').next());
@@ -203,9 +203,9 @@ async fn the_owner_closes_a_month_and_puts_a_mistake_right() {
     let visit =
         visit.fill("user", &email("anna")).fill("desk", &club.desk).fill("date", "2026-03-11");
     let wrong =
-        desk.submit(&visit.clone().fill("starts_at", "9:10").fill("ends_at", "12:00")).await;
+        desk.submit(&visit.clone().fill("starts_at", "9:70").fill("ends_at", "12:00")).await;
     assert!(
-        wrong.status.is_client_error() && wrong.text.contains("value=\"9:10\""),
+        wrong.status.is_client_error() && wrong.text.contains("value=\"9:70\""),
         "{}",
         wrong.text
     );

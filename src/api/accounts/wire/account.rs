@@ -29,6 +29,7 @@ use crate::{
     },
     mail::wire::NotificationsBody,
     meetings::wire::visitor::VisitorBody,
+    memberships::wire::dates::text_of,
     memberships::wire::{
         assignment::AssignedDeskBody, pass::PassBody, plan::PlanTermsBody, team::TeamInvitationBody,
     },
@@ -175,13 +176,36 @@ pub struct UserBody {
     pub space: Option<String>,
     /// The id of the user's membership plan; `null` without one.
     pub plan: Option<String>,
-    /// The change of plan that is entered for a later month; `null` without one.
+    /// The first day of the plan, or without one of the next; left out unless the user has had a dated change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub plan_from: Option<String>,
+    /// Its last day; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub plan_until: Option<String>,
+    /// The change of plan that is entered for a later date; `null` without one.
     pub next_plan: Option<NextPlanBody>,
     /// A change of team that is entered ahead; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_team: Option<NextTeamBody>,
     /// The id of the user's team; `null` without one.
     pub team: Option<String>,
+    /// As `plan_from`, for the team.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub team_from: Option<String>,
+    /// The last day in the team; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub team_until: Option<String>,
+    /// The last day of the membership, if it has ended or is going to; else left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub membership_until: Option<String>,
+    /// The user's customer number; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer_ref: Option<String>,
     /// Whether the user manages that team.
     pub manages_team: bool,
     /// Whether the address is verified.
@@ -402,6 +426,8 @@ impl UserBody {
             UserStatus::Erased => "erased",
         };
         let (role, space) = show_role(user.role);
+        let plan_dates = user.plan_period().map(|(_, dates)| dates).unwrap_or_default();
+        let team_dates = user.team_period().map(|(_, dates)| dates).unwrap_or_default();
 
         Self {
             id: user.id.to_string(),
@@ -412,15 +438,20 @@ impl UserBody {
             role,
             space,
             plan: user.plan.map(|plan| plan.to_string()),
-            next_plan: user.next_plan.map(|next| NextPlanBody {
-                plan: next.plan.map(|plan| plan.to_string()),
-                from: format!("{}-01", next.from),
+            plan_from: text_of(plan_dates.from),
+            plan_until: text_of(plan_dates.until),
+            next_plan: user
+                .upcoming_plan()
+                .map(|next| NextPlanBody { plan: text_of(next.id), from: next.from.to_string() }),
+            next_team: user.upcoming_team().map(|next| NextTeamBody {
+                team: text_of(next.id),
+                manages_team: user.will_manage_next_team(),
+                from: next.from.to_string(),
             }),
-            next_team: user.next_team.map(|next| NextTeamBody {
-                team: next.team.map(|team| team.to_string()),
-                manages_team: next.is_manager,
-                from: format!("{}-01", next.from),
-            }),
+            team_from: text_of(team_dates.from),
+            team_until: text_of(team_dates.until),
+            membership_until: text_of(user.membership_until()),
+            customer_ref: text_of(user.customer_ref.as_ref()),
             team: user.team().map(|team| team.to_string()),
             manages_team: user.team.is_some_and(|membership| membership.is_manager),
             email_verified: user.email_verified_at.is_some(),

@@ -1,7 +1,7 @@
 //! Request bodies and filters of the administrators' user list.
 
 use mesto_booking::accounts::account::{AccountDetailsChange, RoleKind, UserStatus};
-use mesto_booking::statistics::Month;
+use mesto_booking::{format::Added, statistics::Month};
 use mesto_service::{
     Failure, accounts::user_list::UserChange, memberships::teams::MembershipRequest, text::Typed,
 };
@@ -30,6 +30,14 @@ pub struct UserChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, example = "Flex 40")]
     pub plan: Option<Option<String>>,
+    /// The first local day of `plan`, or without `plan` of the user's present or next one. It may be past, in a month that is not closed.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub plan_from: Option<String>,
+    /// Its last day; `null` removes the end.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    pub plan_until: Option<Option<String>>,
     /// A change of plan on the first of a later month; `null` withdraws it.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<NextPlanBody>)]
@@ -38,6 +46,14 @@ pub struct UserChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, example = "Acme")]
     pub team: Option<Option<String>>,
+    /// As `plan_from`, for the team. The team pays for no earlier day.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub team_from: Option<String>,
+    /// The last day in the team; `null` removes the end.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    pub team_until: Option<Option<String>>,
     /// A change of team on the first of a later month; `null` withdraws it.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<NextTeamBody>)]
@@ -68,6 +84,10 @@ pub struct UserChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 500)]
     pub note: Option<Option<String>>,
+    /// The member's number in your accounting program; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub customer_ref: Option<Option<String>>,
 }
 
 /// A change of plan that is entered ahead.
@@ -78,7 +98,7 @@ pub struct NextPlanBody {
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required = true)]
     pub plan: Option<String>,
-    /// The first of a month that has not begun.
+    /// In a request, the first of a month that has not begun.
     #[schema(format = Date, example = "2027-03-01")]
     pub from: String,
 }
@@ -94,7 +114,7 @@ pub struct NextTeamBody {
     /// Whether the user will manage it.
     #[serde(default)]
     pub manages_team: bool,
-    /// The first of a month that has not begun.
+    /// In a request, the first of a month that has not begun.
     #[schema(format = Date, example = "2027-03-01")]
     pub from: String,
 }
@@ -127,9 +147,20 @@ impl UserChangeRequest {
     /// Whether it changes nothing.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        let texts = [&self.plan, &self.team, &self.display_name, &self.phone, &self.note];
+        let texts = [
+            &self.plan,
+            &self.team,
+            &self.display_name,
+            &self.phone,
+            &self.note,
+            &self.plan_until,
+            &self.team_until,
+            &self.customer_ref,
+        ];
         self.role.is_none()
             && self.status.is_none()
+            && self.plan_from.is_none()
+            && self.team_from.is_none()
             && self.next_plan.is_none()
             && self.next_team.is_none()
             && self.manages_team.is_none()
@@ -149,6 +180,7 @@ impl UserChangeRequest {
             email: self.email.as_ref().and_then(|text| fields.text("/email", text)),
             phone: nullable(&mut fields, "/phone", &self.phone),
             note: nullable(&mut fields, "/note", &self.note),
+            customer_ref: Added(fields.code("/customer_ref", self.customer_ref.as_ref())),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
             ..AccountDetailsChange::default()
@@ -157,6 +189,8 @@ impl UserChangeRequest {
         let membership = MembershipRequest {
             team: self.team.clone(),
             manages_team: self.manages_team,
+            plan_dates: fields.dates("plan_", self.plan_from.as_ref(), self.plan_until.as_ref()),
+            team_dates: fields.dates("team_", self.team_from.as_ref(), self.team_until.as_ref()),
             next_team: self.next_team.as_ref().map(|next| next.as_ref()?.parse(&mut fields)),
             next_plan: self.next_plan.as_ref().map(|next| next.as_ref()?.parse(&mut fields)),
         };

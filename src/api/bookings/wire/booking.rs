@@ -3,6 +3,7 @@
 use mesto_booking::{
     bookings::{booking::BookingStatus, info::NewInfo},
     ids::BookingId,
+    ids::UserId,
     meetings::{approval::Approval, question::Answer},
     text::Email,
 };
@@ -91,6 +92,10 @@ pub struct BookingChange {
     #[serde(default)]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
+    /// For staff: whose booking it really was, once it is over. The title, description, answers and attendees are then erased.
+    #[serde(default)]
+    #[schema(pattern = "^usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub user: Option<String>,
     /// The new title; `null` removes it.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
@@ -151,7 +156,7 @@ pub struct BookingBody {
     pub status: String,
     /// How many slots it covers.
     pub slots: u16,
-    /// The whole slots that it is charged for, if it starts or ends within a slot; else left out.
+    /// The whole slots that it is charged for, if it starts or ends within a slot, or was left after the cancellation deadline; else left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub charged: Option<ChargedTimeBody>,
     /// When it was made.
@@ -196,6 +201,9 @@ pub struct BookingBody {
     /// `out_of_service`, `closed` or `partly_closed`, if staff have changed its desk or the opening hours so that it cannot be used; else left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unavailable: Option<String>,
+    /// The weight of its hours in a charge, in percent; left out if it is 100.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub charge_percent: Option<u16>,
     /// Whether staff have waived it. Time that is added afterwards is charged.
     pub waived: bool,
     /// Their reason, for its user and for staff; left out without one.
@@ -343,6 +351,20 @@ impl BookingChange {
         })
     }
 
+    /// Parses the new user, which goes with no details.
+    pub fn user(&self) -> Result<Option<UserId>, Failure> {
+        let mut fields = Fields::new();
+        let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+        if self.user.is_some() && self.details()? != DetailsEdit::default() {
+            fields.refuse(
+                "/user",
+                "conflicting",
+                "send it without a title, a description, answers and attendees",
+            );
+        }
+        fields.finish(user)
+    }
+
     /// Parses the changes to the title, the description and the attendees. The service checks the
     /// answers.
     pub fn details(&self) -> Result<DetailsEdit, Failure> {
@@ -363,6 +385,7 @@ impl BookingChange {
     /// Whether the request names nothing to change.
     fn is_empty(&self) -> bool {
         self.desk.is_none()
+            && self.user.is_none()
             && self.starts_at.is_none()
             && self.ends_at.is_none()
             && self.title.is_none()
@@ -417,10 +440,13 @@ impl BookingBody {
             time_zone: time_zone.to_string(),
             status: status_text(shown.status).to_owned(),
             slots: booking.slots,
-            charged: booking.whole_slots.map(|whole| ChargedTimeBody {
-                starts_at: local(whole.starts()),
-                ends_at: local(whole.ends()),
-            }),
+            charged: Some(booking.paid_for()).filter(|paid| *paid != booking.interval).map(
+                |whole| ChargedTimeBody {
+                    starts_at: local(whole.starts()),
+                    ends_at: local(whole.ends()),
+                },
+            ),
+            charge_percent: booking.charge_percent.get(),
             created_at: local(booking.created_at),
             cancelled_at: booking.cancelled_at.map(local),
             group: booking.group.map(|group| group.to_string()),

@@ -1,6 +1,9 @@
 //! Allowances and their balances, as plans, teams and passes share them.
 
-use mesto_booking::statements::line::Overage;
+use mesto_booking::statements::{
+    codes::{Codes, CodesChange},
+    line::Overage,
+};
 use mesto_booking::{
     memberships::{
         allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit},
@@ -13,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
 
-use crate::wire::Fields;
+use crate::{spaces::wire::given, wire::Fields};
 
 /// The unit of an allowance. A day is a local date with any booking of the allowance's kinds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
@@ -42,6 +45,10 @@ pub struct AllowanceTermsBody {
     /// Whether more may be booked, and is then counted as overage; `false` if left out.
     #[serde(default)]
     pub overage: Option<bool>,
+    /// The code of its line on the statement. If it is left out of a request, it stays as it is; `null` removes it.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub code: Option<Option<String>>,
 }
 
 /// One allowance in one month. Hours have up to two decimals.
@@ -167,9 +174,35 @@ impl AllowanceTermsBody {
             .collect()
     }
 
-    #[must_use]
-    pub fn show(allowance: &Allowance) -> Self {
+    /// Parses the `own` code of a plan or a team, and those of its allowances.
+    pub(super) fn codes(
+        own: Option<&Option<String>>,
+        all: Option<&[Self]>,
+        fields: &mut Fields,
+    ) -> CodesChange {
+        let mut change = CodesChange { own: fields.code("/code", own), of_allowances: Vec::new() };
+        for (number, terms) in all.unwrap_or_default().iter().take(DeskKind::ALL.len()).enumerate()
+        {
+            // An unknown kind is reported with the allowance.
+            let kinds =
+                terms.kinds.iter().flatten().filter_map(|kind| kind.parse::<DeskKind>().ok());
+            let code = fields.code(&format!("/allowances/{number}/code"), terms.code.as_ref());
+            change.of_allowances.extend(code.map(|code| (kinds.collect(), code)));
+        }
+        change
+    }
+
+    pub(super) fn show_all(allowances: &[Allowance], codes: Option<&Codes>) -> Vec<Self> {
+        let with_code = |allowance: &Allowance| {
+            let code = codes.and_then(|codes| codes.of_allowances.get(&allowance.kinds));
+            Self { code: code.map(|code| Some(code.to_string())), ..Self::show(allowance) }
+        };
+        allowances.iter().map(with_code).collect()
+    }
+
+    fn show(allowance: &Allowance) -> Self {
         Self {
+            code: None,
             unit: allowance.unit.into(),
             amount: allowance.amount.map(i64::from),
             kinds: Some(kind_names(allowance.kinds)),

@@ -2,6 +2,8 @@
 
 pub mod allowance;
 pub mod assignment;
+pub(crate) mod dates;
+pub mod leaving;
 pub mod pass;
 pub mod plan;
 pub mod team;

@@ -6,7 +6,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
 
-use super::allowance::{AllowanceTermsBody, UnitBody, kind_names, quantity};
+use super::{
+    allowance::{AllowanceTermsBody, UnitBody, kind_names, quantity},
+    dates::text_of,
+};
 use crate::wire::{Fields, show_utc};
 
 /// A pass to give.
@@ -34,6 +37,14 @@ pub struct NewPass {
     #[serde(default)]
     #[schema(min_length = 1, max_length = 100, example = "Week ticket")]
     pub name: Option<String>,
+    /// The first local date that it covers, also the overage that is booked already. If left out, it covers the bookings that are made after it.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub covers_from: Option<String>,
+    /// The code of its lines on the statement.
+    #[serde(default)]
+    #[schema(max_length = 40)]
+    pub code: Option<String>,
 }
 
 /// A pass. Hours have up to two decimals.
@@ -56,6 +67,13 @@ pub struct PassBody {
     pub overage: bool,
     /// The last local date that it covers.
     pub expires_on: Option<String>,
+    /// The first local date that it covers; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub covers_from: Option<String>,
+    /// Its code on the statement; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
     /// How much bookings have spent, upcoming ones included.
     #[schema(value_type = f64)]
     pub used: Number,
@@ -68,12 +86,15 @@ pub struct PassBody {
 
 impl NewPass {
     pub fn parse(self) -> Result<passes::NewPass, Failure> {
-        let Self { unit, amount, kinds, overage, expires_on, name } = self;
+        let Self { unit, amount, kinds, overage, expires_on, name, covers_from, code } = self;
         let mut fields = Fields::new();
-        let allowance = AllowanceTermsBody { unit, amount, kinds, overage }.parse(&mut fields, "");
+        let allowance =
+            AllowanceTermsBody { unit, amount, kinds, overage, code: None }.parse(&mut fields, "");
         let expires_on = expires_on.and_then(|text| fields.parse("/expires_on", text.trim()));
         let name = name.and_then(|text| fields.text("/name", &text));
-        fields.finish(Some(passes::NewPass { allowance, expires_on, name }))
+        let covers_from = covers_from.and_then(|text| fields.parse("/covers_from", text.trim()));
+        let code = fields.code("/code", Some(&code)).flatten();
+        fields.finish(Some(passes::NewPass { allowance, expires_on, name, covers_from, code }))
     }
 }
 
@@ -90,6 +111,8 @@ impl PassBody {
             kinds: kind_names(kinds),
             overage,
             expires_on: pass.expires_on.map(|date| date.to_string()),
+            covers_from: text_of(pass.covers_from.get()),
+            code: text_of(pass.code.as_ref()),
             used: quantity(unit, pass.used),
             left: pass.left().map(|left| quantity(unit, left)),
             created_at: show_utc(pass.created_at),

@@ -12,7 +12,10 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::allowance::{AllowanceTermsBody, BalanceBody};
+use super::{
+    allowance::{AllowanceTermsBody, BalanceBody},
+    dates::text_of,
+};
 use crate::{spaces::wire::given, wire::Fields};
 
 /// A membership plan to create.
@@ -44,6 +47,10 @@ pub struct NewMembershipPlan {
     /// Whether the bookings of a member's guests are charged to the member's allowances; `false` if left out.
     #[serde(default)]
     pub charge_guests: Option<bool>,
+    /// The code of its line on the statement.
+    #[serde(default)]
+    #[schema(max_length = 40)]
+    pub code: Option<String>,
 }
 
 /// Changes to a membership plan. A field that is left out stays as it is.
@@ -77,6 +84,10 @@ pub struct MembershipPlanChange {
     /// Whether the bookings of a member's guests are charged to the member's allowances.
     #[serde(default)]
     pub charge_guests: Option<bool>,
+    /// The code of its line on the statement; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub code: Option<Option<String>>,
 }
 
 /// The terms of a membership plan. An empty list allows everything.
@@ -96,6 +107,9 @@ pub struct PlanTermsBody {
     pub allowances: Vec<AllowanceTermsBody>,
     /// Whether the bookings of a member's guests are charged to the member's allowances.
     pub charge_guests: bool,
+    /// Its code on the statement; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
 }
 
 /// A membership plan.
@@ -139,6 +153,7 @@ impl From<NewMembershipPlan> for MembershipPlanChange {
             hours_per_month: Some(new.hours_per_month),
             allowances: new.allowances.filter(|allowances| !allowances.is_empty()).map(Some),
             charge_guests: new.charge_guests.filter(|on| *on),
+            code: new.code.map(Some),
         }
     }
 }
@@ -175,11 +190,14 @@ impl MembershipPlanChange {
                 .filter_map(|(number, kind)| fields.parse(&format!("/kinds/{number}"), kind))
                 .collect()
         });
+        let codes =
+            AllowanceTermsBody::codes(self.code.as_ref(), allowances.as_deref(), &mut fields);
         let allowances = allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields));
 
         let change = PlanChange {
             allowances: Added(allowances),
             charges_guests: Added(self.charge_guests),
+            codes: Added(Some(codes)),
             name,
             kinds,
             hours_per_month: self.hours_per_month,
@@ -196,6 +214,7 @@ impl MembershipPlanChange {
             && self.hours_per_month.is_none()
             && self.allowances.is_none()
             && self.charge_guests.is_none()
+            && self.code.is_none()
     }
 }
 
@@ -208,7 +227,8 @@ impl PlanTermsBody {
             zones: plan.zones.iter().map(ToString::to_string).collect(),
             kinds: plan.kinds.iter().map(|kind| kind.name().to_owned()).collect(),
             hours_per_month: plan.hours_per_month,
-            allowances: plan.allowances().iter().map(AllowanceTermsBody::show).collect(),
+            allowances: AllowanceTermsBody::show_all(plan.allowances(), plan.codes.as_ref()),
+            code: text_of(plan.codes.as_ref().and_then(|codes| codes.own.as_ref())),
             charge_guests: plan.charges_guests.is_some(),
         }
     }

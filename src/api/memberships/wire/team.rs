@@ -1,6 +1,7 @@
 //! Request and response bodies of teams, and of the invitations to them.
 
 use mesto_booking::{
+    format::Added,
     memberships::{
         allowance::Unit,
         team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation},
@@ -19,8 +20,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
 
-use super::allowance::{
-    AllowanceTermsBody, BalanceBody, OverageBody, UnitBody, decimal, kind_names,
+use super::{
+    allowance::{AllowanceTermsBody, BalanceBody, OverageBody, UnitBody, decimal, kind_names},
+    dates::text_of,
 };
 use crate::{
     spaces::wire::given,
@@ -43,6 +45,22 @@ pub struct NewTeam {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub zones: Option<Vec<String>>,
+    /// The first local day on which it pays and is invoiced; today if left out.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub from: Option<String>,
+    /// The last such day.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub until: Option<String>,
+    /// The code of its line on the statement.
+    #[serde(default)]
+    #[schema(max_length = 40)]
+    pub code: Option<String>,
+    /// Its number in your accounting program.
+    #[serde(default)]
+    #[schema(max_length = 40)]
+    pub customer_ref: Option<String>,
 }
 
 /// Changes to a team. A field that is left out stays as it is.
@@ -61,6 +79,22 @@ pub struct TeamPatch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<Vec<String>>, max_items = 50)]
     pub zones: Option<Option<Vec<String>>>,
+    /// The first local day on which it pays and is invoiced; `null` for the day of its creation.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    pub from: Option<Option<String>>,
+    /// The last such day; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    pub until: Option<Option<String>>,
+    /// The code of its line on the statement; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub code: Option<Option<String>>,
+    /// Its number in your accounting program; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub customer_ref: Option<Option<String>>,
 }
 
 /// A team.
@@ -75,6 +109,20 @@ pub struct TeamBody {
     pub allowances: Vec<AllowanceTermsBody>,
     /// The ids of the zones that are kept for it.
     pub zones: Vec<String>,
+    /// Its first day; left out unless one was entered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub from: Option<String>,
+    /// Its last day; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub until: Option<String>,
+    /// Its code on the statement; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
+    /// Its customer number; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer_ref: Option<String>,
     /// How many users are in it.
     pub members: u32,
     /// Counts its changes; also the `ETag`.
@@ -164,14 +212,27 @@ pub struct TeamInvitationBody {
 
 impl From<NewTeam> for TeamPatch {
     fn from(new: NewTeam) -> Self {
-        Self { name: Some(new.name), allowances: Some(new.allowances), zones: Some(new.zones) }
+        Self {
+            name: Some(new.name),
+            allowances: Some(new.allowances),
+            zones: Some(new.zones),
+            from: new.from.map(Some),
+            until: new.until.map(Some),
+            code: new.code.map(Some),
+            customer_ref: new.customer_ref.map(Some),
+        }
     }
 }
 
 impl TeamPatch {
     pub fn parse(self) -> Result<TeamRequest, Failure> {
         let mut fields = Fields::new();
-        if self.name.is_none() && self.allowances.is_none() && self.zones.is_none() {
+        let texts = [&self.from, &self.until, &self.code, &self.customer_ref];
+        if self.name.is_none()
+            && self.allowances.is_none()
+            && self.zones.is_none()
+            && texts.iter().all(|text| text.is_none())
+        {
             fields.refuse("", "empty", "name something to change");
         }
 
@@ -183,7 +244,13 @@ impl TeamPatch {
         }
 
         let allowances = self.allowances.map(Option::unwrap_or_default);
+        let codes =
+            AllowanceTermsBody::codes(self.code.as_ref(), allowances.as_deref(), &mut fields);
         let change = TeamChange {
+            from: Added(fields.nullable_date("/from", self.from.as_ref())),
+            until: Added(fields.nullable_date("/until", self.until.as_ref())),
+            codes: Added(Some(codes)),
+            customer_ref: Added(fields.code("/customer_ref", self.customer_ref.as_ref())),
             name: self.name.and_then(|name| fields.text("/name", &name)),
             allowances: allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
             zones: None,
@@ -198,7 +265,11 @@ impl TeamBody {
         Self {
             id: team.id.to_string(),
             name: team.name.to_string(),
-            allowances: team.allowances.iter().map(AllowanceTermsBody::show).collect(),
+            allowances: AllowanceTermsBody::show_all(&team.allowances, team.codes.as_ref()),
+            from: text_of(team.dates.and_then(|dates| dates.from)),
+            until: text_of(team.dates.and_then(|dates| dates.until)),
+            code: text_of(team.codes.as_ref().and_then(|codes| codes.own.as_ref())),
+            customer_ref: text_of(team.customer_ref.as_ref()),
             zones: team.zones.iter().map(ToString::to_string).collect(),
             members: team.members,
             version: team.version,

@@ -1,6 +1,8 @@
 //! Request and response bodies of the administrators' space list and desk switch.
 
+use mesto_booking::format::Added;
 use mesto_booking::spaces::room::RoomChange;
+use mesto_service::memberships::assignments::AssignmentRequest;
 use mesto_service::{Failure, spaces::floors::SpaceCounts};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -50,6 +52,18 @@ pub struct DeskSwitch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>)]
     pub assigned_to: Option<Option<String>>,
+    /// The first local day of `assigned_to`, or without it of the present or next assignment. It may be past, in a month that is not closed.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub assigned_from: Option<String>,
+    /// Its last day; `null` removes the end.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    pub assigned_until: Option<Option<String>>,
+    /// Its code on the statement; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub code: Option<Option<String>>,
     /// A room's description; `null` removes it.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, max_length = 500)]
@@ -62,6 +76,10 @@ pub struct DeskSwitch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<bool>)]
     pub public_requests: Option<Option<bool>>,
+    /// The weight of a room's hours in a charge, in percent; 100 at first. Bookings that exist keep theirs.
+    #[serde(default)]
+    #[schema(maximum = 1000)]
+    pub charge_percent: Option<u16>,
 }
 
 impl DeskSwitch {
@@ -70,6 +88,22 @@ impl DeskSwitch {
         let mut fields = Fields::new();
         let rules = [self.approval, self.public_requests];
         let change = super::desk::room_change(&mut fields, "", self.description.as_ref(), rules);
-        fields.finish(Some(change))
+        fields.finish(Some(RoomChange { charge_percent: Added(self.charge_percent), ..change }))
+    }
+
+    /// Parses the fields that every desk has.
+    pub fn of_desk(&self) -> Result<AssignmentRequest, Failure> {
+        let mut fields = Fields::new();
+        let request = AssignmentRequest {
+            owner: self.assigned_to.clone(),
+            dates: fields.dates(
+                "assigned_",
+                self.assigned_from.as_ref(),
+                self.assigned_until.as_ref(),
+            ),
+            active: self.active,
+            code: fields.code("/code", self.code.as_ref()),
+        };
+        fields.finish(Some(request))
     }
 }

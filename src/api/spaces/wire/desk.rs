@@ -18,6 +18,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{FloorZoneDocument, given};
+use crate::memberships::wire::dates::text_of;
 use crate::wire::Fields;
 
 /// Declares a request body with a desk's attributes. The bodies differ only in whether they have an `id`, and in what `zone` means.
@@ -75,6 +76,10 @@ macro_rules! desk_document {
             #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
             #[schema(value_type = Option<bool>)]
             pub public_requests: Option<Option<bool>>,
+            /// The weight of a room's hours in a charge, in percent. If it is left out, it stays as it is; a new room has 100.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            #[schema(maximum = 1000)]
+            pub charge_percent: Option<u16>,
             /// Whether it can be booked.
             #[serde(default = "yes")]
             #[schema(default = true)]
@@ -117,7 +122,8 @@ macro_rules! desk_document {
                     None => None,
                 };
                 let rules = [self.approval, self.public_requests];
-                let room = room_change(fields, at, self.description.as_ref(), rules);
+                let mut room = room_change(fields, at, self.description.as_ref(), rules);
+                room.charge_percent = Added(self.charge_percent);
 
                 let spec = DeskSpec {
                     room: Added((room != RoomChange::default()).then(|| Box::new(room))),
@@ -164,7 +170,7 @@ pub(super) fn room_change(
             .filter(|typed| !text::clean(typed).is_empty())
             .and_then(|typed| fields.text(&format!("{at}/description"), typed))
     });
-    RoomChange { description, photo: None, approval, public_requests }
+    RoomChange { description, photo: None, approval, public_requests, charge_percent: Added(None) }
 }
 
 fn yes() -> bool {
@@ -211,6 +217,7 @@ impl DeskDocument {
             description: room.description.map(String::from).map(Some),
             approval: room.approval.map(Some),
             public_requests: room.public_requests.map(Some),
+            charge_percent: room.charge_percent.get(),
             active: desk.active,
         }
     }
@@ -283,6 +290,23 @@ pub struct DeskBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub assigned_to: Option<Option<String>>,
+    /// The first day of that assignment; left out unless dates were entered. While the desk has no owner, these three fields describe its next one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub assigned_from: Option<String>,
+    /// Its last day; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub assigned_until: Option<String>,
+    /// The assignment that is entered to follow it; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next_assignment: Option<NextAssignmentBody>,
+    /// Its code on the statement; left out without one, and outside `/admin/desks`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
+    /// The weight of a room's hours in a charge, in percent; left out if it is 100.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub charge_percent: Option<u16>,
     /// A room's description, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
@@ -296,11 +320,39 @@ pub struct DeskBody {
     pub version: u32,
 }
 
+/// An assignment that begins on a later day.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct NextAssignmentBody {
+    /// The id of the member.
+    pub assigned_to: String,
+    /// Its first day.
+    #[schema(format = Date)]
+    pub assigned_from: Option<String>,
+    /// Its last day; `null` without one.
+    #[schema(format = Date)]
+    pub assigned_until: Option<String>,
+}
+
 impl DeskBody {
     /// The desk with its owner.
     #[must_use]
     pub fn for_admin(desk: &Desk) -> Self {
-        Self { assigned_to: Some(desk.owner().map(|owner| owner.to_string())), ..Self::show(desk) }
+        let mut assignments = desk.assignments().into_iter();
+        let (owner, dates) = assignments.next().unzip();
+        let next_assignment = assignments.next().map(|(owner, dates)| NextAssignmentBody {
+            assigned_to: owner.to_string(),
+            assigned_from: text_of(dates.from),
+            assigned_until: text_of(dates.until),
+        });
+
+        Self {
+            assigned_to: Some(text_of(owner)),
+            assigned_from: text_of(dates.and_then(|dates| dates.from)),
+            assigned_until: text_of(dates.and_then(|dates| dates.until)),
+            next_assignment,
+            code: text_of(desk.code.as_ref()),
+            ..Self::show(desk)
+        }
     }
 
     #[must_use]
@@ -319,6 +371,11 @@ impl DeskBody {
             active: desk.active,
             archived: desk.is_archived(),
             assigned_to: None,
+            assigned_from: None,
+            assigned_until: None,
+            next_assignment: None,
+            code: None,
+            charge_percent: desk.charge_percent().get(),
             description: desk.room().and_then(|room| room.description.clone()).map(String::from),
             approval: desk.room().and_then(|room| room.approval),
             public_requests: desk.room().and_then(|room| room.public_requests),

@@ -67,6 +67,15 @@ pub struct StatementLineBody {
     /// The closed month that a correction is for.
     #[schema(example = "2026-02")]
     pub corrects: Option<String>,
+    /// The amount to invoice: months, the number of passes, an allowance's overage, or an outside customer's hours. 0 for anything else.
+    #[schema(value_type = f64)]
+    pub quantity: Number,
+    /// The code of its plan, team, allowance, pass or desk.
+    pub code: Option<String>,
+    /// The payer's customer number.
+    pub customer_ref: Option<String>,
+    /// The slug of its space; `null` where it spans several.
+    pub space: Option<String>,
 }
 
 /// A waiver.
@@ -115,6 +124,10 @@ impl StatementLineBody {
             until: row.line.until.map(|date| date.to_string()),
             note: row.note,
             corrects: row.line.corrects.map(|month| month.to_string()),
+            quantity: decimal(row.quantity),
+            code: row.code.map(str::to_owned),
+            customer_ref: row.customer_ref.map(str::to_owned),
+            space: row.space.map(str::to_owned),
         }
     }
 }

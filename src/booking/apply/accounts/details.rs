@@ -8,7 +8,7 @@ use crate::{
     },
     apply::{Applier, check_version},
     command::Actor,
-    format::Added,
+    format::{Added, Since},
     ids::UserId,
     keys,
     reply::Refusal,
@@ -71,6 +71,12 @@ impl Applier<'_> {
         if let Some(note) = details.note.filter(|note| *note != *user.note) {
             user.note = Added(note);
             self.note(AccountEvent::NoteChanged { user: id });
+        }
+        if let Some(number) = details.customer_ref.into_inner()
+            && number != *user.customer_ref
+        {
+            user.customer_ref = Added(number);
+            self.note(AccountEvent::CustomerRefChanged { since: Since, user: id });
         }
         self.change_membership(&mut user, &details.membership);
 

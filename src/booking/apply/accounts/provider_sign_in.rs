@@ -205,13 +205,17 @@ impl Applier<'_> {
             self.secure(AccountEvent::RoleSet { user: id, role }, None);
         }
 
-        // A plan or team that no longer exists is ignored.
+        // A plan or team that no longer exists is ignored. Only staff bring back a member who has
+        // left.
+        let is_member = !user.has_left();
         if let Some(plan) = assertion.plan
+            && is_member
             && plan.is_none_or(|plan| self.membership_plan(plan).is_ok())
         {
             self.set_plan(&mut user, plan);
         }
         if let Some(team) = assertion.team.get()
+            && is_member
             && team.is_none_or(|team| self.team(team).is_ok())
         {
             self.set_team(&mut user, team, None);

@@ -84,6 +84,8 @@ impl Applier<'_> {
             team: Added(None),
             next_team: Added(None),
             joined_on: Added(self.is_enabled(gate::RECORDS_JOINING_DATES).then(|| self.today())),
+            dates: Added(None),
+            customer_ref: Added(None),
         };
 
         keys::USER.save(self.store, &user);
@@ -304,7 +306,7 @@ impl Applier<'_> {
         self.forget_one_time_tokens(user.id);
 
         user.status = UserStatus::Erased;
-        self.end_membership(&mut user);
+        self.erase_membership(&mut user);
 
         // Reminder timers are found through the user's reminder time, so it stays until the last
         // booking is cancelled.
@@ -319,6 +321,7 @@ impl Applier<'_> {
         user.privacy = Added(None);
         user.phone = Added(None);
         user.note = Added(None);
+        user.customer_ref = Added(None);
         user.role = Role::Member;
         user.email_verified_at = None;
         self.save_user(&mut user);

@@ -312,6 +312,7 @@ impl Applier<'_> {
                 // not asked about.
                 new.zone = old.zone;
                 new.kind = old.kind;
+                new.charge_percent = old.charge_percent;
             } else {
                 self.accept_seat(new);
             }
@@ -442,6 +443,8 @@ impl Admitted {
             check_in: self.check_in,
             unavailable: Added(None),
             is_closed_by_staff: Added(None),
+            charge_percent: self.desk.charge_percent(),
+            is_at_own_desk: Added(self.is_at_own_desk.then_some(())),
             ..booking.clone()
         };
         placed.set_time(self.occupied, self.placement.interval);

@@ -4,6 +4,7 @@
 use crate::{
     apply::Applier,
     bookings::booking::Booking,
+    format::Added,
     gate,
     ids::{BookingId, SpaceId, UserId},
     instant::Instant,
@@ -170,11 +171,62 @@ impl Applier<'_> {
             self.remove_from_user(booking);
         }
         self.keep_anonymous(booking);
+        self.forget_rows_of(booking);
         self.update_history(Some(booking), None);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
 
         booking.user = UserId::NOBODY;
         self.commit_version(booking.clone());
+    }
+
+    /// Stores whether a booking is at its user's own desk. Only its charge depends on that, so it
+    /// keeps its version. The caller settles it.
+    pub(in crate::apply) fn commit_own_desk(&mut self, mut booking: Booking, is_own: bool) {
+        booking.is_at_own_desk = Added(is_own.then_some(()));
+        keys::BOOKING.save(self.store, &booking);
+        self.update_statements(&booking);
+    }
+
+    /// Takes a past booking off its timetables, so that its correction can be judged as a new
+    /// visit. [`Self::commit_correction`] or [`Self::commit_withdrawal`] must follow.
+    pub(in crate::apply) fn lift(&mut self, booking: &Booking) {
+        self.vacate(booking);
+    }
+
+    /// Stores a lifted booking at its corrected place, or for another user. The caller settles it.
+    pub(in crate::apply) fn commit_correction(&mut self, old: &Booking, new: &mut Booking) {
+        keys::desk_timetable::insert(self.store, new.space, new.desk, taken(new));
+        self.add_to_user(new);
+        if old.user != new.user {
+            keys::BOOKING_OF_USER.remove(self.store, (old.user, old.id));
+            keys::BOOKING_OF_USER.insert(self.store, (new.user, new.id));
+        }
+
+        self.update_history(Some(old), Some(new));
+        self.recount(old, new);
+        self.update_statements(old);
+        self.update_statements(new);
+
+        new.version += 1;
+        new.index = self.stamp.index;
+        keys::BOOKING.save(self.store, new);
+        self.reschedule_guest_erasure(new);
+
+        match Transition::between(old, new) {
+            Transition::Moves => self.record_move(old, new),
+            _ => self.record_details_changed(new),
+        }
+    }
+
+    /// Cancels a lifted booking that never took place for its user.
+    pub(in crate::apply) fn commit_withdrawal(&mut self, old: &Booking) {
+        keys::desk_timetable::insert(self.store, old.space, old.desk, taken(old));
+        self.add_to_user(old);
+
+        let mut new =
+            Booking { cancelled_at: Some(self.now()), never_stood: Added(Some(())), ..old.clone() };
+        self.store_version(old, &mut new);
+        self.record_cancellation(old);
     }
 
     /// Counts a booking in another time zone. Nothing that clients see of it changes, so it keeps
@@ -215,38 +267,20 @@ impl Applier<'_> {
 
     /// Records the events and emails of a transition, and keeps the totals of bookings.
     fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {
-        let booking = old.id;
-        let desk = old.desk;
-        let interval = old.interval;
-        let cancelled = EventKind::Cancelled { booking, desk, interval };
-
         let topic = match transition {
             Transition::Stays => return,
-            Transition::Moves if old.space == new.space => {
-                let moved = EventKind::Moved {
-                    booking,
-                    from_desk: desk,
-                    from: interval,
-                    to_desk: new.desk,
-                    to: new.interval,
-                };
-                self.record(new.space, moved);
-                Topic::Changed
-            }
-            // An event belongs to one space, so each of the two spaces gets its own.
             Transition::Moves => {
-                self.record(old.space, cancelled);
-                self.record_booked(new);
+                self.record_move(old, new);
                 Topic::Changed
             }
             Transition::IsCancelled => {
-                self.totals().bookings -= 1;
-                self.totals().bookings_cancelled += 1;
-                self.record(old.space, cancelled);
+                self.record_cancellation(old);
                 Topic::Cancelled
             }
             Transition::IsReleased => {
-                self.record(old.space, EventKind::NoShow { booking, desk, interval });
+                let released =
+                    EventKind::NoShow { booking: old.id, desk: old.desk, interval: old.interval };
+                self.record(old.space, released);
                 Topic::NoShow
             }
             Transition::IsRestored => {
@@ -271,6 +305,29 @@ impl Applier<'_> {
         if topic != Topic::NoShow || self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {
             self.notify_invitees(new, topic);
         }
+    }
+
+    fn record_move(&mut self, old: &Booking, new: &Booking) {
+        // An event belongs to one space, so each of two spaces gets its own.
+        if old.space != new.space {
+            self.record(old.space, cancelled(old));
+            return self.record_booked(new);
+        }
+
+        let moved = EventKind::Moved {
+            booking: old.id,
+            from_desk: old.desk,
+            from: old.interval,
+            to_desk: new.desk,
+            to: new.interval,
+        };
+        self.record(new.space, moved);
+    }
+
+    fn record_cancellation(&mut self, old: &Booking) {
+        self.totals().bookings -= 1;
+        self.totals().bookings_cancelled += 1;
+        self.record(old.space, cancelled(old));
     }
 
     fn record_booked(&mut self, new: &Booking) {
@@ -346,6 +403,10 @@ impl Applier<'_> {
             keys::user_timetable::remove(self.store, booking.user, booking.kind(), stay(booking));
         }
     }
+}
+
+fn cancelled(booking: &Booking) -> EventKind {
+    EventKind::Cancelled { booking: booking.id, desk: booking.desk, interval: booking.interval }
 }
 
 /// A booking's line on its desk's timetable.

@@ -75,17 +75,18 @@ impl Applier<'_> {
         placement: &Placement,
         info: Option<NewInfo>,
     ) -> Result<Outcome, Refusal> {
-        self.create_booking_as(None, for_user, desk, placement, info).map(Outcome::Booking)
+        self.create_booking_as(None, for_user, desk, (placement, None), info).map(Outcome::Booking)
     }
 
     /// Checks and makes a booking. Without an `origin`, the caller's role gives one. With one, the
-    /// caller of this function must have checked the right to it.
+    /// caller of this function must have checked the right to it. `occupied` is the time of a
+    /// visit that began or ended within a slot.
     pub(in crate::apply) fn create_booking_as(
         &mut self,
         origin: Option<Origin>,
         for_user: Option<UserId>,
         desk: DeskId,
-        placement: &Placement,
+        (placement, occupied): (&Placement, Option<crate::Interval>),
         info: Option<NewInfo>,
     ) -> Result<Booking, Refusal> {
         check_coherent(placement)?;
@@ -99,7 +100,10 @@ impl Applier<'_> {
         }
 
         // Whether the rules allow this desk at this time.
-        let admitted = admission.admit(desk, placement)?;
+        let admitted = match occupied {
+            Some(time) => admission.admit_within_slots(desk, placement, time)?,
+            None => admission.admit(desk, placement)?,
+        };
         if let Some(info) = &info {
             self.check_info(&admitted, info)?;
         }
@@ -213,6 +217,9 @@ impl Applier<'_> {
             whole_slots: Added(whole_slots),
             is_closed_by_staff: Added(None),
             never_stood: Added(None),
+            charge_percent: desk.charge_percent(),
+            is_at_own_desk: Added(admitted.is_at_own_desk.then_some(())),
+            charged_until: Added(None),
         }
     }
 

@@ -11,8 +11,10 @@ use crate::{
     },
     bookings::{info::NewInfo, origin::Origin},
     command::{ImportRow, MAX_IMPORT_ROWS},
+    format::Added,
     gate,
     ids::SpaceId,
+    ids::UserId,
     imports::{
         Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
         judge::{self, Importer, RowChange},
@@ -20,6 +22,10 @@ use crate::{
     keys,
     ledger::EventKind,
     memberships::terms::MembershipChange,
+    memberships::{
+        dates::DatedChange,
+        timeline::{DayStart, PeriodChange},
+    },
     reply::{Invalid, MAX_IMPORT_REFUSALS, Outcome, RecordKind, Refusal},
 };
 
@@ -66,9 +72,30 @@ impl Applier<'_> {
         invite: bool,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
+        // Dates can still be refused once the account is written.
+        if row.dates.is_some() {
+            return self.atomically(|applier| applier.store_member(row, invite, invited));
+        }
+        self.store_member(row, invite, invited)
+    }
+
+    fn store_member(
+        &mut self,
+        mut row: MemberRow,
+        invite: bool,
+        invited: &mut u16,
+    ) -> Result<RowOutcome, Refusal> {
         let verdict = judge::member(self.view(), self.actor, &row)?;
         let outcome = verdict.change.outcome();
-        let team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
+        let mut team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
+
+        // A plan or a team with dates is set together with them.
+        let dates = row.dates.as_deref().copied();
+        let dated = dates.map(|dates| DatedChange {
+            today: dates.today,
+            plan: dates.plan.map(|change| PeriodChange { id: row.plan.take().map(Some), ..change }),
+            team: dates.team.map(|change| PeriodChange { id: team.take().map(Some), ..change }),
+        });
 
         let user = match verdict.change {
             RowChange::Create(()) => self.create_user(row.email, row.name, None).id,
@@ -85,8 +112,9 @@ impl Applier<'_> {
             let plan = row.plan.map(Some);
             self.change_user(user, row.role, None, plan, None).expect(JUDGED);
         }
-        if row.phone.is_some() || team.is_some() {
+        if row.phone.is_some() || team.is_some() || row.customer_ref.is_some() {
             let details = AccountDetailsChange {
+                customer_ref: Added(row.customer_ref.into_inner().map(Some)),
                 phone: row.phone.into_inner().map(Some),
                 membership: MembershipChange {
                     team: team.map(Some),
@@ -95,6 +123,12 @@ impl Applier<'_> {
                 ..AccountDetailsChange::default()
             };
             self.change_details(user, details);
+        }
+
+        if let Some(dated) = dated
+            && outcome != RowOutcome::Unchanged
+        {
+            self.import_dates(user, &dated, dates.and_then(|dates| dates.end))?;
         }
 
         if invite && verdict.is_uninvited {
@@ -107,6 +141,23 @@ impl Applier<'_> {
             *invited += 1;
         }
         Ok(outcome)
+    }
+
+    fn import_dates(
+        &mut self,
+        id: UserId,
+        change: &DatedChange,
+        end: Option<DayStart>,
+    ) -> Result<(), Refusal> {
+        let mut user = self.account(id)?;
+        let dates = self.changed_dates(&user, change)?;
+        self.commit_dates(&mut user, dates);
+        self.save_user(&mut user);
+
+        match end.filter(|end| end.date.previous() != user.membership_until()) {
+            Some(end) => self.store_ending(&mut user, end, false),
+            None => Ok(()),
+        }
     }
 
     fn importer(&self, space: SpaceId, schedule_revision: u32) -> Importer {

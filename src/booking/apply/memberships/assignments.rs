@@ -12,7 +12,10 @@ use crate::{
     instant::{Instant, Interval},
     keys,
     ledger::EventKind,
-    memberships::assignment::{Assignment, MAX_ASSIGNED_DESKS, MAX_RELEASES},
+    memberships::{
+        assignment::{Assignment, MAX_ASSIGNED_DESKS, MAX_RELEASES},
+        timeline::PeriodChange,
+    },
     reply::{Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, MAX_DAYS_AHEAD},
 };
@@ -33,6 +36,11 @@ impl Applier<'_> {
         let read = |applier: &Self| {
             keys::DESK.get(applier.store, id).ok_or(Refusal::NotFound(RecordKind::Desk))
         };
+        let is_leaving = owner.is_some_and(|owner| self.end_of_membership(owner).is_some());
+        if is_leaving || !self.drop_past_dates(&mut read(self)?) {
+            return self.atomically(|applier| applier.assign_beside_dates(id, owner, active));
+        }
+
         let old_owner = read(self)?.owner();
         if owner != old_owner
             && let Some(new) = owner
@@ -54,28 +62,73 @@ impl Applier<'_> {
         Ok(Outcome::Desks(vec![id]))
     }
 
-    /// Gives a desk another owner, or none. The releases of the old owner end, until that owner
-    /// returns.
-    pub(super) fn set_owner(&mut self, desk: Desk, owner: Option<UserId>) {
+    /// Changes the owner from today, if a change of the desk or an end of that owner is entered. It
+    /// writes even if it refuses, so it must run atomically.
+    fn assign_beside_dates(
+        &mut self,
+        id: DeskId,
+        owner: Option<UserId>,
+        active: Option<bool>,
+    ) -> Result<Outcome, Refusal> {
+        if let Some(active) = active {
+            self.set_desk_active(id, active)?;
+        }
+
+        // Removing the owner of a desk that has none yet withdraws the next assignment.
+        let desk = self.desk(id)?;
+        let next = desk.owners.as_deref().and_then(|owners| owners.present_or_next(self.now()));
+        let start = match (owner, desk.owner()) {
+            (None, None) => next.and_then(|next| next.start),
+            _ => None,
+        };
+        self.assign_by_date(
+            &desk,
+            &PeriodChange { id: Some(owner), start, end: None },
+            self.today(),
+        )?;
+        Ok(Outcome::Desks(vec![id]))
+    }
+
+    /// Gives a desk another owner from now on, or none, and records the sale.
+    pub(super) fn set_owner(&mut self, mut desk: Desk, owner: Option<UserId>) {
         if desk.owner() == owner {
             return;
         }
 
+        if let Some(user) = desk.owner() {
+            self.end_assignment(user, &desk, true);
+        }
+        if let Some(user) = owner {
+            self.begin_assignment(user, &desk);
+        }
+        for user in desk.owner().into_iter().chain(owner) {
+            self.follow_own_desk(user, desk.id, self.today());
+        }
+
+        desk.owners = Added(None);
+        self.switch_owner(desk, owner);
+    }
+
+    /// Saves a desk with its present owner. The releases of a former one end, until that owner
+    /// returns.
+    pub(super) fn switch_owner(&mut self, desk: Desk, owner: Option<UserId>) {
+        // The waitlist may have people who can book the desk now.
         let id = desk.id;
+        if let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX) {
+            self.promotion.freed.push((desk.space, id, from_now_on));
+        }
+        if desk.owner() == owner {
+            let assignment = desk.assignment.cloned();
+            return self.save_assignment(desk, assignment);
+        }
+
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, id));
-            self.end_assignment(user, &desk, true);
             self.note(AccountEvent::DeskUnassigned { user, desk: id });
         }
         if let Some(user) = owner {
             keys::DESK_OF_OWNER.insert(self.store, (user, id));
-            self.begin_assignment(user, &desk);
             self.note(AccountEvent::DeskAssigned { user, desk: id });
-        }
-
-        // The waitlist may have people who can book the desk now.
-        if let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX) {
-            self.promotion.freed.push((desk.space, id, from_now_on));
         }
 
         let releases = self.swap_releases(&desk, owner);

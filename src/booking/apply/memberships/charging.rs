@@ -16,6 +16,7 @@ use crate::{
     memberships::{
         anonymous,
         charges::AllowanceSource,
+        dates::MembershipDates,
         month::{self, CountedBooking},
         saved::SavedDay,
         settlement::{Occasion, SettledMonth, Settlement, SettlementCause, settle},
@@ -57,7 +58,8 @@ impl Applier<'_> {
 
         // A waiver is settled where it is made.
         let place = |booking: &Booking| {
-            (booking.kind(), booking.charged(), booking.local, booking.is_active())
+            let weight = (booking.charge_percent, booking.is_at_own_desk);
+            (booking.kind(), booking.paid_for(), booking.local, booking.is_active(), weight)
         };
         if place(old) == place(new) {
             return;
@@ -158,14 +160,21 @@ impl Applier<'_> {
         let is_affected = |store: &dyn Store, user: &User| match whose {
             AffectedUsers::Team(team) => {
                 [user.team(), user.team_in(Month::LAST)].contains(&Some(team))
+                    || user.dates.as_deref().is_some_and(|dates| dates.teams.has_ever(team))
                     || (is_by_date && keys::FORMER_MEMBER.get(store, (team, user.id)).is_some())
             }
             AffectedUsers::Plan(plan) => {
                 // A user without a plan has the default one.
                 let has =
                     |own: Option<_>| own == plan || (own.is_none() && defaults.contains(&plan));
+                // Any month of a member with dates may have the plan, or the default one.
+                let may_have = |dates: &MembershipDates| {
+                    plan.is_none_or(|plan| dates.plans.has_ever(plan)) || defaults.contains(&plan)
+                };
                 user.status != UserStatus::Erased
-                    && (has(user.plan.get()) || has(user.plan_in(Month::LAST)))
+                    && (has(user.plan.get())
+                        || has(user.plan_in(Month::LAST))
+                        || user.dates.as_deref().is_some_and(may_have))
             }
         };
 
@@ -178,6 +187,13 @@ impl Applier<'_> {
                 }
 
                 if is_affected(self.store, user) {
+                    if let AffectedUsers::Team(team) = whose
+                        && user.status != UserStatus::Erased
+                        && self.has_dates(team)
+                    {
+                        self.give_dates(user, from);
+                    }
+
                     let months = self.mark_new_terms(user.id, from);
                     self.promotion.spend_checks(months * CHECKS_PER_MONTH, 0);
                     // The waitlist is tried when all are settled.

@@ -1,7 +1,10 @@
 //! Commands about memberships: plans, teams, passes and assigned desks.
 
+mod assignment_dates;
 mod assignments;
 mod charging;
+mod dates;
+mod ending;
 mod next_terms;
 mod passes;
 mod plans;
@@ -10,6 +13,7 @@ mod saved;
 mod team_managers;
 mod teams;
 mod terms;
+mod undated;
 
 use super::Applier;
 use crate::format::Added;
@@ -52,13 +56,54 @@ impl Applier<'_> {
             MembershipCommand::GivePass { user, allowance, expires_on, details, .. } => {
                 self.give_pass(user, allowance, expires_on, details.into_inner())
             }
-            MembershipCommand::RemovePass { user, pass, .. } => self.remove_pass(user, pass),
+            MembershipCommand::RemovePass { user, pass, is_mistake, .. } => {
+                self.remove_pass(user, pass, is_mistake.is_some())
+            }
+            MembershipCommand::ChangeDesk { desk, change, .. } => {
+                self.atomically(|applier| applier.change_desk(desk, change))
+            }
+            MembershipCommand::EndMembership {
+                user,
+                end,
+                cancel_bookings,
+                expected_version,
+                ..
+            } => self.atomically(|applier| {
+                applier.end_membership(user, end, cancel_bookings, expected_version)
+            }),
+            MembershipCommand::UndoMembershipChange { user, expected_version, .. } => {
+                self.atomically(|applier| applier.undo_membership_change(user, expected_version))
+            }
         }
     }
 
     /// Takes the plan, the team, the passes and the desks from an account whose status has become
     /// erased. The caller saves the account.
-    pub(super) fn end_membership(&mut self, user: &mut User) {
+    pub(super) fn erase_membership(&mut self, user: &mut User) {
+        if user.dates.is_some() {
+            self.end_dates_of_erased(user);
+        } else {
+            self.end_terms_of_erased(user);
+        }
+
+        // A pass from before format 9 may have no record of its sale yet, which must outlive it.
+        for pass in keys::PASS.all_of(self.store, user.id) {
+            self.record_pass(&pass, None);
+            keys::PASS.delete(self.store, (user.id, pass.id));
+        }
+
+        self.end_assignments_of_erased(user.id);
+
+        // The index is empty in format 6.
+        for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
+            let desk =
+                keys::DESK.get(self.store, desk).expect("the index of assigned desks names them");
+            self.end_assignment(user.id, &desk, false);
+            self.set_owner(desk, None);
+        }
+    }
+
+    fn end_terms_of_erased(&mut self, user: &mut User) {
         // This month is still to be invoiced by its terms.
         if self.is_enabled(gate::HAS_ALLOWANCES) {
             let month = self.month();
@@ -70,24 +115,10 @@ impl Applier<'_> {
         self.set_plan(user, None);
         let nothing = MembershipChange {
             team: Some(None),
-            manages_team: None,
             next_plan: Some(None),
             next_team: Added(Some(None)),
+            ..MembershipChange::default()
         };
         self.change_membership(user, &nothing);
-
-        // A pass from before format 9 may have no record of its sale yet, which must outlive it.
-        for pass in keys::PASS.all_of(self.store, user.id) {
-            self.record_pass(&pass, None);
-            keys::PASS.delete(self.store, (user.id, pass.id));
-        }
-
-        // The index is empty in format 6.
-        for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
-            let desk =
-                keys::DESK.get(self.store, desk).expect("the index of assigned desks names them");
-            self.end_assignment(user.id, &desk, false);
-            self.set_owner(desk, None);
-        }
     }
 }

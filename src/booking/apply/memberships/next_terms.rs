@@ -15,6 +15,7 @@ use crate::{
     },
     memberships::{
         month::in_utc,
+        plan::MembershipPlan,
         terms::{MembershipChange, NextPlan, NextTeam},
     },
     reply::{Invalid, Refusal},
@@ -111,6 +112,10 @@ impl Applier<'_> {
     }
 
     pub(super) fn change_next_terms(&mut self, user: &mut User, change: &MembershipChange) {
+        if self.needs_dates(user, change.next_team.flatten().and_then(|next| next.team)) {
+            return self.change_next_terms_by_date(user, change);
+        }
+
         if let Some(next) = change.next_plan
             && next != user.next_plan.get()
         {
@@ -138,6 +143,27 @@ impl Applier<'_> {
         }
     }
 
+    fn change_next_terms_by_date(&mut self, user: &mut User, change: &MembershipChange) {
+        let old_plan = user.upcoming_plan();
+        let old_team = (user.upcoming_team(), user.will_manage_next_team());
+        self.set_next_terms_by_date(user, change);
+
+        if let Some(next) = change.next_plan
+            && old_plan != user.upcoming_plan()
+        {
+            let plan = next.and_then(|next| next.plan);
+            let from = next.map(|next| next.from);
+            self.note(AccountEvent::NextPlanSet { user: user.id, plan, from });
+        }
+        if let Some(next) = change.next_team.get()
+            && old_team != (user.upcoming_team(), user.will_manage_next_team())
+        {
+            let team = next.and_then(|next| next.team);
+            let from = next.map(|next| next.from);
+            self.note(AccountEvent::NextTeamSet { user: user.id, team, from });
+        }
+    }
+
     fn mark_next_terms(&mut self, user: &User, from: Option<Month>) {
         if user.status != UserStatus::Erased
             && let Some(from) = from
@@ -148,16 +174,13 @@ impl Applier<'_> {
     }
 
     /// Replaces a user's next plan, with its timer and the plan's count of future members.
-    fn store_next_plan(&mut self, user: &mut User, next: Option<NextPlan>) {
+    pub(super) fn store_next_plan(&mut self, user: &mut User, next: Option<NextPlan>) {
         let id = user.id.number();
         let timer = |next: NextPlan| Timer { due: next.starts_at, kind: TimerKind::NextPlan, id };
 
         if let Some(old) = std::mem::replace(&mut *user.next_plan, next) {
             self.disarm(timer(old));
-            self.count_plan_members(old.plan, |plan| {
-                plan.future_members =
-                    Added(plan.future_members.map(|count| count - 1).filter(|count| *count > 0));
-            });
+            self.count_plan_members(old.plan, MembershipPlan::lose_future_member);
         }
 
         if let Some(next) = next {
@@ -167,7 +190,7 @@ impl Applier<'_> {
     }
 
     /// Replaces a user's next team, with its timer and the team's index of future members.
-    fn store_next_team(&mut self, user: &mut User, next: Option<NextTeam>) {
+    pub(super) fn store_next_team(&mut self, user: &mut User, next: Option<NextTeam>) {
         let id = user.id.number();
         let timer = |next: NextTeam| Timer { due: next.starts_at, kind: TimerKind::NextTeam, id };
 

@@ -53,6 +53,7 @@ impl Applier<'_> {
                 future_members: Added(None),
                 members: 0,
                 version: 0,
+                codes: Added(None),
             },
         };
 
@@ -77,7 +78,9 @@ impl Applier<'_> {
         let has_new_charges = id.is_some()
             && self.is_enabled(gate::HAS_ALLOWANCES)
             && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
-        if is_in_use && has_new_charges {
+        // A member whose plan has ended still has it for the rest of the month.
+        let may_be_charged = is_in_use || self.is_enabled(gate::HAS_MEMBERSHIP_DATES);
+        if may_be_charged && has_new_charges {
             self.resettle(AffectedUsers::Plan(Some(plan.id)), self.first_month_of_terms(), None);
         }
 
@@ -111,6 +114,9 @@ impl Applier<'_> {
         if self.is_enabled(gate::HAS_ALLOWANCES) {
             let grant = Grant::of_plan(&plan, self.stamp.format);
             keys::FORMER_PLAN.put(self.store, (id, Month::LAST), &grant);
+        }
+        if plan.codes.is_some() {
+            keys::DELETED_PLAN.put(self.store, id, &plan);
         }
         keys::MEMBERSHIP_PLAN.delete(self.store, id);
         self.note(AccountEvent::PlanDeleted { plan: id });

@@ -11,7 +11,11 @@ use crate::{
         self,
         timer::{Timer, TimerKind},
     },
-    memberships::team::{MAX_TEAM_INVITATIONS, TEAM_INVITATION_TTL_MS, TeamInvitation},
+    memberships::{
+        dates::DatedChange,
+        team::{MAX_TEAM_INVITATIONS, TEAM_INVITATION_TTL_MS, TeamInvitation},
+        timeline::PeriodChange,
+    },
     reply::{Outcome, RecordKind, Refusal},
     text::Email,
 };
@@ -82,13 +86,30 @@ impl Applier<'_> {
             .ok_or(Refusal::NotFound(RecordKind::Invite))?;
 
         // A member who could change teams at will could leave their allowances behind.
-        let has_next_team = self.postponed().is_some() && user.next_team.is_some();
+        let has_next_team = self.postponed().is_some() && user.upcoming_team().is_some();
         if has_next_team || user.team().is_some_and(|own| own != invitation.team) {
             return Err(Refusal::AlreadyInTeam);
         }
 
-        self.forget_team_invitation(&invitation);
-        self.change_team(&mut user, Some(invitation.team));
+        // Only staff bring back a member who has left, or move an end.
+        if user.membership_until().is_some() {
+            return Err(Refusal::NotInPlan);
+        }
+
+        // Only staff backdate, so the team pays for no earlier day.
+        let joins_today = self.is_enabled(gate::HAS_MEMBERSHIP_DATES)
+            && self.postponed().is_none()
+            && user.team().is_none();
+        if joins_today {
+            let team = PeriodChange { id: Some(Some(invitation.team)), start: None, end: None };
+            let change = DatedChange { today: self.today(), plan: None, team: Some(team) };
+            let dates = self.changed_dates(&user, &change)?;
+            self.forget_team_invitation(&invitation);
+            self.commit_dates(&mut user, dates);
+        } else {
+            self.forget_team_invitation(&invitation);
+            self.change_team(&mut user, Some(invitation.team));
+        }
         self.save_user(&mut user);
         Ok(Outcome::User(user))
     }

@@ -11,7 +11,9 @@ use crate::{
         saved::UNDO_TERMS_WITHIN_MS,
         team::{FormerMember, MAX_TEAMS, Team, TeamChange, TeamMembership},
     },
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
+    spaces::calendar::LocalDate,
+    statements::sales::SalesPeriod,
     statistics::Month,
     text::Name,
 };
@@ -50,6 +52,9 @@ impl Applier<'_> {
                 zones: BTreeSet::new(),
                 members: 0,
                 version: 0,
+                dates: Added(None),
+                codes: Added(None),
+                customer_ref: Added(None),
             },
         };
 
@@ -60,6 +65,11 @@ impl Applier<'_> {
         }
         if id.is_some() && team == old {
             return Ok(team);
+        }
+
+        let first_new_date = self.check_team_dates(&old, &team)?;
+        if let Some(date) = first_new_date {
+            self.note_sale_in(Month::of(date));
         }
 
         team.version += 1;
@@ -76,13 +86,48 @@ impl Applier<'_> {
 
         let has_new_charges =
             self.keep_grant(&keys::FORMER_TEAM, team.id, &old.clone().into(), &team.clone().into());
-        if has_new_charges {
-            self.resettle(AffectedUsers::Team(team.id), self.first_month_of_terms(), None);
+        let of_dates = first_new_date.map(|date| Month::of(date).min(self.month()));
+        let of_allowances = has_new_charges.then(|| self.first_month_of_terms());
+        if let Some(first) = of_dates.into_iter().chain(of_allowances).min() {
+            self.resettle(AffectedUsers::Team(team.id), first, None);
         }
 
         // A change of zones can free desks for anybody, and not only for the team's members.
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
         Ok(team)
+    }
+
+    /// Checks a team's new dates, and returns the first date that they add or take away.
+    fn check_team_dates(&self, old: &Team, new: &Team) -> Result<Option<LocalDate>, Refusal> {
+        if old.dates == new.dates {
+            return Ok(None);
+        }
+
+        // Without a first day of its own, a team begins on the day that it was created.
+        let recorded = keys::TEAM_PERIOD.get(self.store, new.id).flatten();
+        let created = recorded.map_or_else(|| self.today(), SalesPeriod::first_day);
+        let before = old.dates.unwrap_or_default();
+        let after = new.dates.unwrap_or_default();
+        let first_before = before.from.unwrap_or(created);
+        let first_after = after.from.unwrap_or(created);
+        if after.ends_before(first_after) {
+            return Err(Refusal::Invalid(Invalid::EndBeforeStart));
+        }
+
+        let mut changed = Vec::new();
+        if before.from != after.from {
+            changed.push(first_before.min(first_after));
+        }
+        if before.until != after.until {
+            let earlier_end = before.until.into_iter().chain(after.until).min();
+            changed.extend(earlier_end.map(|last| last.plus_days(1).unwrap_or(last)));
+        }
+
+        let first = changed.into_iter().min();
+        if let Some(date) = first {
+            self.check_open(date)?;
+        }
+        Ok(first)
     }
 
     pub(super) fn delete_team(&mut self, id: TeamId) -> Result<Outcome, Refusal> {
@@ -108,7 +153,10 @@ impl Applier<'_> {
             self.retry_waits_later(None);
         }
 
-        // The months in which it had members still need its allowances.
+        // The months in which it had members still need its allowances, dates and codes.
+        if self.is_enabled(gate::ITEMISES_STATEMENTS) {
+            keys::DELETED_TEAM.put(self.store, id, &team);
+        }
         keys::FORMER_TEAM.put(self.store, (id, Month::LAST), &team.into());
         self.note(AccountEvent::TeamDeleted { team: id });
         Ok(Outcome::Done)
@@ -132,6 +180,10 @@ impl Applier<'_> {
         team: Option<TeamId>,
         is_manager: Option<bool>,
     ) {
+        if user.team() != team && self.needs_dates(user, team) {
+            self.set_team_today(user, team);
+            return self.set_team_from(user, user.team(), is_manager, self.month());
+        }
         self.set_team_from(user, team, is_manager, self.month());
     }
 
@@ -175,7 +227,7 @@ impl Applier<'_> {
 
         self.begin_new_terms(user, from);
         self.withdraw_team_invitations_to(user, [user.team(), new]);
-        if is_by_date {
+        if is_by_date && user.dates.is_none() {
             self.record_leaving(user.id, old, new, from);
         }
 

@@ -8,10 +8,11 @@ use crate::{
     apply::Applier,
     format::Added,
     gate,
-    ids::{MembershipPlanId, UserId},
+    ids::{MembershipPlanId, TeamId, UserId},
     instant::DAY_MS,
     keys::{self, KeyPart, Table, pending_work::AffectedUsers},
     memberships::{
+        dates::{DatedChange, MembershipDates},
         plan::MembershipPlan,
         terms::{Grant, MembershipChange},
     },
@@ -35,9 +36,13 @@ impl Applier<'_> {
             return month;
         }
 
-        // The terms of a month that is closed, or being closed, do not change.
+        month.max(self.first_open_month())
+    }
+
+    /// The first month that is neither closed nor being closed.
+    pub(super) fn first_open_month(&self) -> Month {
         let months = ClosedMonths::get(self.store);
-        month.max(months.closing.map_or(months.first_open(), |closing| closing.until.next()))
+        months.closing.map_or(months.first_open(), |closing| closing.until.next())
     }
 
     /// The latest date that has begun in any space, or else the date in UTC.
@@ -83,6 +88,11 @@ impl Applier<'_> {
 
     /// Call this before a user's plan or team changes from a month on.
     pub(super) fn begin_new_terms(&mut self, user: &User, from: Month) {
+        // Dates are charged when they are entered, and not when they begin.
+        if user.dates.is_some() {
+            return;
+        }
+
         if self.is_enabled(gate::HAS_ALLOWANCES) {
             let former = (user.plan.get(), user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, from, &former);
@@ -102,7 +112,15 @@ impl Applier<'_> {
         user: &mut User,
         plan: Option<MembershipPlanId>,
     ) -> bool {
-        self.set_plan_from(user, plan, self.month())
+        if user.dates.is_none() {
+            return self.set_plan_from(user, plan, self.month());
+        }
+
+        let is_new = user.plan.get() != plan;
+        if is_new {
+            self.set_plan_today(user, plan);
+        }
+        is_new
     }
 
     pub(super) fn set_plan_from(
@@ -143,9 +161,15 @@ impl Applier<'_> {
         user: &User,
         change: &MembershipChange,
     ) -> Result<(), Refusal> {
-        let team = change.team.unwrap_or(user.team());
+        let mut team = change.team.unwrap_or(user.team());
         if let Some(team) = team {
             self.team(team)?;
+        }
+        if let Some(dated) = change.dated.as_ref() {
+            let dates = self.changed_dates(user, dated)?;
+            if dated.team.is_some() {
+                team = self.team_to_manage(&dates, dated);
+            }
         }
         if change.manages_team == Some(true) && team.is_none() {
             return Err(Refusal::Invalid(Invalid::ManagerWithoutTeam));
@@ -159,8 +183,27 @@ impl Applier<'_> {
         user: &mut User,
         change: &MembershipChange,
     ) {
-        self.set_team(user, change.team.unwrap_or(user.team()), change.manages_team);
+        let mut manages_team = change.manages_team;
+        if let Some(dated) = change.dated.as_ref()
+            // The same command may have set a plan without dates, after the check.
+            && let Ok(mut dates) = self.changed_dates(user, dated)
+        {
+            // The right to manage a later team waits for its first day.
+            let team = self.team_to_manage(&dates, dated);
+            if dated.team.is_some() && team != dates.teams.present(self.now()).status.id() {
+                dates.will_manage = if manages_team.take() == Some(true) { team } else { None };
+            }
+            self.commit_dates(user, dates);
+        }
+
+        self.set_team(user, change.team.unwrap_or(user.team()), manages_team);
         self.change_next_terms(user, change);
+    }
+
+    /// The team that `manages_team` is about, beside a dated change of team.
+    fn team_to_manage(&self, dates: &MembershipDates, change: &DatedChange) -> Option<TeamId> {
+        let named = change.team.and_then(|change| change.id).flatten();
+        named.or_else(|| dates.teams.present_or_next(self.now())?.status.id())
     }
 
     /// Call this once the settings have another default plan. `kept` is the one that stays for the

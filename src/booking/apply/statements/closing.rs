@@ -5,6 +5,7 @@ use crate::{
     apply::Applier,
     bookings::booking::Booking,
     gate,
+    ids::BookingId,
     instant::DAY_MS,
     keys,
     memberships::month::{CountedBooking, in_utc},
@@ -13,6 +14,7 @@ use crate::{
         closed::{
             ClosedMonths, Closing, correction_number, first_to_close, next_payer, with_corrections,
         },
+        itemised::{ROWS_PER_VALUE, Row},
         line::{Contact, Payer},
         sales,
     },
@@ -107,6 +109,7 @@ impl Applier<'_> {
         }
 
         keys::CLOSED_PAYER.put(self.store, (month, payer), &found);
+        self.store_rows(payer, month, &found.rows);
 
         // A closed month keeps the name and address that the member had then.
         if let Payer::Member(id) = payer
@@ -115,6 +118,51 @@ impl Applier<'_> {
         {
             keys::INVOICE_NAME.put(self.store, (id, month), &(month, Contact::from(&user)));
         }
+    }
+
+    fn store_rows(&mut self, payer: Payer, month: Month, rows: &[Row]) {
+        for (number, part) in (0..).zip(rows.chunks(ROWS_PER_VALUE)) {
+            keys::CLOSED_ROWS.put(self.store, ((month, payer), number), &part.to_vec());
+        }
+    }
+
+    /// Deletes the stored rows of a booking that becomes anonymous. Its lines keep their figures.
+    pub(in crate::apply) fn forget_rows_of(&mut self, booking: &Booking) {
+        if !self.is_enabled(gate::ITEMISES_STATEMENTS) {
+            return;
+        }
+
+        for month in CountedBooking::from(booking).months() {
+            self.forget_rows(Payer::Member(booking.user), month, booking.id);
+        }
+        for (payer, month) in keys::CORRECTED_FROM.get(self.store, booking.id).unwrap_or_default() {
+            self.forget_rows(payer, month, booking.id);
+        }
+        keys::CORRECTED_FROM.delete(self.store, booking.id);
+    }
+
+    fn forget_rows(&mut self, payer: Payer, month: Month, booking: BookingId) {
+        for (number, mut rows) in keys::CLOSED_ROWS.all_entries_of(self.store, (month, payer)) {
+            if rows.iter().any(|row| row.booking == booking) {
+                rows.retain(|row| row.booking != booking);
+                keys::CLOSED_ROWS.put_unless_default(self.store, ((month, payer), number), &rows);
+            }
+        }
+    }
+
+    /// Call this before a booking is corrected, since its stored rows stay with its former payer
+    /// and months.
+    pub(super) fn remember_rows_of(&mut self, booking: &Booking) {
+        let payer = Payer::Member(booking.user);
+        let has_rows = |month: &Month| {
+            let parts = keys::CLOSED_ROWS.all_of(self.store, (*month, payer));
+            parts.iter().flatten().any(|row| row.booking == booking.id)
+        };
+
+        let mut places = keys::CORRECTED_FROM.get(self.store, booking.id).unwrap_or_default();
+        let months = CountedBooking::from(booking).months().filter(has_rows);
+        places.extend(months.map(|month| (payer, month)));
+        keys::CORRECTED_FROM.put_unless_default(self.store, booking.id, &places);
     }
 
     /// Notes that a payer's lines of a month may have changed, if it is closed or being closed.

@@ -8,7 +8,7 @@ use crate::{
     keys,
     memberships::month::CountedBooking,
     statements::{
-        customer::{Customer, UNNAMED, key_of},
+        customer::{Customer, UNNAMED, caseless_key_of, key_of},
         line::Payer,
         names::{are_kept, is_named},
     },
@@ -36,10 +36,22 @@ impl Applier<'_> {
 
     /// The customer with this name and address. A new one takes the number of the booking's id.
     fn find_or_add_customer(&mut self, person: Guest, booking: &Booking) -> CustomerId {
-        let key = key_of(&person);
-        if let Some(id) = keys::CUSTOMER_BY_NAME.get(self.store, key)
-            && !self.has_lost_name(id)
+        let exact_key = key_of(&person);
+        let key = if self.is_enabled(gate::IGNORES_CASE_OF_CUSTOMERS) {
+            caseless_key_of(&person)
+        } else {
+            exact_key
+        };
+
+        // A customer from an older format is known by the exact spelling, until they book again.
+        let known = |key| keys::CUSTOMER_BY_NAME.get(self.store, key);
+        if let Some(id) = known(key).filter(|id| !self.has_lost_name(*id)) {
+            return id;
+        }
+        if key != exact_key
+            && let Some(id) = known(exact_key).filter(|id| !self.has_lost_name(*id))
         {
+            keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
             return id;
         }
 

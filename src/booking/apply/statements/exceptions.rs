@@ -25,7 +25,7 @@ use crate::{
 /// An older date is a mistyped year.
 const MAX_VISIT_AGE_DAYS: u64 = 180;
 
-fn minutes_of(interval: crate::Interval) -> u16 {
+pub(super) fn minutes_of(interval: crate::Interval) -> u16 {
     u16::try_from(interval.length_ms().div_ceil(MINUTE_MS))
         .expect("a booking lasts about a week at most")
 }
@@ -55,7 +55,7 @@ impl Applier<'_> {
 
     pub(super) fn waive(&mut self, id: BookingId, reason: Notice) -> Result<Booking, Refusal> {
         let mut booking = self.booking_to_waive(id)?;
-        let minutes = minutes_of(booking.charged());
+        let minutes = minutes_of(booking.paid_for());
         if booking.waived_minutes.get() >= Some(minutes) {
             return Ok(booking);
         }
@@ -133,7 +133,11 @@ impl Applier<'_> {
     }
 
     /// Checks that a visit has begun, and is in a month that can still be charged correctly.
-    fn check_visit(&self, user: Option<UserId>, placement: &Placement) -> Result<(), Invalid> {
+    pub(super) fn check_visit(
+        &self,
+        user: Option<UserId>,
+        placement: &Placement,
+    ) -> Result<(), Invalid> {
         let starts = placement.interval.starts();
         let month = placement.month();
         if starts > self.now() {
@@ -153,8 +157,9 @@ impl Applier<'_> {
 
         let terms = Terms::of(self.store, &user, month);
         // An import may have shown that the membership is older than the account.
-        let was_member =
-            month >= user.first_month() || crate::query::has_charges(self.store, user.id, month);
+        let was_member = month >= user.first_month()
+            || user.dates_in(month).is_some()
+            || crate::query::has_charges(self.store, user.id, month);
         if !was_member && (terms.plan.is_some() || terms.team.is_some()) {
             return Err(Invalid::VisitBeforeAccount);
         }
@@ -166,12 +171,25 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// Nothing is invoiced after the end of a membership, so a visit then would be free.
+    pub(super) fn check_is_member(
+        &self,
+        user: Option<UserId>,
+        placement: &Placement,
+    ) -> Result<(), Refusal> {
+        let account = user.and_then(|id| keys::USER.get(self.store, id));
+        if account.is_some_and(|account| account.is_away_on(placement.local.date)) {
+            return Err(Refusal::Invalid(Invalid::MembershipEnded));
+        }
+        Ok(())
+    }
+
     pub(super) fn book_as_exception(
         &mut self,
         is_visit: bool,
         for_user: Option<UserId>,
         desk: DeskId,
-        placement: &Placement,
+        (placement, occupied): (&Placement, Option<crate::Interval>),
         info: Option<NewInfo>,
     ) -> Result<Booking, Refusal> {
         let space =
@@ -179,6 +197,9 @@ impl Applier<'_> {
         self.require_staff_of(space)?;
         if is_visit {
             self.check_visit(for_user, placement).map_err(Refusal::Invalid)?;
+            self.check_is_member(for_user, placement)?;
+        } else if occupied.is_some() {
+            return Err(Refusal::BadCommand);
         }
         // Nobody is invited to a meeting that has happened.
         if is_visit && info.as_ref().is_some_and(|info| info.attendees.is_some()) {
@@ -190,7 +211,8 @@ impl Applier<'_> {
         } else {
             (Origin::StaffWithOverage, Exception::OverageAllowed)
         };
-        let mut booking = self.create_booking_as(Some(origin), for_user, desk, placement, info)?;
+        let mut booking =
+            self.create_booking_as(Some(origin), for_user, desk, (placement, occupied), info)?;
         if is_visit && booking.is_running(self.now()) && booking.checked_in_at.is_none() {
             booking = self.mark_checked_in(booking);
         }

@@ -2,6 +2,7 @@
 //! from.
 
 mod closing;
+mod corrections;
 mod customers;
 mod exceptions;
 mod names;
@@ -32,8 +33,11 @@ impl Applier<'_> {
             StatementCommand::RemoveWaiver { booking } => {
                 self.remove_waiver(booking).map(Outcome::Booking)
             }
-            StatementCommand::Book { is_visit, for_user, desk, placement, info } => self
-                .book_as_exception(is_visit, for_user, desk, &placement, info)
+            StatementCommand::Book { is_visit, for_user, desk, placement, info, occupied } => self
+                .book_as_exception(is_visit, for_user, desk, (&placement, occupied.get()), info)
+                .map(Outcome::Booking),
+            StatementCommand::Correct { correction, .. } => self
+                .atomically(|applier| applier.correct_booking(&correction))
                 .map(Outcome::Booking),
             StatementCommand::RecordSales { after, passes } => {
                 self.require_system()?;

@@ -15,7 +15,7 @@ use crate::{
     },
     statements::{
         closed::{ClosedMonths, payer_month},
-        customer::key_of,
+        customer::{caseless_key_of, key_of},
         line::{Contact, Payer},
         names::{are_kept, is_named},
     },
@@ -106,9 +106,10 @@ impl Applier<'_> {
         if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
             keys::CUSTOMER.delete(self.store, id);
             // The same person may be a newer customer by now.
-            let key = key_of(&customer.person);
-            if keys::CUSTOMER_BY_NAME.get(self.store, key) == Some(id) {
-                keys::CUSTOMER_BY_NAME.delete(self.store, key);
+            for key in [key_of(&customer.person), caseless_key_of(&customer.person)] {
+                if keys::CUSTOMER_BY_NAME.get(self.store, key) == Some(id) {
+                    keys::CUSTOMER_BY_NAME.delete(self.store, key);
+                }
             }
         } else {
             self.arm_at_midnight(TimerKind::CustomerExpires, id.number());

@@ -5,9 +5,10 @@ use crate::{
     accounts::account::{User, UserStatus},
     apply::Applier,
     command::UNDO_WITHIN_MS,
+    format::Added,
     gate,
     ids::{MembershipPlanId, TeamId, UserId},
-    instant::Instant,
+    instant::{Instant, Interval},
     keys,
     memberships::pass::Pass,
     spaces::{calendar::LocalDate, layout::Desk},
@@ -40,6 +41,12 @@ impl Applier<'_> {
             .or(LocalDate::from_days(day))
             .expect("the cluster's time is within the calendar");
 
+        // A pass with a first day is invoiced on it, whenever it was entered.
+        let date = pass.covers_from.unwrap_or(date);
+        if pass.covers_from.is_some() {
+            self.note_sale_in(Month::of(date));
+        }
+
         let sold = SoldPass { pass: pass.clone(), date };
         keys::SOLD_PASS.put(self.store, (pass.user, pass.id), &sold);
         keys::PASS_OF_MONTH.insert(self.store, ((Month::of(date), pass.user), pass.id));
@@ -61,7 +68,8 @@ impl Applier<'_> {
         new: Option<MembershipPlanId>,
         from: Month,
     ) {
-        if !self.is_enabled(gate::STORES_SALES) || user.status == UserStatus::Erased {
+        let has_dates = user.dates.is_some();
+        if !self.is_enabled(gate::STORES_SALES) || user.status == UserStatus::Erased || has_dates {
             return;
         }
 
@@ -104,12 +112,21 @@ impl Applier<'_> {
             .rfind(|assigned| assigned.desk == desk.id)
     }
 
-    pub(super) fn save_assigned_desk(
+    /// Notes that a month may have lines, although it is before every account and team.
+    pub(in crate::apply) fn note_sale_in(&mut self, month: Month) {
+        let first = keys::FIRST_BACKDATED.get(self.store).unwrap_or_else(|| self.month());
+        if month < first {
+            keys::FIRST_BACKDATED.put(self.store, &month);
+        }
+    }
+
+    pub(in crate::apply) fn save_assigned_desk(
         &mut self,
         user: UserId,
         desk: &Desk,
         recorded_on: LocalDate,
         period: SalesPeriod,
+        during: Option<Interval>,
     ) {
         let record = AssignmentPeriod {
             desk: desk.id,
@@ -118,7 +135,11 @@ impl Applier<'_> {
             kind: desk.kind(),
             period,
             changed_at: self.now(),
+            during: Added(during),
         };
+        if self.is_enabled(gate::HAS_MEMBERSHIP_DATES) {
+            keys::OWNER_OF_DESK.insert(self.store, (desk.id, user));
+        }
         keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
     }
 
@@ -136,7 +157,7 @@ impl Applier<'_> {
             }
             _ => (self.today(), SalesPeriod::starting(self.today())),
         };
-        self.save_assigned_desk(user, desk, recorded_on, period);
+        self.save_assigned_desk(user, desk, recorded_on, period, None);
     }
 
     /// Records that an assignment ends today. With `is_by_staff`, one that has only just begun was
@@ -160,19 +181,26 @@ impl Applier<'_> {
         }
 
         let period = SalesPeriod { until: Some(self.today()), ..open.period };
-        self.save_assigned_desk(user, desk, open.recorded_on, period);
+        self.save_assigned_desk(user, desk, open.recorded_on, period, None);
     }
 
     /// Call this once a desk or its space is archived or restored.
     pub(in crate::apply) fn follow_archiving(&mut self, desk: &Desk) {
-        if self.is_enabled(gate::STORES_SALES)
-            && let Some(user) = desk.owner()
-        {
-            if sales::is_archived(self.store, desk) {
-                self.end_assignment(user, desk, false);
-            } else {
-                self.begin_assignment(user, desk);
+        if !self.is_enabled(gate::STORES_SALES) {
+            return;
+        }
+
+        if sales::is_archived(self.store, desk) {
+            let desk = self.end_dated_assignments(desk);
+            if let Some(user) = desk.owner() {
+                self.end_assignment(user, &desk, false);
             }
+        } else if let Some(user) = desk.owner()
+            && desk.owners.is_none()
+        {
+            self.begin_assignment(user, desk);
+        } else if self.is_enabled(gate::HAS_MEMBERSHIP_DATES) {
+            self.resume_dated_assignments(desk);
         }
     }
 

@@ -64,7 +64,7 @@ impl Applier<'_> {
                     && !sales::is_archived(self.store, &desk)
                 {
                     let period = SalesPeriod { first: self.month(), from: None, until: None };
-                    self.save_assigned_desk(user.id, &desk, self.today(), period);
+                    self.save_assigned_desk(user.id, &desk, self.today(), period, None);
                 }
             }
 

@@ -70,6 +70,26 @@ pub(crate) fn may_give_up(
     Ok(())
 }
 
+/// The end of the slots that are still charged if a member gives up the rest of a running booking
+/// now: those within the cancellation deadline. `None` where there is no deadline.
+#[must_use]
+pub fn charged_after_leaving(view: View<'_>, booking: &Booking) -> Option<Instant> {
+    if !gate::CHARGES_LATE_LEAVING.is_enabled(view.format) {
+        return None;
+    }
+    let notice_ms = u64::from(cancel_notice_minutes(view.store, booking)) * MINUTE_MS;
+    if notice_ms == 0 {
+        return None;
+    }
+
+    let slots = booking.charged();
+    let slot_ms = (slots.length_ms() / u64::from(booking.slots.max(1))).max(MINUTE_MS);
+    let minute = view.now.minus_ms(view.now.as_ms() % MINUTE_MS);
+    let deadline_ms = minute.plus_ms(notice_ms).ms_since(slots.starts());
+    let until = slots.starts().plus_ms(deadline_ms.next_multiple_of(slot_ms));
+    Some(until.min(slots.ends()))
+}
+
 /// How many minutes before its start a booking's cancellation deadline is.
 #[must_use]
 pub fn cancel_notice_minutes(store: &dyn Store, booking: &Booking) -> u32 {

@@ -9,8 +9,8 @@ use crate::{
     meetings::attendee::{Attendee, Person},
     memberships::team::is_reserved_for_other_teams,
     reply::{Invalid, Quota, RecordKind, Refusal},
+    spaces::calendar::LocalDate,
     spaces::{desk_kind::DeskKind, layout::Desk},
-    statistics::Month,
 };
 
 /// A host who wants a desk for a guest.
@@ -23,15 +23,20 @@ pub(crate) struct Hosting {
 }
 
 impl Hosting {
-    /// Checks that the host may have one more guest, at this desk and in this month.
-    pub(crate) fn check(&self, view: View<'_>, desk: &Desk, month: Month) -> Result<(), Refusal> {
+    /// Checks that the host may have one more guest, at this desk and on this date.
+    pub(crate) fn check(
+        &self,
+        view: View<'_>,
+        desk: &Desk,
+        date: LocalDate,
+    ) -> Result<(), Refusal> {
         let limit = MAX_OPEN_GUESTS.into();
         let mut open = keys::guest_of_host::ending_after(view.store, self.host, view.now, limit);
         open.retain(|stay| Some(stay.booking) != self.moving);
 
         // A member's limit counts their guests in this space.
         if self.has_member_limits {
-            let max = self.guests_allowed(view, desk, month)?;
+            let max = self.guests_allowed(view, desk, date)?;
             let in_space = open.iter().filter(|stay| stay.space == desk.space).count();
             check_guest_quota(in_space, max)?;
         }
@@ -44,15 +49,15 @@ impl Hosting {
     ///
     /// # Errors
     /// The host's plan or team excludes the desk, or its zone or space allows no guests.
-    fn guests_allowed(&self, view: View<'_>, desk: &Desk, month: Month) -> Result<u16, Refusal> {
+    fn guests_allowed(&self, view: View<'_>, desk: &Desk, date: LocalDate) -> Result<u16, Refusal> {
         let store = view.store;
 
         // A guest may sit only where the host's own plan and team allow.
-        let plan = crate::query::plan_in_month(store, self.host, month, view.format);
-        if plan.is_some_and(|plan| !plan.allows(Some(self.host), desk)) {
+        let access = crate::query::plan_access(view, self.host, date);
+        if !access.allows(desk, desk.is_assigned_to(self.host, date)) {
             return Err(Refusal::NotInPlan);
         }
-        if is_reserved_for_other_teams(store, self.host, desk) {
+        if is_reserved_for_other_teams(store, self.host, desk, date) {
             return Err(Refusal::TeamsOnly);
         }
 

@@ -1,17 +1,20 @@
 //! The rules of memberships (rule 5): the user's plan, team and allowances.
 
-use super::{Case, Verdict, only_shrinks, require};
+use super::{Case, MAX_DAYS_TOUCHED, Verdict, only_shrinks, require};
 use crate::{
     accounts::account::User,
     bookings::origin::Applies,
+    format::Added,
     gate,
     ids::UserId,
     instant::{HOUR_MS, Interval},
     keys,
     meetings::approval::charged_while_waiting,
     memberships::{
+        assignment::is_own_desk,
         balance::{self, PROPOSED, Proposal},
         charges::{AllowanceKey, Cover},
+        dates::PlanAccess,
         month::{CountedBooking, booked_ms, part_in},
         plan::MembershipPlan,
         settlement,
@@ -28,6 +31,8 @@ use std::cell::OnceCell;
 pub(super) struct Membership {
     /// The plans of the month in which the candidate starts, and of the next one.
     plans: [Option<MembershipPlan>; 2],
+    /// The account, if it has dates. Those decide its access in place of the months' plans.
+    dated: Option<User>,
 }
 
 impl Case<'_> {
@@ -80,13 +85,15 @@ impl Case<'_> {
             plan_ids = [plan_ids[0].or(defaults[0]), plan_ids[1].or(defaults[1])];
         }
 
-        if plan_ids == [None, None] && user.team().is_none() && user.next_team.is_none() {
+        let has_team = user.team().is_some() || user.next_team.is_some();
+        if plan_ids == [None, None] && !has_team && user.dates.is_none() {
             return None;
         }
 
         let plans = [(plan_ids[0], months[0]), (plan_ids[1], months[1])]
             .map(|(id, month)| plan_in_force(self.store, id?, month, self.format));
-        Some(Box::new(Membership { plans }))
+        let dated = user.dates.is_some().then(|| user.clone());
+        Some(Box::new(Membership { plans, dated }))
     }
 
     /// The months that the candidate can touch: the one in which it starts, and the next.
@@ -114,21 +121,55 @@ impl Case<'_> {
         let user = self.candidate.user;
         let local = self.candidate.placement.local;
 
-        // The next month's plan matters only if the candidate reaches into that month.
-        let touches = |month: Month| {
-            month == Month::of(local.date) || part_in(month, self.interval(), local).is_some()
+        let dated = self.membership().and_then(|membership| membership.dated.as_ref());
+        let last_date = local.days(self.interval()).take(MAX_DAYS_TOUCHED).last();
+        let last_date = last_date.map_or(local.date, |(date, _)| date);
+        let mut dates = local.date.onwards().take_while(|date| *date <= last_date);
+
+        let is_in_plan = match dated {
+            Some(account) if self.has_user() => dates.all(|date| {
+                let access = PlanAccess::of(self.store, account, date, self.format);
+                access.allows(&self.desk, self.desk.is_assigned_to(user, date))
+            }),
+            _ => self.is_in_plans_of_months(),
         };
-        let is_outside_plan = self
-            .plans()
-            .any(|(month, plan)| !plan.allows(Some(user), &self.desk) && touches(month));
-        if is_outside_plan {
+        if !is_in_plan {
             return require(self.only_shrinks(), || Refusal::NotInPlan);
         }
 
+        let is_kept_on = |date| is_reserved_for_other_teams(self.store, user, &self.desk, date);
         let is_for_other_teams = gate::HAS_ALLOWANCES.is_enabled(self.format)
             && self.has_user()
-            && is_reserved_for_other_teams(self.store, user, &self.desk);
+            && (is_kept_on(local.date) || (dated.is_some() && is_kept_on(last_date)));
         require(!is_for_other_teams || self.only_shrinks(), || Refusal::TeamsOnly)
+    }
+
+    /// Whether the plan of each month that the candidate touches includes the desk. A member's own
+    /// desk is part of every plan.
+    fn is_in_plans_of_months(&self) -> bool {
+        let local = self.candidate.placement.local;
+        let touches = |month: Month| {
+            month == Month::of(local.date) || part_in(month, self.interval(), local).is_some()
+        };
+
+        let is_own_desk = self.desk.is_assigned_to(self.candidate.user, local.date);
+        self.plans()
+            .all(|(month, plan)| is_own_desk || plan.includes(&self.desk) || !touches(month))
+    }
+
+    /// Whether the candidate is at a desk that its user is invoiced for.
+    pub(super) fn is_at_own_desk(&self) -> bool {
+        // Most desks are nobody's, which spares reading the user's assignments.
+        let user = self.candidate.user;
+        let may_be_own = self.desk.owner() == Some(user)
+            || self.desk.owners.is_some()
+            || self.interval().ends() <= self.now;
+
+        let local = self.candidate.placement.local;
+        may_be_own
+            && self.has_user()
+            && gate::INCLUDES_OWN_DESKS.is_enabled(self.format)
+            && is_own_desk(self.store, user, self.desk.id, local, self.interval())
     }
 
     pub(super) fn hours_per_month(&self) -> Verdict {
@@ -258,6 +299,12 @@ impl Case<'_> {
             is_guest: !self.has_user(),
             waived_minutes,
             released_index: None,
+            charge_percent: match old {
+                Some(old) if self.only_shrinks() => old.charge_percent,
+                _ => self.desk.charge_percent(),
+            },
+            is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
+            desk: Some(self.desk.id),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {
             id: PROPOSED,

@@ -46,7 +46,7 @@ mod rule;
 mod running;
 mod time;
 
-pub use cancellation::{cancel_notice_minutes, may_decline};
+pub use cancellation::{cancel_notice_minutes, charged_after_leaving, may_decline};
 pub(crate) use cancellation::{is_too_late_to_cancel, may_change, may_give_up, may_move};
 pub(crate) use changes::only_shrinks;
 pub(crate) use occupied::has_room_for_short_bookings;
@@ -114,6 +114,8 @@ pub(crate) struct Admitted {
     pub(crate) check_in: Option<Interval>,
     /// Whether the booking is charged to an allowance.
     pub(crate) is_charged: bool,
+    /// See [`Booking::is_at_own_desk`].
+    pub(crate) is_at_own_desk: bool,
     /// Whether staff must approve it.
     pub(crate) needs_approval: bool,
     /// Keeps other modules from making one.
@@ -226,7 +228,7 @@ impl<'a> Case<'a> {
         self.admit_by(self.candidate.policy.rules)
     }
 
-    /// As [`Self::admit`], by some rules only, for a trial whose result is not kept.
+    /// As [`Self::admit`], by some rules only, for a trial or a correction.
     pub(crate) fn admit_by(&self, rules: &[Rule]) -> Result<Admitted, Refusal> {
         if let Some(refusal) = self.broken(rules) {
             return Err(refusal);
@@ -244,6 +246,7 @@ impl<'a> Case<'a> {
             slots: self.slots().unwrap_or_default(),
             check_in: self.check_in_window(),
             is_charged: self.is_charged.get(),
+            is_at_own_desk: self.is_at_own_desk(),
             needs_approval: self.needs_approval(),
             _judged: (),
         })

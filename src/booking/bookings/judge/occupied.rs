@@ -49,7 +49,7 @@ impl Case<'_> {
         })
     }
 
-    /// Gives an imported candidate the time that it really had. Call this before it is judged.
+    /// Gives a past candidate the time that it really had. Call this before it is judged.
     ///
     /// # Errors
     /// No booking could have had that time within these slots.

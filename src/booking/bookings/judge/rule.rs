@@ -113,6 +113,10 @@ impl Rule {
         Rule::UserFree,
     ];
 
+    /// The rules for a correction that stays within the time that a booking has had at its desk.
+    pub(crate) const OF_SHORTER_VISITS: &'static [Rule] =
+        &[Rule::Schedule, Rule::DeskFree, Rule::UserFree];
+
     /// The rules for a booking that returns to its place, after a no-show or by an Undo. Its notice
     /// and length were judged when it was made, but others may have taken the desk since, and its
     /// user another.

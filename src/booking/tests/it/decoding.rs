@@ -8,6 +8,7 @@ use mesto_booking::{
     codec::{self, DecodeError},
     command::{Command, Draw, Grid, GridRefusal, MAX_COMMAND_BYTES},
     decode_reply,
+    format::Added,
     ids::{BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
     instant::DAY_MS,
     secret::Seed,
@@ -146,6 +147,9 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             whole_slots: Default::default(),
             is_closed_by_staff: Default::default(),
             never_stood: Default::default(),
+            charge_percent: Added(None),
+            charged_until: Added(None),
+            is_at_own_desk: Added(None),
         })
 }
 

@@ -5,6 +5,7 @@ use mesto_booking::{
     accounts::{access::AccessCommand, account::Role},
     codec,
     command::{ImportRow, MAX_COMMAND_BYTES},
+    format::Added,
     format::Since,
     ids::{MembershipPlanId, UserId},
     imports::{Batch, BookingRow, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome},
@@ -30,6 +31,8 @@ fn member(email: &str, name: &str) -> MemberRow {
         role: None,
         plan: None,
         team: Default::default(),
+        customer_ref: Added(None),
+        dates: Added(None),
     }
 }
 

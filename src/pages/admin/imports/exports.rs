@@ -6,6 +6,7 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{Markup, html};
+use mesto_booking::{statements::line::Payer, statistics::Month};
 use mesto_service::{
     Failure,
     exports::{ExportFormat, ExportKind, Selection},
@@ -25,6 +26,7 @@ pub(super) const fn name_of(subject: ExportKind) -> &'static str {
         ExportKind::Bookings => "files-bookings",
         ExportKind::Usage => "usage",
         ExportKind::Statement => "statement",
+        ExportKind::Charges => "statement-itemised",
     }
 }
 
@@ -46,11 +48,12 @@ pub(in crate::admin) fn file_links(
 
     html! {
         p.links.files {
-            @if !matches!(subject, ExportKind::Usage | ExportKind::Statement) {
+            @if !matches!(subject, ExportKind::Usage | ExportKind::Statement | ExportKind::Charges) {
                 a href=(links::with_query(&import, space.cloned())) {
                     (locale.t(&format!("import-{}", subject.name())))
                 }
             }
+            @if subject == ExportKind::Charges { span { (locale.t(name_of(subject))) ":" } }
             @for (format, id) in [("xlsx", "export-xlsx"), ("csv", "export-csv")] {
                 a href=(export(format))
                     aria-label={ (locale.t(id)) ": " (locale.t(name_of(subject))) }
@@ -60,6 +63,39 @@ pub(in crate::admin) fn file_links(
             }
         }
     }
+}
+
+/// The links that export a month's statement and its itemised rows, for one payer or for all.
+pub(in crate::admin) fn statement_links(
+    ctx: &PageContext,
+    month: Month,
+    payer: Option<Payer>,
+) -> Markup {
+    let payer = payer.map(|payer| payer.to_string()).unwrap_or_default();
+    let filters = [("month", month.to_string()), ("payer", payer)];
+    html! {
+        (file_links(ctx, ExportKind::Statement, &filters))
+        (file_links(ctx, ExportKind::Charges, &filters))
+    }
+}
+
+fn parse_format(ctx: &PageContext, query: &str) -> Result<ExportFormat, Failure> {
+    match links::parameter(query, "format").as_deref() {
+        None | Some("csv") => Ok(ExportFormat::Csv { separator: ctx.locale.csv_separator() }),
+        Some("xlsx") => Ok(ExportFormat::Xlsx),
+        Some(_) => Err(Failure::field("/format", "unknown_value", "is csv or xlsx")),
+    }
+}
+
+/// A member's own itemised statement, with that of the team that they manage.
+pub(crate) async fn own_charges(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let query = query.unwrap_or_default();
+    let format = parse_format(&ctx, &query)?;
+    let month = parse_parameter(&query, "month")?;
+
+    let export = ctx.service().export_own_charges(&caller, format, month).await?.value;
+    Ok(attachment(&export.name, export.content_type, export.bytes))
 }
 
 /// Parses a query parameter. A blank one counts as absent.
@@ -78,16 +114,13 @@ pub(crate) async fn download(
     let subject = ExportKind::from_name(&subject).ok_or(Failure::NotFound("page"))?;
 
     let query = query.unwrap_or_default();
-    let format = match links::parameter(&query, "format").as_deref() {
-        None | Some("csv") => ExportFormat::Csv { separator: ctx.locale.csv_separator() },
-        Some("xlsx") => ExportFormat::Xlsx,
-        Some(_) => return Err(Failure::field("/format", "unknown_value", "is csv or xlsx").into()),
-    };
+    let format = parse_format(ctx, &query)?;
     let selection = Selection {
         space: parse_parameter(&query, "space")?,
         from: parse_parameter(&query, "from")?,
         until: parse_parameter(&query, "to")?,
         month: parse_parameter(&query, "month")?,
+        payer: parse_parameter(&query, "payer")?,
     };
 
     let export = ctx.service().export_list(admin, subject, format, &selection).await?.value;

@@ -31,7 +31,7 @@ use mesto_service::{
     },
 };
 
-pub(super) use self::exports::file_links;
+pub(super) use self::exports::{file_links, statement_links};
 use self::{preview::PreviewPage, report::ImportOutcome};
 use super::{
     context::AdminContext,

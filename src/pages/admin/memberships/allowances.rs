@@ -10,10 +10,12 @@ use mesto_api::{
 use mesto_booking::{
     memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit},
     spaces::desk_kind::DeskKind::{self, Desk, Parking, Room},
+    statements::codes::Codes,
     statistics::Month,
 };
 use mesto_service::FieldError;
 
+use super::dates;
 use crate::{
     admin::inputs::number,
     memberships::{
@@ -86,6 +88,7 @@ pub(super) fn rows(
     ctx: &PageContext,
     sent: Option<(&Form, &Problem)>,
     current: &[Allowance],
+    codes: Option<&Codes>,
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
@@ -97,6 +100,8 @@ pub(super) fn rows(
             div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
                 (terms(ctx, sent, &format!("allowances/{row}/"), (current.get(row), true)))
                 (draft.checkbox(&name, locale.t("allowance-permit-overage"), permits))
+                @let code = current.get(row).and_then(|allowance| codes?.of_allowances.get(&allowance.kinds));
+                (dates::code_field(ctx, draft, (&format!("allowances/{row}/code"), "overage-code"), code))
             }
         }
     };
@@ -133,6 +138,7 @@ pub(in crate::admin) fn parse(
         amount: amount.map(i64::from),
         kinds: (kinds != ALL).then(|| kinds.split_whitespace().map(str::to_owned).collect()),
         overage: Some(form.optional(&format!("{prefix}overage")).is_some()),
+        code: dates::sent(form, &format!("{prefix}code")),
     })
 }
 

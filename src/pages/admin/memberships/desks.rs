@@ -4,10 +4,16 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::problem::Problem;
-use mesto_booking::{accounts::account::User, ids::DeskId, spaces::layout::Desk};
-use mesto_service::Failure;
+use mesto_api::{problem::Problem, wire::Fields};
+use mesto_booking::{
+    accounts::account::User,
+    ids::{DeskId, UserId},
+    memberships::timeline::Period,
+    spaces::layout::Desk,
+};
+use mesto_service::{Failure, memberships::assignments::AssignmentRequest};
 
+use super::dates;
 use crate::{
     PageResult,
     admin::{
@@ -49,14 +55,21 @@ async fn list_page(
         let named = |desk: &Desk| format!("{}, {}", desk.label, hall.name);
         desks.iter().map(move |desk| (desk, named(desk)))
     });
-    let (assigned, free): (Vec<_>, Vec<_>) = desks.partition(|(desk, _)| desk.owner().is_some());
-    let assigned_desks: Vec<&Desk> = assigned.iter().map(|(desk, _)| *desk).collect();
-    let owners = read(|consistency| service.owners(admin, consistency, &assigned_desks)).await?;
+    let desks = Vec::from_iter(desks);
+    let assigned = Vec::from_iter(desks.iter().flat_map(|(desk, name)| {
+        desk.assignments().into_iter().map(move |(owner, period)| (*desk, name, owner, period))
+    }));
+    let ids = Vec::from_iter(assigned.iter().map(|(_, _, owner, _)| *owner));
+    let owners = read(|consistency| service.owners(admin, consistency, &ids)).await?;
+
+    // With dates, an assigned desk can be given to its next owner.
+    let choices =
+        desks.iter().filter(|(desk, _)| desk.owner().is_none() || dates::are_offered(ctx));
 
     let action = format!("/admin/spaces/{}/assignments", whole.space.details.slug);
     let problem = sent.map(|(_, problem)| problem);
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let options = free.into_iter().map(|(desk, name)| (desk.id.to_string(), name));
+    let options = choices.map(|(desk, name)| (desk.id.to_string(), name.clone()));
     let main = html! {
         div.page-head {
             h1 { (locale.t("assignments")) }
@@ -76,12 +89,13 @@ async fn list_page(
                         }
                     }
                     tbody {
-                        @for ((desk, name), owner) in assigned.iter().zip(&owners.indexed.value) {
-                            (row(ctx, &action, desk, name, owner.as_ref()))
+                        @for ((desk, name, _, period), owner) in assigned.iter().zip(&owners.indexed.value) {
+                            @if let Some(owner) = owner { (row(ctx, &action, (desk, name, *period), owner)) }
                         }
                     }
                 }
             }
+            @if dates::are_offered(ctx) { p.hint { (locale.t("assignment-end-hint")) } }
         }
 
         form.card.stack method="post" action=(action) data-send {
@@ -99,6 +113,12 @@ async fn list_page(
                 }
                 .show(ctx, problem))
             }
+            @if dates::are_offered(ctx) {
+                div.columns {
+                    (dates::fields(ctx, "assigned_", sent))
+                    (Field::text("code", locale.t("invoice-code")).value(typed("code")).show(ctx, problem))
+                }
+            }
             p.hint { (locale.t("assignment-hint")) }
             button.main { (locale.t("assignment-new")) }
         }
@@ -111,17 +131,34 @@ async fn list_page(
         .show(ctx))
 }
 
-/// Renders an assigned desk, with a button that ends the assignment.
-fn row(ctx: &PageContext, action: &str, desk: &Desk, name: &str, owner: Option<&User>) -> Markup {
+/// Renders an assignment, with a form that ends it on a date or at once.
+fn row(
+    ctx: &PageContext,
+    action: &str,
+    (desk, name, period): (&Desk, &str, Period),
+    owner: &User,
+) -> Markup {
     let locale = &ctx.locale;
+    let last_day = locale.t("last-day");
+
     html! {
         tr {
-            th scope="row" { (name) }
-            td { @if let Some(owner) = owner { (people::link(ctx, owner)) } }
+            th scope="row" { (name) @if let Some(code) = desk.code.as_ref() { " " span.tag { (code) } } }
+            td { (people::link(ctx, owner)) " " span.fine { (dates::in_words(locale, period)) } }
             td {
-                form method="post" action=(action) data-send {
+                form.inline method="post" action=(action) data-send {
                     (ctx.hidden_fields())
                     input type="hidden" name="desk" value=(desk.id);
+                    @if dates::are_offered(ctx) {
+                        input type="hidden" name="ending" value=(owner.id);
+                        @if let Some(from) = period.from {
+                            input type="hidden" name="ending_from" value=(from);
+                        }
+                        label {
+                            span.fine { (last_day) " " }
+                            input type="date" name="ending_until" aria-label={ (last_day) ": " (name) };
+                        }
+                    }
                     button.small aria-label={ (locale.t("assignment-end")) ": " (name) } {
                         (locale.t("assignment-end"))
                     }
@@ -168,37 +205,117 @@ async fn set_owner(
         .find(|candidate| candidate.id == desk)
         .ok_or(Failure::NotFound("desk"))?;
 
-    let owner = match form.all("assigned_to").first() {
-        Some(typed) => Some(picker::resolve(ctx, "assigned_to", typed).await?),
-        None => None,
-    };
+    let request = request_of(ctx, form, before).await?;
     let write = form.write();
-    let call = || service.assign_desk(admin, &write, desk, owner.as_deref(), None);
-    let after = with_retries(call).await?.value;
+    let after = with_retries(|| service.assign_desk(admin, &write, desk, &request)).await?.value;
 
-    // The notice names the new owner, or the previous one if there is no new one.
-    let desks = [before, &after];
-    let owners =
-        read(|consistency| service.owners(admin, consistency, &desks)).await?.indexed.value;
-    let name = owners.iter().flatten().next_back().map(|user| people::name(ctx, user));
+    // The notice names the new owner, or else the one whose assignment ends.
+    let is_ending = form.all("assigned_to").is_empty();
+    let changed = changed_assignment(before, &after, is_ending).or(before.owner());
+    let owners = Vec::from_iter(changed.or(after.owner()));
+    let owners = read(|consistency| service.owners(admin, consistency, &owners)).await?;
+    let name = owners.indexed.value.iter().flatten().next().map(|user| people::name(ctx, user));
     let arguments =
         [("name", name.unwrap_or_default().into()), ("desk", after.label.to_string().into())];
-    let id = if owner.is_some() { "notice-assigned" } else { "notice-unassigned" };
+
+    let id = match (is_ending, request.dates.until.is_some()) {
+        (false, _) => "notice-assigned",
+        (true, false) => "notice-unassigned",
+        (true, true) => "notice-assignment-ends",
+    };
     let mut text = ctx.locale.t_with(id, &arguments);
-    if owner.is_some() {
+    if !is_ending {
         text.push_str(&others_at(admin_ctx, &after).await?);
     }
 
-    let old_owner = before.owner().map(|id| ("assigned_to", id.to_string()));
-    let undo_fields = old_owner.into_iter().chain([("desk", desk.to_string())]);
-    Ok(Notice::new(text).undo(form.path().to_owned(), undo_fields))
+    let notice = Notice::new(text);
+    Ok(match undo_fields(before, &request) {
+        Some(fields) => notice.undo(form.path().to_owned(), fields),
+        None => notice,
+    })
+}
+
+/// The change that a form asks for. One that ends an assignment names its owner in `ending`.
+async fn request_of(
+    ctx: &PageContext,
+    form: &Form,
+    desk: &Desk,
+) -> Result<AssignmentRequest, Failure> {
+    let mut fields = Fields::new();
+    let until = form.optional("assigned_until").map(Some).or(form.has("open_end").then_some(None));
+    let mut request = AssignmentRequest {
+        owner: Some(None),
+        dates: fields.dates("assigned_", form.optional("assigned_from").as_ref(), until.as_ref()),
+        active: None,
+        code: fields.code("/code", form.optional("code").map(Some).as_ref()),
+    };
+
+    if let Some(typed) = form.all("assigned_to").first() {
+        request.owner = Some(Some(picker::resolve(ctx, "assigned_to", typed).await?));
+    } else if let Some(owner) = form.optional("ending") {
+        let last_day = form.optional("ending_until").map(Some);
+        let ending =
+            fields.dates("ending_", form.optional("ending_from").as_ref(), last_day.as_ref());
+        if ending.until.is_some() {
+            request.owner = Some(Some(owner));
+            request.dates = ending;
+        } else if desk.owner().is_none_or(|present| present.to_string() != owner) {
+            // An assignment that has not begun is withdrawn.
+            request.dates = ending;
+        }
+    }
+    fields.finish(Some(request))
+}
+
+/// The owner of the assignment that a change has added, or that it has ended.
+fn changed_assignment(before: &Desk, after: &Desk, is_ending: bool) -> Option<UserId> {
+    let (desk, other) = if is_ending { (before, after) } else { (after, before) };
+    let others = other.assignments();
+    let changed = desk.assignments().into_iter().rfind(|assignment| !others.contains(assignment));
+    changed.map(|(owner, _)| owner)
+}
+
+/// The fields that give a desk its former assignment again. `None` if one form cannot do that,
+/// because the desk had several, or the change reaches back before the one that it had.
+fn undo_fields(before: &Desk, request: &AssignmentRequest) -> Option<Vec<(&'static str, String)>> {
+    let mut fields = vec![("desk", before.id.to_string())];
+    let is_dated = !request.dates.is_empty();
+
+    match before.assignments()[..] {
+        [] => fields.extend(request.dates.from.map(|from| ("assigned_from", from.to_string()))),
+        [(owner, period)] => {
+            let first = request.dates.from.or(request
+                .dates
+                .until
+                .flatten()
+                .and_then(|last| last.plus_days(1)));
+            if first.is_some() && first < period.from {
+                return None;
+            }
+            fields.push(("assigned_to", owner.to_string()));
+            fields.extend(period.from.or(first).map(|from| ("assigned_from", from.to_string())));
+            match period.until {
+                Some(until) => fields.push(("assigned_until", until.to_string())),
+                None if is_dated => fields.push(("open_end", "yes".to_owned())),
+                None => {}
+            }
+        }
+        _ => return None,
+    }
+    Some(fields)
 }
 
 /// A sentence about the next bookings that others keep at an assigned desk; empty if there are
 /// none.
 async fn others_at(admin_ctx: &AdminContext, desk: &Desk) -> Result<String, Failure> {
     let mut kept = bookings::ahead(admin_ctx, desk.space, None, Some(desk.id)).await?;
-    kept.retain(|listed| Some(listed.shown.details.booking.user) != desk.owner());
+    kept.retain(|listed| {
+        let booking = &listed.shown.details.booking;
+        let is_anothers = |(owner, period): &(UserId, Period)| {
+            *owner != booking.user && period.contains(booking.local.date)
+        };
+        desk.assignments().iter().any(is_anothers)
+    });
     if kept.is_empty() {
         return Ok(String::new());
     }

@@ -20,7 +20,7 @@ use mesto_service::{
     memberships::{new_terms::Owner, plans::SpaceWithHalls},
 };
 
-use super::allowances;
+use super::{allowances, dates};
 use crate::{
     PageResult,
     admin::{
@@ -162,6 +162,7 @@ fn fields(
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
     let kinds = DeskKind::ALL.map(|kind| (kind.name().to_owned(), kind_name(locale, kind)));
 
+    let codes = plan.and_then(|plan| plan.codes.as_ref());
     let charges_guests = plan.is_some_and(|plan| plan.charges_guests.is_some());
     let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
     let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
@@ -172,9 +173,13 @@ fn fields(
     html! {
         (ctx.hidden_fields())
         (alert(ctx, problem))
-        div.columns { (draft.field(name_field, &name)) (draft.field(hours_field, &hours)) }
+        div.columns {
+            (draft.field(name_field, &name))
+            (draft.field(hours_field, &hours))
+            (dates::code_field(ctx, draft, ("code", "invoice-code"), codes.and_then(|codes| codes.own.as_ref())))
+        }
 
-        (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances)))
+        (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances), codes))
         (draft.checkbox("charge_guests", locale.t("allowance-charge-guests"), charges_guests))
 
         p.hint { (locale.t("membership-lists-hint")) }
@@ -240,6 +245,7 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
         hours_per_month: Some(hours),
         charge_guests: allowances.is_some().then(|| form.optional("charge_guests").is_some()),
         allowances: allowances.map(Some),
+        code: dates::sent(form, "code"),
     };
     let request = change.parse()?;
 

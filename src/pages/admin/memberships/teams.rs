@@ -7,11 +7,13 @@ use maud::{Markup, html};
 use mesto_api::{
     memberships::wire::team::TeamPatch,
     problem::{Code, Problem},
+    wire::Fields,
 };
 use mesto_booking::{
     accounts::account::User,
     gate,
     memberships::team::{MAX_TEAM_ZONES, Team},
+    spaces::calendar::LocalDate,
 };
 use mesto_service::{
     Failure, Staff,
@@ -24,7 +26,7 @@ use mesto_service::{
 };
 
 use super::{
-    allowances,
+    allowances, dates,
     plans::{checkboxes, texts},
 };
 use crate::{
@@ -36,7 +38,7 @@ use crate::{
         layout::{Section, page},
         people::{self, terms::TermsField},
     },
-    memberships::{allowances::describe, month_name, new_terms, zones},
+    memberships::{allowances::describe, new_terms, start_name, zones},
     shared::{
         alert::alert,
         calls::{read, with_retries},
@@ -173,7 +175,11 @@ async fn team_page(admin_ctx: &AdminContext, name: &str, sent: RefusedForm<'_>) 
                 (ctx.hidden_fields())
                 (Picker { name: "user", label: locale.t("who"), value: &typed, required: true }
                     .show(ctx, problem))
-                (new_terms::choice(ctx, sent.map(|(form, _)| form)))
+                @if dates::are_offered(ctx) {
+                    (dates::fields(ctx, "team_", sent))
+                } @else {
+                    (new_terms::choice(ctx, sent.map(|(form, _)| form)))
+                }
                 button { (locale.t("team-add")) }
             }
         }
@@ -216,12 +222,12 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
             th scope="row" {
                 (people::link(ctx, user))
                 @if is_manager { " " span.tag { (locale.t("team-manager")) } }
-                @if let Some(next) = user.next_team.get() {
+                @if let Some(next) = user.upcoming_team() {
                     " "
                     span.tag {
                         (locale.t_with(
                             "team-leaves",
-                            &[("month", month_name(locale, next.from).into())],
+                            &[("month", start_name(locale, next.from).into())],
                         ))
                     }
                 }
@@ -238,7 +244,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
                     }
                     " " (button("team", "", "team-remove"))
                 }
-                @if user.next_team.is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                @if user.upcoming_team().is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) {
                     form method="post" action=(people::path(user)) data-send {
                         (ctx.hidden_fields())
                         input type="hidden" name="version" value=(user.version);
@@ -266,11 +272,28 @@ fn fields(
         Field::text("name", locale.t("place-name")).required(true).refused_as(Code::TeamNameTaken);
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
 
+    let codes = team.and_then(|team| team.codes.as_ref());
+    let period = team.and_then(|team| team.dates.get()).unwrap_or_default();
+    let date = |name, label, stored: Option<LocalDate>| {
+        let stored = stored.map(|date| date.to_string()).unwrap_or_default();
+        draft.field(Field::input("date", name, locale.t(label)), &stored)
+    };
+
     html! {
         (ctx.hidden_fields())
         (alert(ctx, problem))
         (draft.field(name, &current))
-        (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances)))
+        @if dates::are_offered(ctx) {
+            div.columns {
+                (date("from", "first-day", period.from))
+                (date("until", "last-day", period.until))
+            }
+        }
+        div.columns {
+            (dates::code_field(ctx, draft, ("code", "invoice-code"), codes.and_then(|codes| codes.own.as_ref())))
+            (dates::code_field(ctx, draft, ("customer_ref", "customer-ref"), team.and_then(|team| team.customer_ref.as_ref())))
+        }
+        (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances), codes))
         (checkboxes(
             ctx,
             draft,
@@ -296,6 +319,10 @@ async fn save(
         name: Some(form.text("name")),
         allowances,
         zones: Some(Some(form.all("zones").to_vec())),
+        from: dates::sent(form, "from"),
+        until: dates::sent(form, "until"),
+        code: dates::sent(form, "code"),
+        customer_ref: dates::sent(form, "customer_ref"),
     };
     let request = patch.parse()?;
 
@@ -370,8 +397,12 @@ pub(crate) async fn add_member(
             read(|consistency| ctx.service().team(admin, consistency, &team)).await?.indexed.value;
 
         let address = picker::resolve(ctx, "user", &form.text("user")).await?;
+        let mut fields = Fields::new();
+        let until = form.optional("team_until").map(Some);
+        let team_dates = fields.dates("team_", form.optional("team_from").as_ref(), until.as_ref());
         let change = UserChange {
             membership: MembershipRequest {
+                team_dates: fields.finish(Some(team_dates))?,
                 team: Some(Some(found.id.to_string())),
                 ..MembershipRequest::default()
             },

@@ -11,7 +11,9 @@ use mesto_booking::{
     Refusal,
     accounts::account::{Role, User},
 };
-use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
+use mesto_service::{
+    Failure, Write, imports::invitations::INVITATION_DAYS, memberships::leaving::MembershipEnd,
+};
 
 use super::{
     PATH, has_account, member, name, path, role_value, team_value,
@@ -23,6 +25,7 @@ use crate::{
         context::AdminContext,
         form_problem,
         layout::{Section, page},
+        memberships::dates,
     },
     shared::{
         calls::{all_spaces, read, with_retries},
@@ -40,8 +43,7 @@ async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> 
 /// The change that a form asks for. A field that the form lacks is left out. So is a detail that
 /// has its old value, because a cluster that is not upgraded yet may have no place for it.
 fn request(form: &Form, old: &User) -> UserChangeRequest {
-    // `None` if the form lacks the field, and `Some(None)` if it was left empty.
-    let sent = |name| form.all(name).first().map(|_| form.optional(name));
+    let sent = |name| dates::sent(form, name);
     let changed = |name, stored: Option<String>| sent(name).filter(|typed| *typed != stored);
 
     let role = form.text("role");
@@ -70,6 +72,11 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
             })
         }),
         team: sent("team"),
+        plan_from: form.optional("plan_from"),
+        plan_until: form.optional("plan_until").map(Some),
+        team_from: form.optional("team_from"),
+        team_until: form.optional("team_until").map(Some),
+        customer_ref: changed("customer_ref", old.customer_ref.cloned().map(String::from)),
         // The box follows a hidden "no". It means nothing beside "no team".
         manages_team: form
             .all("manages_team")
@@ -102,7 +109,8 @@ pub(crate) async fn change(
         let change = request.parse(form.text("version").parse().ok())?;
         let write = form.write_terms();
         let call = || ctx.service().change_user(admin, &write, &user, change.clone());
-        Ok(with_retries(call).await?.value)
+        let new = with_retries(call).await?.value;
+        if form.has("end_membership") { end_today(&admin_ctx, &form, &user).await } else { Ok(new) }
     };
 
     match changed.await {
@@ -118,6 +126,23 @@ pub(crate) async fn change(
             member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await
         }
     }
+}
+
+/// Ends the membership of a member who has just been suspended, with today as its last day.
+async fn end_today(admin_ctx: &AdminContext, form: &Form, user: &str) -> Result<User, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
+    let staff = (*admin).into();
+    let member = read(|consistency| service.member_details(&staff, consistency, user)).await?;
+
+    let wanted = MembershipEnd {
+        until: member.indexed.value.allowance.today,
+        cancel_bookings: form.has("cancel_bookings"),
+        expected_version: None,
+    };
+    // Ending twice on one date changes nothing, so the write needs no key.
+    let write = Write::unkeyed(&ctx.context);
+    Ok(with_retries(|| service.end_membership(admin, &write, user, wanted)).await?.value)
 }
 
 /// The message after a change, with an Undo if the form changed the role or the status.
@@ -141,6 +166,8 @@ async fn notice(
         return terms::notice(admin_ctx, old, new, TermsField::Team).await;
     } else if has("status") && new.is_active() {
         ("person-admitted", String::new(), Some(("status", "disabled".to_owned())))
+    } else if has("end_membership") {
+        ("person-suspended-and-ended", String::new(), None)
     } else if has("status") {
         let id = if has("cancel_bookings") {
             "person-suspended-and-cancelled"

@@ -28,6 +28,7 @@ use crate::{
         audit, cancel,
         context::StaffContext,
         layout::{Section, page},
+        memberships::dates,
     },
     shared::{
         alert::alert, calls::read, context::PageContext, draft::Draft, field::Field, form::Form,
@@ -85,7 +86,7 @@ pub(super) async fn page_of(
                 @if let Some(history) = history { (history) }
             }
             div {
-                (membership::card(ctx, member, can_change, problem))
+                (membership::card(ctx, member, can_change, sent))
                 @if user.status != UserStatus::Erased { (membership::passes(ctx, member, sent)) }
                 @if can_change { (details_form(ctx, member, sent)) } @else { (details(ctx, user)) }
                 @if can_change && user.id != caller.user {
@@ -329,6 +330,7 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
                 @if !needs_invitation { (revoke.show(ctx, sent.map(|(_, problem)| problem))) }
             }
 
+            (dates::code_field(ctx, draft, ("customer_ref", "customer-ref"), user.customer_ref.as_ref()))
             (field(note, user.note.cloned().map(String::from)))
             button { (locale.t("save")) }
         }
@@ -430,6 +432,11 @@ fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> M
                 input type="hidden" name="status" value="disabled";
                 @if cancellable > 0 {
                     (Field::checkbox("cancel_bookings", cancel, false).show(ctx, None))
+                }
+                @if dates::are_offered(ctx) && user.membership_until().is_none() {
+                    (Field::checkbox("end_membership", locale.t("person-suspend-end"), false)
+                        .hint(locale.t("person-suspend-end-hint"))
+                        .show(ctx, None))
                 }
                 button.small.danger { (locale.t("user-bar")) }
             }))

@@ -5,13 +5,17 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::{memberships::wire::pass::NewPass, problem::Problem};
+use mesto_api::{
+    memberships::wire::pass::NewPass,
+    problem::{Code, Problem},
+};
 use mesto_booking::{
     gate,
     memberships::{
         allowance::{Allowance, Unit},
         charges::AllowanceSource,
         pass::Pass,
+        timeline::Timeline,
     },
     spaces::desk_kind::DeskKind,
     statistics::Month,
@@ -19,14 +23,17 @@ use mesto_booking::{
 use mesto_service::{Failure, accounts::directory::MemberDetails};
 
 use super::{
+    leaving,
     member::{change_form, page_of},
     name, path, plan_name, plan_value, team_name, team_value,
 };
 use crate::{
     PageError, PageResult,
     admin::{
-        context::StaffContext, form_problem, inputs::require_valid,
-        memberships::allowances as fields,
+        context::StaffContext,
+        form_problem,
+        inputs::require_valid,
+        memberships::{allowances as fields, dates},
     },
     memberships::{allowances, month_name, new_terms, next_plan, next_team},
     shared::{
@@ -34,19 +41,22 @@ use crate::{
         context::PageContext,
         field::Field,
         form::Form,
+        locale::Locale,
         notice::Notice,
     },
 };
 
 /// How many months ahead the form offers a change of plan.
 const MONTHS_AHEAD: usize = 12;
+/// The most plans, and the most teams, that are listed with their dates.
+const PERIODS_SHOWN: usize = 6;
 
 /// The card with the member's plan, team, use of this month and assigned desks.
 pub(super) fn card(
     ctx: &PageContext,
     member: &MemberDetails,
     can_change: bool,
-    problem: Option<&Problem>,
+    sent: Option<(&Form, &Problem)>,
 ) -> Markup {
     let locale = &ctx.locale;
     let month = &member.allowance;
@@ -59,8 +69,8 @@ pub(super) fn card(
     html! {
         section.card #membership {
             h2 { (locale.t("membership")) }
-            (plan_section(ctx, member, can_change, problem))
-            (team_section(ctx, member, can_change, problem))
+            (plan_section(ctx, member, can_change, sent))
+            (team_section(ctx, member, can_change, sent))
             (allowances::balances(locale, &balances))
 
             dl.facts {
@@ -85,8 +95,44 @@ pub(super) fn card(
                     dd.who { (assigned.desk.label) ", " (assigned.space.details.name) }
                 }
             }
+            (leaving::section(ctx, member, can_change))
         }
     }
+}
+
+/// The fields that say when a new plan or team begins.
+fn start_fields(ctx: &PageContext, prefix: &str, sent: Option<(&Form, &Problem)>) -> Markup {
+    if dates::are_offered(ctx) {
+        dates::fields(ctx, prefix, sent)
+    } else {
+        new_terms::choice(ctx, None)
+    }
+}
+
+/// A member's latest plans or teams, with their dates.
+fn periods<Id: Copy + Eq>(
+    locale: &Locale,
+    timeline: Option<&Timeline<Id>>,
+    name: impl Fn(Id) -> String,
+) -> Markup {
+    let spans = timeline.into_iter().flat_map(Timeline::spans);
+    let all = Vec::from_iter(spans.filter_map(|span| Some((span.status.id()?, span.period()))));
+
+    html! {
+        @if !all.is_empty() {
+            ul.periods {
+                @for (id, period) in &all[all.len().saturating_sub(PERIODS_SHOWN)..] {
+                    li.user-text { (name(*id)) " " span.fine { (dates::in_words(locale, *period)) } }
+                }
+            }
+        }
+    }
+}
+
+/// The value of a select field: the one of a refused form that has the field, or else the stored
+/// one.
+fn chosen(sent: Option<(&Form, &Problem)>, name: &str, stored: String) -> String {
+    sent.and_then(|(form, _)| form.all(name).first().cloned()).unwrap_or(stored)
 }
 
 /// The member's plan and next plan, as forms or as text.
@@ -94,8 +140,9 @@ fn plan_section(
     ctx: &PageContext,
     member: &MemberDetails,
     can_change: bool,
-    problem: Option<&Problem>,
+    sent: Option<(&Form, &Problem)>,
 ) -> Markup {
+    let problem = sent.map(|(_, problem)| problem);
     let locale = &ctx.locale;
     let user = &member.user;
     let allowance = &member.allowance;
@@ -106,7 +153,7 @@ fn plan_section(
         .take(MONTHS_AHEAD)
         .map(|month: Month| (month.to_string(), month_name(locale, month)));
 
-    let current = plan_value(user);
+    let current = chosen(sent, "plan", plan_value(user));
     let plan_field = Field::select("plan", locale.t("membership-plan"), plans.clone(), &current);
     let next_field = Field::select("next_plan/plan", locale.t("next-plan-which"), plans, &current);
     let from_field = Field::select("next_plan/from", locale.t("next-plan-from"), months, "");
@@ -117,13 +164,16 @@ fn plan_section(
         @if can_change && !member.plans.is_empty() {
             (change_form(ctx, user, &html! {
                 (plan_field.show(ctx, problem))
-                (new_terms::choice(ctx, None))
+                (start_fields(ctx, "plan_", sent))
                 button { (locale.t("membership-set")) }
             }))
         } @else {
             p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } }
         }
-        @if let (None, Some(plan)) = (user.plan.get(), &allowance.plan) {
+        (periods(locale, user.dates.as_deref().map(|dates| &dates.plans), |id| {
+            plan_name(ctx, &id.to_string(), &member.plans)
+        }))
+        @if let Some(plan) = &allowance.plan && user.plan_in(allowance.month).is_none() {
             p.hint {
                 (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())]))
             }
@@ -138,7 +188,7 @@ fn plan_section(
             } @else {
                 p { (next) }
             }
-        } @else if can_change && !member.plans.is_empty() {
+        } @else if can_change && !member.plans.is_empty() && !dates::are_offered(ctx) {
             details #next-plan open[is_next_refused] {
                 summary { (locale.t("next-plan")) "…" }
                 (change_form(ctx, user, &html! {
@@ -156,22 +206,24 @@ fn team_section(
     ctx: &PageContext,
     member: &MemberDetails,
     can_change: bool,
-    problem: Option<&Problem>,
+    sent: Option<(&Form, &Problem)>,
 ) -> Markup {
+    let problem = sent.map(|(_, problem)| problem);
     let locale = &ctx.locale;
     let user = &member.user;
     let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
     let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
     let is_manager = user.team.is_some_and(|membership| membership.is_manager);
 
-    let team = Field::select("team", locale.t("team"), teams, &team_value(user));
+    let team =
+        Field::select("team", locale.t("team"), teams, &chosen(sent, "team", team_value(user)));
     let manages = Field::checkbox("manages_team", locale.t("team-manages"), is_manager);
 
     html! {
         @if can_change && !member.teams.is_empty() {
             (change_form(ctx, user, &html! {
                 (team.show(ctx, problem))
-                (new_terms::choice(ctx, None))
+                (start_fields(ctx, "team_", sent))
                 button { (locale.t("team-set")) }
                 input type="hidden" name="manages_team" value="no";
                 @if is_manager { input type="hidden" name="was_manager" value="yes"; }
@@ -180,6 +232,9 @@ fn team_section(
         } @else if user.team().is_some() {
             p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) }
         }
+        (periods(locale, user.dates.as_deref().map(|dates| &dates.teams), |id| {
+            team_name(ctx, Some(id), &member.teams)
+        }))
 
         @if let Some(next) = next_team(locale, &member.allowance) {
             @if can_change {
@@ -236,6 +291,13 @@ pub(super) fn passes(
     let expiry =
         Field::input("date", "expires_on", locale.t("pass-expires")).value(typed("expires_on"));
     let name = Field::text("name", locale.t("pass-name")).value(typed("name"));
+    let code = Field::text("code", locale.t("invoice-code")).value(typed("code"));
+    let first_day =
+        sent.map_or_else(|| member.allowance.today.to_string(), |_| typed("covers_from"));
+    let first_day = Field::input("date", "covers_from", locale.t("pass-from"))
+        .value(first_day)
+        .refused_as(Code::MonthClosed);
+    let problem = sent.map(|(_, problem)| problem);
 
     html! {
         section.card #passes {
@@ -254,10 +316,16 @@ pub(super) fn passes(
                     (ctx.hidden_fields())
                     div.allowance {
                         (fields::terms(ctx, sent, "", (Some(&one_desk_day), false)))
-                        (expiry.show(ctx, sent.map(|(_, problem)| problem)))
                     }
-                    @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
-                        (name.show(ctx, sent.map(|(_, problem)| problem)))
+                    div.columns {
+                        @if dates::are_offered(ctx) { (first_day.show(ctx, problem)) }
+                        (expiry.show(ctx, problem))
+                    }
+                    div.columns {
+                        @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                            (name.show(ctx, problem))
+                        }
+                        @if dates::are_offered(ctx) { (code.show(ctx, problem)) }
                     }
                     p.hint { (locale.t("pass-hint")) }
                     button { (locale.t("pass-give")) }
@@ -282,6 +350,9 @@ fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str
                 br;
                 span.fine {
                     (locale.t_with("pass-used", &[("used", used.into())]))
+                    @if let Some(first) = pass.covers_from.get() {
+                        ", " (locale.t_with("statement-from", &[("date", first.to_string().into())]))
+                    }
                     @if let Some(last) = pass.expires_on {
                         ", " (locale.t_with("pass-until", &[("date", last.to_string().into())]))
                     }
@@ -294,6 +365,12 @@ fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str
                 form method="post" action={ (action) "/" (pass.id) "/delete" } data-send {
                     (ctx.hidden_fields())
                     p.hint { (locale.t("pass-remove-why")) }
+                    @if dates::are_offered(ctx) {
+                        label.check {
+                            input type="checkbox" name="mistake" value="yes";
+                            " " (locale.t("pass-mistake"))
+                        }
+                    }
                     button.small.danger { (locale.t("pass-remove")) }
                 }
             }
@@ -329,6 +406,8 @@ fn pass_of_form(form: &Form) -> Result<NewPass, Failure> {
         overage: None,
         expires_on,
         name: form.optional("name"),
+        covers_from: form.optional("covers_from"),
+        code: form.optional("code"),
     })
 }
 
@@ -360,8 +439,10 @@ pub(crate) async fn give_pass(
                 text = format!("{text} {}", ctx.locale.t("pass-idle"));
             }
 
+            // A pass with a first day may have been spent at once.
+            let undo_fields = pass.covers_from.map(|_| ("mistake", "yes".to_owned()));
             Ok(Notice::new(text)
-                .undo(format!("{page}/passes/{}/delete", pass.id), [])
+                .undo(format!("{page}/passes/{}/delete", pass.id), undo_fields)
                 .at(ctx, &page, "passes"))
         }
         Err(failure) => {
@@ -381,7 +462,9 @@ pub(crate) async fn remove_pass(
     let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
 
     let write = form.write();
-    let removed = with_retries(|| ctx.service().remove_pass(staff, &write, &user, pass)).await;
+    let removed =
+        with_retries(|| ctx.service().remove_pass(staff, &write, &user, pass, form.has("mistake")))
+            .await;
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let text =

@@ -3,6 +3,7 @@
 pub(super) mod bulk;
 pub(super) mod changes;
 pub(super) mod directory;
+pub(super) mod leaving;
 pub(super) mod member;
 pub(super) mod membership;
 pub(super) mod terms;
@@ -90,6 +91,7 @@ fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
 /// The tag that shows the status of an account.
 fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
     let id = match user.status {
+        UserStatus::Active if user.has_left() => "team-has-left",
         UserStatus::Active if needs_invitation => "people-no-password",
         UserStatus::Active => "account-active",
         UserStatus::Disabled => "account-disabled",

@@ -3,7 +3,7 @@
 use mesto_booking::accounts::account::User;
 use mesto_service::Failure;
 
-use super::{name, path, plan_name, plan_value, team_name, team_value};
+use super::{leaving, name, path, plan_name, plan_value, team_name, team_value};
 use crate::{
     admin::context::AdminContext,
     memberships::{month_name, new_terms},
@@ -59,6 +59,11 @@ pub(crate) async fn notice(
     subject: TermsField,
 ) -> Result<Notice, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
+    if old.dates != new.dates {
+        let text = ctx.locale.t_with("dates-saved", &[("name", name(ctx, new).into())]);
+        return Ok(leaving::with_undo(Notice::new(text), new));
+    }
+
     let (id, value, from) = if subject == TermsField::Plan {
         let plans =
             read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;

@@ -9,14 +9,16 @@ use mesto_booking::{
         month::CountedBooking,
     },
     spaces::calendar::LocalDate,
+    statements::line::Payer,
 };
 use mesto_service::statements::{member::MemberBookings, read::PayerStatement};
 
-use super::{PATH, waive};
+use super::{PATH, correct, waive};
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
+        imports,
         layout::{Section, page},
         people,
     },
@@ -63,6 +65,7 @@ pub(crate) async fn show(
             (month_links(locale, &path, month))
         }
         (lines::card(locale, statement, entry))
+        (imports::statement_links(ctx, month, Some(Payer::Member(user.id))))
 
         @if dates.is_empty() {
             @if entry.is_none_or(|payer| payer.figures.used.is_empty()) {
@@ -129,6 +132,7 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
                     } @else {
                         " " (waive::link(ctx, details, back))
                     }
+                    " " (correct::link(ctx, details))
                 }
             }
         }

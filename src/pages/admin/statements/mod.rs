@@ -1,5 +1,6 @@
 //! Pages for month's end and usage, and for putting a charge right.
 
+pub(crate) mod correct;
 pub(super) mod member;
 pub(super) mod month;
 pub(super) mod usage;
@@ -11,7 +12,7 @@ use mesto_service::Failure;
 
 const PATH: &str = "/admin/statement";
 
-/// Gives the refusal of a visit or a waiver its own message, at the form's field.
+/// Gives the refusal of a visit, a correction or a waiver its own message, at the form's field.
 fn at_field(failure: Failure) -> Failure {
     let Failure::Refused(refused) = &failure else {
         return failure;
@@ -21,6 +22,7 @@ fn at_field(failure: Failure) -> Failure {
         Refusal::Invalid(Invalid::VisitTooOld) => ("/date", "too_old"),
         Refusal::Invalid(Invalid::VisitBeforeAccount) => ("/date", "before_account"),
         Refusal::Invalid(Invalid::AnonymousMonth) => ("/date", "anonymous"),
+        Refusal::Invalid(Invalid::CorrectionAhead) => ("/ends_at", "ahead"),
         Refusal::Invalid(Invalid::WaiverOfAnonymous) => ("/reason", "anonymous"),
         _ => return failure,
     };

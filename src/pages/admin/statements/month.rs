@@ -19,7 +19,6 @@ use mesto_booking::{
 use mesto_service::{
     Consistency, Failure,
     collation::sort_by_name,
-    exports::ExportKind,
     settings::SettingsChange,
     statements::read::{PayerStatement, Statement},
     text::PersonSearch,
@@ -143,11 +142,11 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             (params.ignored.show(locale))
             @if offers_names { (names_offer(ctx)) }
             (status(ctx, statement, waiting))
-            (imports::file_links(ctx, ExportKind::Statement, &[("month", month.to_string())]))
+            (imports::statement_links(ctx, month, team.map(Payer::Team)))
 
             @if let Some(team) = chosen_team {
                 div.banner {
-                    div { (lines::own(locale, &team.figures.lines)) }
+                    div { (lines::itemised(locale, statement, team)) }
                     (lines::overage(locale, Overage::of(&team.figures.lines)))
                 }
             }
@@ -164,7 +163,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                 (pager(ctx, &url, offset, PAGE, rows.len()))
             }
             @if offset == 0 && !params.is_by_team() && !customers.is_empty() {
-                (customer_table(locale, month, &customers))
+                (customer_table(locale, statement, &customers))
             }
         }
     };
@@ -373,7 +372,8 @@ fn table(
     }
 }
 
-fn customer_table(locale: &Locale, month: Month, customers: &[&PayerStatement]) -> Markup {
+fn customer_table(locale: &Locale, statement: &Statement, customers: &[&PayerStatement]) -> Markup {
+    let month = statement.month;
     let title = locale.t("statement-customers");
     html! {
         section #customers {
@@ -392,7 +392,7 @@ fn customer_table(locale: &Locale, month: Month, customers: &[&PayerStatement]) 
                             tr id=(entry.figures.payer) {
                                 th scope="row" { (payer(locale, month, entry)) }
                                 td.user-text { (entry.email()) }
-                                td { (lines::own(locale, &entry.figures.lines)) }
+                                td { (lines::itemised(locale, statement, entry)) }
                             }
                         }
                     }

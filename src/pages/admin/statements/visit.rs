@@ -6,12 +6,15 @@ use axum::{
     extract::{Path, RawQuery},
     response::Response,
 };
-use maud::html;
+use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
 use mesto_service::{
     Consistency, Failure,
-    bookings::booking::{NewBooking, NewDetails, StaffException},
+    bookings::{
+        booking::{NewBooking, NewDetails, StaffException},
+        today::Today,
+    },
     spaces::local_time,
 };
 
@@ -29,6 +32,7 @@ use crate::{
     shared::{
         alert::alert,
         calls::{read, with_retries},
+        context::PageContext,
         field::Field,
         form::Form,
         links,
@@ -63,20 +67,6 @@ async fn visit_page(
     let today = &read.indexed.value;
 
     let locale = &ctx.locale;
-    let desks = today.halls.iter().flat_map(|(hall, desks)| {
-        desks.iter().map(|shown| {
-            (shown.desk.id.to_string(), format!("{} · {}", shown.desk.label, hall.name))
-        })
-    });
-
-    let field = |name, label, kind, default: String| {
-        let value = Some(value(name)).filter(|text| !text.is_empty()).unwrap_or(default);
-        Field::input(kind, name, locale.t(label)).value(value).required(true)
-    };
-    let date = field("date", "date", "date", today.date.to_string());
-    let starts_at =
-        field("starts_at", "visit-from", "time", String::new()).refused_as(Code::OffGrid);
-    let ends_at = field("ends_at", "visit-until", "time", String::new());
     let guest_name = Field::text(GUEST_NAME, locale.t("guest-name")).value(value(GUEST_NAME));
     let guest_email =
         Field::email("guest/email", locale.t("guest-email")).value(value("guest/email"));
@@ -104,12 +94,7 @@ async fn visit_page(
                 div.columns { (guest_name.show(ctx, problem)) (guest_email.show(ctx, problem)) }
             }
 
-            (Field::select("desk", locale.t("desk"), desks, &value("desk")).show(ctx, problem))
-            div.columns {
-                (date.show(ctx, problem))
-                (starts_at.show(ctx, problem))
-                (ends_at.show(ctx, problem))
-            }
+            (place_fields(ctx, today, value, problem))
             button.main { (locale.t("visit-record")) }
         }
     };
@@ -117,6 +102,65 @@ async fn visit_page(
     let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Bookings, title, &main).at_index(read.indexed.index, read.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+/// The fields for the desk, the date and the times. `value` gives a field's value.
+pub(super) fn place_fields(
+    ctx: &PageContext,
+    today: &Today,
+    value: &dyn Fn(&str) -> String,
+    problem: Option<&Problem>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let mut desks = Vec::from_iter(today.halls.iter().flat_map(|(hall, desks)| {
+        desks.iter().map(|shown| {
+            (shown.desk.id.to_string(), format!("{} · {}", shown.desk.label, hall.name))
+        })
+    }));
+
+    // A desk that is no longer listed stays chosen, or saving would move the booking.
+    let chosen = value("desk");
+    if !chosen.is_empty() && desks.iter().all(|(id, _)| *id != chosen) {
+        desks.push((chosen.clone(), locale.t("membership-removed")));
+    }
+
+    let field = |name, label, kind, default: String| {
+        let value = Some(value(name)).filter(|text| !text.is_empty()).unwrap_or(default);
+        Field::input(kind, name, locale.t(label)).value(value).required(true)
+    };
+    let date = field("date", "date", "date", today.date.to_string());
+    let starts_at =
+        field("starts_at", "visit-from", "time", String::new()).refused_as(Code::OffGrid);
+    let ends_at = field("ends_at", "visit-until", "time", String::new());
+
+    html! {
+        (Field::select("desk", locale.t("desk"), desks, &chosen).show(ctx, problem))
+        div.columns {
+            (date.show(ctx, problem))
+            (starts_at.show(ctx, problem))
+            (ends_at.show(ctx, problem))
+        }
+    }
+}
+
+/// The start and the end that the [`place_fields`] give.
+pub(super) fn time_of_form(
+    form: &Form,
+    zone: &TimeZoneName,
+) -> Result<(Instant, Instant), Failure> {
+    let date: LocalDate = form.text("date").parse().map_err(|_| {
+        Failure::field("/date", "not_a_date", "it must be a date, such as 2027-03-01")
+    })?;
+    let starts_at = moment(form, "starts_at", date, zone)?;
+    let mut ends_at = moment(form, "ends_at", date, zone)?;
+    // The field has no 24:00, so 00:00 means the end of the day.
+    if form.text("ends_at").starts_with("00:00") {
+        ends_at = moment(form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
+    }
+    if ends_at <= starts_at {
+        return Err(Failure::field("/ends_at", "not_after_start", "it must be later"));
+    }
+    Ok((starts_at, ends_at))
 }
 
 /// The time of day in a field, on a date.
@@ -155,18 +199,7 @@ async fn book_visit(
     let today = ctx.service().today(caller, Consistency::LOCAL, space, None).await?.value;
     let zone = &today.space.details.time_zone;
 
-    let date: LocalDate = form.text("date").parse().map_err(|_| {
-        Failure::field("/date", "not_a_date", "it must be a date, such as 2027-03-01")
-    })?;
-    let starts_at = moment(form, "starts_at", date, zone)?;
-    let mut ends_at = moment(form, "ends_at", date, zone)?;
-    // The field has no 24:00, so 00:00 means the end of the day.
-    if form.text("ends_at").starts_with("00:00") {
-        ends_at = moment(form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
-    }
-    if ends_at <= starts_at {
-        return Err(Failure::field("/ends_at", "not_after_start", "it must be later"));
-    }
+    let (starts_at, ends_at) = time_of_form(form, zone)?;
 
     let has_guest = form.optional(GUEST_NAME).is_some();
     let user = match form.optional("user") {
@@ -186,6 +219,6 @@ async fn book_visit(
     let booked = with_retries(call).await?;
 
     let day =
-        links::with_query(today::PATH, [("space", space.to_owned()), ("date", date.to_string())]);
+        links::with_query(today::PATH, [("space", space.to_owned()), ("date", form.text("date"))]);
     Ok(undo::notice(staff_ctx, StaffAction::Book, booked.value)?.at(ctx, &day, ""))
 }

@@ -52,7 +52,8 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
     }
 }
 
-/// The part of a booking's page that says that it is waived, or offers that to staff.
+/// The part of a booking's page that says that it is waived, or offers that to staff, and
+/// a correction.
 pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let locale = &ctx.locale;
     let booking = &details.booking;
@@ -75,6 +76,8 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ma
         } @else if is_staff {
             p { (link(ctx, details, &format!("/bookings/{}", booking.id))) }
         }
+        @let correct = super::correct::link(ctx, details);
+        @if !correct.0.is_empty() { p { (correct) } }
     }
 }
 

@@ -48,6 +48,9 @@ impl Sheet<'_> {
                 div #sheet-summary {
                     (self.summary_line(shown, desk, *time))
                     (self.rolling_note(shown))
+                    @if let Some(percent) = desk.charge_percent().get() && !only_shrinks {
+                        (allowances::weight(&ctx.locale, percent, time.to.ms_since(time.from)))
+                    }
                     (allowances::uses(&ctx.locale, &shown.preview.uses))
                     (overage::accepted(&shown.preview.uses))
                     @if has_terms {

@@ -194,7 +194,9 @@ impl Sheet<'_> {
     /// what is left.
     fn shorter_time(&self, day: &Day, desk: &Desk, time: TimeRange) -> Markup {
         let fitting = || {
-            let allowance_ends = time.from.plus_ms(*day.allowance_ms.get(&desk.kind())?);
+            let percent = u64::from(desk.charge_percent().unwrap_or(100));
+            let fitting_ms = (day.allowance_ms.get(&desk.kind())? * 100).checked_div(percent)?;
+            let allowance_ends = time.from.plus_ms(fitting_ms);
             let slot_ends = day.slots_of(desk).map(|slot| slot.interval.ends());
             let end = slot_ends.filter(|at| *at <= allowance_ends).max()?;
             Interval::new(time.from, end).ok().filter(|part| part.ends() < time.to)

@@ -26,6 +26,7 @@ mod zones;
 
 use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
+use mesto_booking::{memberships::timeline::Period, spaces::calendar::LocalDate};
 
 pub use self::{error::FileError, rows::Rows, table::FileTable, typed_date::TypedDate};
 pub(crate) use rows::guest_cell;
@@ -68,8 +69,24 @@ impl FileKind {
         use Field::*;
         match self {
             Self::Members => &[
-                Email, Name, FirstName, LastName, Role, Plan, Team, Phone, Status, Active,
-                Inactive, Space,
+                Email,
+                Name,
+                FirstName,
+                LastName,
+                Role,
+                Plan,
+                PlanFrom,
+                PlanUntil,
+                Team,
+                TeamFrom,
+                TeamUntil,
+                MembershipUntil,
+                CustomerRef,
+                Phone,
+                Status,
+                Active,
+                Inactive,
+                Space,
             ],
             Self::Desks => &[
                 Hall, Label, Zone, Kind, Capacity, Features, X, Y, Status, Active, Inactive, Space,
@@ -94,6 +111,14 @@ pub enum Field {
     Plan,
     Phone,
     Team,
+    /// The first and last days of the plan and of the place in the team.
+    PlanFrom,
+    PlanUntil,
+    TeamFrom,
+    TeamUntil,
+    /// The last day of the membership.
+    MembershipUntil,
+    CustomerRef,
     Hall,
     Label,
     Zone,
@@ -144,6 +169,12 @@ impl Field {
             Self::Plan => "plan",
             Self::Phone => "phone",
             Self::Team => "team",
+            Self::PlanFrom => "plan_from",
+            Self::PlanUntil => "plan_until",
+            Self::TeamFrom => "team_from",
+            Self::TeamUntil => "team_until",
+            Self::MembershipUntil => "membership_until",
+            Self::CustomerRef => "customer_ref",
             Self::Hall => "hall",
             Self::Label => "label",
             Self::Zone => "zone",
@@ -270,6 +301,10 @@ pub struct MemberValues {
     pub plan: Option<String>,
     pub phone: Option<String>,
     pub team: Option<String>,
+    pub plan_dates: Period,
+    pub team_dates: Period,
+    pub membership_until: Option<LocalDate>,
+    pub customer_ref: Option<String>,
     /// Whether the file gives the member a status other than active.
     pub is_inactive: bool,
     /// The slug of the space of a front desk.

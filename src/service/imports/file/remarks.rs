@@ -24,7 +24,7 @@ const MONTHS: &str = "m mm mmm мм";
 /// The words that only describe the values of a field.
 fn descriptions(field: Field) -> &'static str {
     match field {
-        _ if times::FIELDS.contains(&field) => {
+        _ if times::is_time(field) => {
             "yy yyyy jjjj aa aaaa гг гггг h hh ss чч сс ddthh am pm 12 24 12h 24h hour iso 8601 iso8601 format date time время heure hora"
         }
         Field::Email => {
@@ -90,7 +90,7 @@ impl Remark {
     /// Reads the remark in the header of `field`.
     pub(super) fn read(kind: FileKind, field: Field, text: &str) -> Self {
         let mut remark = Self::default();
-        let is_time = times::FIELDS.contains(&field);
+        let is_time = times::is_time(field);
         // A header may be repeated in another language.
         let is_own_name = |text: &str| {
             meaning(kind, &key(text), field == Field::Email)
@@ -128,7 +128,7 @@ impl Remark {
             _ => None,
         });
 
-        let is_time = times::FIELDS.contains(&field);
+        let is_time = times::is_time(field);
         for word in &words {
             let is_known = has(HARMLESS, word)
                 || has(descriptions(field), word)

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
+use mesto_booking::{
+    accounts::account::RoleKind, memberships::timeline::Period, spaces::desk_kind::DeskKind,
+};
 
 use super::{
     BookingValues, Column, DeskRow, Field, FileError, FileKind, FileRow, GuestCells, MemberValues,
@@ -229,13 +231,13 @@ impl Values<'_> {
         }
 
         Ok(match self.contents.kind {
-            FileKind::Members => RowValues::Member(self.member()?),
+            FileKind::Members => RowValues::Member(self.member(spelling)?),
             FileKind::Desks => RowValues::Desk(self.desk()?),
             FileKind::Bookings => RowValues::Booking(self.booking(spelling)?),
         })
     }
 
-    fn member(&self) -> Result<MemberValues, RowProblem> {
+    fn member(&self, spelling: Spelling) -> Result<MemberValues, RowProblem> {
         if self.get(Field::Email).is_some_and(|email| email.contains("#EXT#")) {
             let why = "is a guest's name at Microsoft, and no email address";
             return Err(self.wrong(Field::Email, "malformed", why));
@@ -245,12 +247,19 @@ impl Values<'_> {
         let is_rounded = |cell: &String| {
             cell.to_lowercase().contains("e+") && cell.replace(',', ".").parse::<f64>().is_ok()
         };
-        if phone.as_ref().is_some_and(is_rounded) {
-            let why = "is a number that a spreadsheet has rounded; format the column as text";
-            return Err(self.wrong(Field::Phone, "malformed", why));
+        for field in [Field::Phone, Field::CustomerRef] {
+            if self.text(field).as_ref().is_some_and(is_rounded) {
+                let why = "is a number that a spreadsheet has rounded; format the column as text";
+                return Err(self.wrong(field, "malformed", why));
+            }
         }
 
+        let date = |field| self.local_date(field, spelling);
         Ok(MemberValues {
+            plan_dates: Period { from: date(Field::PlanFrom)?, until: date(Field::PlanUntil)? },
+            team_dates: Period { from: date(Field::TeamFrom)?, until: date(Field::TeamUntil)? },
+            membership_until: date(Field::MembershipUntil)?,
+            customer_ref: self.text(Field::CustomerRef),
             phone,
             team: self.text(Field::Team),
             is_inactive: self.is_active()? == Some(false),

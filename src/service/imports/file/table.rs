@@ -209,7 +209,7 @@ impl FileTable {
             for (column, cell) in self.columns().iter().zip(&cells) {
                 match column.field {
                     _ if column.is_secret => {}
-                    Some(field) if times::FIELDS.contains(&field) => csv.text(cell),
+                    Some(field) if times::is_time(field) => csv.text(cell),
                     _ => csv.name(cell),
                 }
             }

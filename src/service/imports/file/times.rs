@@ -7,6 +7,8 @@ use jiff::{
     tz::{AmbiguousOffset, Offset, TimeZone},
 };
 
+use mesto_booking::spaces::calendar::LocalDate;
+
 use super::{
     DateOrder, Field, FileError, Moment, RowProblem,
     dates::{self, DAY_SECONDS, ParsedDate, Written},
@@ -17,8 +19,8 @@ use super::{
     unread, vocabulary, zones,
 };
 
-/// The fields that hold dates and times.
-pub(super) const FIELDS: [Field; 7] = [
+/// The fields that hold the dates and times of a booking.
+const FIELDS: [Field; 7] = [
     Field::Start,
     Field::End,
     Field::Date,
@@ -28,11 +30,25 @@ pub(super) const FIELDS: [Field; 7] = [
     Field::Time,
 ];
 
+/// The fields that hold the dates of a membership.
+const MEMBERSHIP_FIELDS: [Field; 5] =
+    [Field::PlanFrom, Field::PlanUntil, Field::TeamFrom, Field::TeamUntil, Field::MembershipUntil];
+
+/// The words that people write in place of a last day. Programs write the year 9999.
+const OPEN_ENDS: [&str; 8] =
+    ["open", "ongoing", "never", "unbefristet", "offen", "бессрочно", "indefinido", "indéterminée"];
+
+/// Whether `field` holds a date or a time.
+pub(super) fn is_time(field: Field) -> bool {
+    FIELDS.contains(&field) || MEMBERSHIP_FIELDS.contains(&field)
+}
+
 /// Infers the order of day and month from all dates in the file. If no date depends on it, either
 /// order is returned.
 fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     let columns: Vec<usize> = FIELDS
         .iter()
+        .chain(&MEMBERSHIP_FIELDS)
         .filter_map(|field| contents.index_of(*field))
         .filter(|column| contents.remarks[*column].order.is_none())
         .collect();
@@ -126,6 +142,28 @@ impl Spelling {
         let ends_have_times =
             !contents.is_calendar && !has_dates_at_midnight && ends.any(|cell| cell.contains(':'));
         Ok(Self { order, ends_have_times, has_dates_at_midnight })
+    }
+}
+
+impl Values<'_> {
+    /// The date in a field's cell, unless that is empty or says that there is none.
+    pub(super) fn local_date(
+        &self,
+        field: Field,
+        spelling: Spelling,
+    ) -> Result<Option<LocalDate>, RowProblem> {
+        let has_no_date = |cell: &str| {
+            let is_open =
+                OPEN_ENDS.contains(&cell.to_lowercase().as_str()) || cell.contains("9999");
+            is_open || crate::imports::members::is_placeholder(cell)
+        };
+        if self.get(field).is_none_or(has_no_date) {
+            return Ok(None);
+        }
+
+        let date = TimeColumns::read(self, &[field], spelling)?.date;
+        let date = date.and_then(|date| date.to_string().parse().ok());
+        date.map(Some).ok_or_else(|| self.wrong(field, "invalid_date", "is not a date"))
     }
 }
 

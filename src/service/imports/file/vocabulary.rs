@@ -43,6 +43,41 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "team teamname команда equipo equipe",
             "company companyname компания firma unternehmen empresa entreprise societe",
         ),
+        // A plain "Start date" may be that of an employment, so these name what starts or ends.
+        Field::PlanFrom => (
+            "planfrom planstart planstartdate planstarts firstdayoftheplan тарифс началотарифа \
+             tarifab tarifbeginn plandesde iniciodelplan formuleapartirdu debutdelaformule",
+            "membershipstart membershipstartdate contractstart contractstartdate началодоговора \
+             vertragsbeginn iniciodelcontrato debutducontrat",
+        ),
+        Field::PlanUntil => (
+            "planuntil planto planend planenddate planends lastdayoftheplan тарифдо тарифпо \
+             конецтарифа окончаниетарифа tarifbis tarifende planhasta findelplan formulejusquau \
+             findelaformule",
+            "",
+        ),
+        Field::TeamFrom => (
+            "teamfrom teamstart teamstartdate inteamfrom inteamsince вкомандес imteamab teamab \
+             teambeginn enelequipodesde equipodesde danslequipeapartirdu equipeapartirdu",
+            "",
+        ),
+        Field::TeamUntil => (
+            "teamuntil teamto teamend teamenddate inteamuntil вкомандедо вкомандепо imteambis \
+             teambis teamende enelequipohasta equipohasta danslequipejusquau equipejusquau",
+            "",
+        ),
+        Field::MembershipUntil => (
+            "membershipuntil memberuntil членстводо mitgliedschaftbis mitgliedbis membresiahasta \
+             adhesionjusquau",
+            "membershipend membershipenddate contractend contractenddate окончаниедоговора \
+             vertragsende austritt austrittsdatum findelcontrato finducontrat",
+        ),
+        Field::CustomerRef => (
+            "customerref customerreference customernumber customerno customernr номерклиента \
+             kundennummer kundennr numerodecliente numerodeclient numeroclient",
+            "customerid customercode clientnumber debtornumber кодклиента debitorennummer \
+             debitornummer debitor codigodecliente codeclient",
+        ),
         Field::Phone => (
             "phone phonenumber telephone telephonenumber телефон номертелефона telefon telefonnummer telefono",
             "mobile mobilephone mobilenumber cell cellphone tel мобильный handy mobil movil portable",

@@ -230,12 +230,12 @@ async fn the_file_the_api_and_the_usage_agree_and_members_see_their_own_part() {
         .text;
     let payer = statement["lines"][3]["payer"].as_str().expect("an id");
     assert!(
-        file.contains("included,used,overage,payer,from,until,note,corrects\r\n2026-03,Acme,"),
+        file.contains("included,used,overage,payer,from,until,note,corrects,quantity,code,customer_ref,space\r\n2026-03,Acme,"),
         "{file}"
     );
     assert!(
         file.ends_with(&format!(
-            "2026-03,Acme,boris@example.com,,boris,plan_allowance,room,hours,0,0,2,{payer},,,,\r\n"
+            "2026-03,Acme,boris@example.com,,boris,plan_allowance,room,hours,0,0,2,{payer},,,,,2,,,berlin\r\n"
         )),
         "{file}"
     );

@@ -53,6 +53,10 @@ fn allowances_keep_their_bytes() {
         name: Some(name.clone()),
         allowances: Some(allowances.clone()),
         zones: Some(zones.into()),
+        codes: Added(None),
+        customer_ref: Added(None),
+        from: Added(None),
+        until: Added(None),
     };
     golden.pin(
         "commands",
@@ -75,7 +79,7 @@ fn allowances_keep_their_bytes() {
                 allowance,
                 expires_on,
             },
-            MembershipCommand::RemovePass { since, user, pass },
+            MembershipCommand::RemovePass { since, user, pass, is_mistake: Added(None) },
         ],
     );
     golden.pin(
@@ -94,6 +98,7 @@ fn allowances_keep_their_bytes() {
             team: Some(Some(team)),
             manages_team: Some(true),
             next_plan,
+            dated: Added(None),
         },
     );
     golden.pin(
@@ -105,6 +110,9 @@ fn allowances_keep_their_bytes() {
             zones: zones.into(),
             members: 3,
             version: 4,
+            codes: Added(None),
+            customer_ref: Added(None),
+            dates: Added(None),
         },
     );
     golden.pin(
@@ -125,6 +133,8 @@ fn allowances_keep_their_bytes() {
             expires_on,
             used: 2,
             created_at: at,
+            code: Added(None),
+            covers_from: Added(None),
         },
     );
     golden.pin(
@@ -144,6 +154,7 @@ fn allowances_keep_their_bytes() {
             charges_guests: true,
             team: Some(team),
             team_allowances: Vec::new(),
+            teams_by_day: Added(None),
         },
     );
     let charges = [

@@ -109,6 +109,7 @@ fn the_new_commands_keep_their_bytes() {
         photo: Some(Some(mesto_booking::branding::image::ImageId([7; 8]))),
         approval: Some(Some(true)),
         public_requests: Some(None),
+        charge_percent: Added(None),
     };
-    golden.pin("change_room", Command::ChangeRoom { since, desk, change });
+    golden.pin("change_room", Command::ChangeRoom { since, desk, change, code: Added(None) });
 }

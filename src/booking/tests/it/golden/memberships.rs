@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     Instant, Interval,
+    format::Added,
     ids::{DeskId, MembershipPlanId, SpaceId, UserId, ZoneId},
     memberships::{
         MembershipCommand,
@@ -28,6 +29,7 @@ fn memberships_keep_their_bytes() {
         allowances: Default::default(),
         charges_guests: Default::default(),
         future_members: Default::default(),
+        codes: Added(None),
     };
     let change = PlanChange {
         name: Some(plan.name.clone()),

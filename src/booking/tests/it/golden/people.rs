@@ -36,6 +36,7 @@ fn people_keep_their_bytes() {
         cancel_bookings: true,
         revoke_access: true,
         membership: Default::default(),
+        customer_ref: Added(None),
     };
     let change = Command::ChangeUser {
         user,
@@ -63,6 +64,8 @@ fn people_keep_their_bytes() {
         next_team: Default::default(),
         joined_on: Default::default(),
         team: Default::default(),
+        customer_ref: Added(None),
+        dates: Added(None),
     };
     golden.pin("user_with_details", account);
     let row = MemberRow {
@@ -72,6 +75,8 @@ fn people_keep_their_bytes() {
         plan: None,
         phone: Added("1".parse().ok()),
         team: Default::default(),
+        customer_ref: Added(None),
+        dates: Added(None),
     };
     golden.pin("member_row_with_phone", row);
     let hash = TokenHash::new([3; 32]);

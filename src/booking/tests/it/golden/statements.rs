@@ -3,6 +3,7 @@
 use mesto_booking::{
     Instant, Refusal,
     accounts::identity::AccountEvent,
+    format::Added,
     ids::{BookingId, PassId, TeamId, UserId},
     ledger::EventKind,
     memberships::terms::ProposerCalendar,
@@ -30,7 +31,17 @@ fn the_commands_and_events_keep_their_bytes() {
         ("continue_closing", StatementCommand::ContinueClosing),
         ("waive", StatementCommand::Waive { booking, reason: "Late".parse().unwrap() }),
         ("remove_waiver", StatementCommand::RemoveWaiver { booking }),
-        ("book", StatementCommand::Book { is_visit: true, for_user, desk, placement, info: None }),
+        (
+            "book",
+            StatementCommand::Book {
+                is_visit: true,
+                for_user,
+                desk,
+                placement,
+                info: None,
+                occupied: Added(None),
+            },
+        ),
         (
             "record_sales",
             StatementCommand::RecordSales {
@@ -63,7 +74,7 @@ fn the_commands_and_events_keep_their_bytes() {
 
 #[test]
 fn the_records_keep_their_bytes() {
-    let world = crate::released::statements::world();
+    let world = crate::released::statements::world(9);
     Golden::open("statements_stored")
         .pin_records(&world.store, |byte| (0xd8..=0xf0).contains(&byte));
 }

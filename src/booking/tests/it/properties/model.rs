@@ -251,6 +251,9 @@ impl Model {
             whole_slots: Default::default(),
             is_closed_by_staff: Default::default(),
             never_stood: Default::default(),
+            charge_percent: Added(None),
+            charged_until: Added(None),
+            is_at_own_desk: Added(None),
         }
     }
 

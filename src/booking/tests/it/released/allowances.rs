@@ -64,6 +64,10 @@ pub(super) fn world() -> World {
             name: "Acme".parse().ok(),
             allowances: Some(vec![one_day]),
             zones: Some([zones[0]].into()),
+            codes: Added(None),
+            customer_ref: Added(None),
+            from: Added(None),
+            until: Added(None),
         },
         expected_version: None,
     };
@@ -82,6 +86,7 @@ pub(super) fn world() -> World {
                 team: Some(team),
                 manages_team: Some(team.is_some()),
                 next_plan: None,
+                dated: Added(None),
             },
             ..AccountDetailsChange::default()
         })),
@@ -123,7 +128,12 @@ pub(super) fn world() -> World {
     book(&mut world, 3).unwrap_err();
     let user = boris;
     let pass = pass.id;
-    submit(&mut world, staff, MembershipCommand::RemovePass { since, user, pass }).unwrap();
+    submit(
+        &mut world,
+        staff,
+        MembershipCommand::RemovePass { since, user, pass, is_mistake: Added(None) },
+    )
+    .unwrap();
 
     let delete = || MembershipCommand::DeleteTeam { since, team: team.id };
     submit(&mut world, staff, delete()).unwrap_err();

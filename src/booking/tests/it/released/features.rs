@@ -39,7 +39,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 14] {
+pub(super) fn worlds() -> [(String, World); 15] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -54,7 +54,8 @@ pub(super) fn worlds() -> [(String, World); 14] {
         ("configuration, undo and recount", undo_and_recount()),
         ("the front desk's undo and a new address", front_desk()),
         ("a review and the index of history", review()),
-        ("statements", super::statements::world()),
+        ("statements", super::statements::world(mesto_booking::format::NEWEST)),
+        ("membership dates", super::dates::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -285,6 +286,8 @@ fn imports() -> World {
         role: Some(Role::Member),
         plan: None,
         team: Default::default(),
+        customer_ref: Added(None),
+        dates: Added(None),
     });
     for invite in [false, true, true] {
         let rows = rows.to_vec();

@@ -240,7 +240,10 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
         description: Some("Bright".parse().ok()),
         ..Default::default()
     };
-    world.must(Actor::Operator, Command::ChangeRoom { since, desk: room, change });
+    world.must(
+        Actor::Operator,
+        Command::ChangeRoom { since, desk: room, change, code: Added(None) },
+    );
     world.must(Actor::Member(anna), Command::UndoOwnBooking { since, booking: bookings[0].id });
 }
 

@@ -28,8 +28,9 @@ fn change_membership(world: &mut World, command: MembershipCommand) -> Outcome {
     world.must(Actor::Operator, Command::Membership { since: Since, command })
 }
 
-pub(crate) fn world() -> World {
+pub(crate) fn world(format: u32) -> World {
     let mut world = World::new();
+    world.format = format;
     let (_, _, desk) = world.make_one_desk();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let since = Since;
@@ -45,8 +46,15 @@ pub(crate) fn world() -> World {
     ) else {
         panic!("a plan is saved");
     };
-    let change =
-        TeamChange { name: "Acme".parse().ok(), allowances: Some(vec![allowance]), zones: None };
+    let change = TeamChange {
+        name: "Acme".parse().ok(),
+        allowances: Some(vec![allowance]),
+        zones: None,
+        codes: Added(None),
+        customer_ref: Added(None),
+        from: Added(None),
+        until: Added(None),
+    };
     let Outcome::Team(team) = change_membership(
         &mut world,
         MembershipCommand::SaveTeam { since, team: None, change, expected_version: None },
@@ -71,7 +79,12 @@ pub(crate) fn world() -> World {
         }
     };
     world.must(staff, set_terms(anna, Some(plan.id), Some(team.id), None));
-    let details = Added(Some(PassDetails { name: "Trial".parse().ok(), given_on: today }));
+    let details = Added(Some(PassDetails {
+        name: "Trial".parse().ok(),
+        given_on: today,
+        code: Added(None),
+        covers_from: Added(None),
+    }));
     change_membership(
         &mut world,
         MembershipCommand::GivePass { since, user: boris, allowance, expires_on: None, details },
@@ -81,7 +94,15 @@ pub(crate) fn world() -> World {
         let placement = world.place(desk, interval);
         match world.must(
             staff,
-            StatementCommand::Book { is_visit, for_user, desk, placement, info }.into(),
+            StatementCommand::Book {
+                is_visit,
+                for_user,
+                desk,
+                placement,
+                info,
+                occupied: Added(None),
+            }
+            .into(),
         ) {
             Outcome::Booking(booking) => booking.id,
             other => panic!("{other:?}"),

@@ -59,8 +59,15 @@ fn only_a_teams_members_seat_guests_in_its_zone() {
     let mut office = Office::new(guests_per_member(1));
     let Office { anna, boris, zone, zone_desks, .. } = office;
 
-    let change =
-        TeamChange { name: "Acme".parse().ok(), allowances: None, zones: Some([zone].into()) };
+    let change = TeamChange {
+        name: "Acme".parse().ok(),
+        allowances: None,
+        zones: Some([zone].into()),
+        codes: Added(None),
+        customer_ref: Added(None),
+        from: Added(None),
+        until: Added(None),
+    };
     let save =
         MembershipCommand::SaveTeam { since: Since, team: None, change, expected_version: None };
     let Outcome::Team(team) = office.administer(save) else { panic!("no team") };

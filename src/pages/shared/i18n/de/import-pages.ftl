@@ -151,3 +151,5 @@ import-row-archived = Archiviert
 import-row-full = Kein Platz mehr
 import-plans-missing = Diese Tarife gibt es noch nicht: { $list }. Sie werden ohne Limits angelegt; diese legen Sie unter „Tarife“ fest.
 import-plans-create = Tarife anlegen
+import-row-membership-ended = Diese Mitgliedschaft ist beendet. Um sie neu zu beginnen, geben Sie dem Tarif einen ersten Tag
+import-row-month-closed = Dieses Datum liegt in einem abgeschlossenen Monat

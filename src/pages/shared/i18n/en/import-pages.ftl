@@ -151,3 +151,5 @@ import-row-archived = Archived
 import-row-full = No room left
 import-plans-missing = These plans don't exist yet: { $list }. They are created without limits, which you can set under Plans.
 import-plans-create = Create the plans
+import-row-membership-ended = This membership has ended. To begin it again, give the plan a first day
+import-row-month-closed = This date is in a closed month

@@ -151,3 +151,5 @@ import-row-archived = Archivado
 import-row-full = No queda sitio
 import-plans-missing = Estos planes aún no existen: { $list }. Se crean sin límites, que puedes fijar en Planes.
 import-plans-create = Crear los planes
+import-row-membership-ended = Esta membresía ha terminado. Para reanudarla, indique el primer día del plan
+import-row-month-closed = Esta fecha está en un mes cerrado

@@ -151,3 +151,5 @@ import-row-archived = Archivé
 import-row-full = Plus de place
 import-plans-missing = Ces formules n’existent pas encore : { $list }. Elles sont créées sans limites, à définir dans Formules.
 import-plans-create = Créer les formules
+import-row-membership-ended = Cette adhésion a pris fin. Pour la reprendre, indiquez le premier jour de la formule
+import-row-month-closed = Cette date tombe dans un mois clôturé

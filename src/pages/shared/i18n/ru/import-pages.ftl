@@ -151,3 +151,5 @@ import-row-archived = В архиве
 import-row-full = Больше нет места
 import-plans-missing = Таких тарифов пока нет: { $list }. Они будут созданы без лимитов; задать их можно в разделе «Тарифы».
 import-plans-create = Создать тарифы
+import-row-membership-ended = Это членство закончилось. Чтобы возобновить его, укажите первый день тарифа
+import-row-month-closed = Эта дата попадает в закрытый месяц

@@ -66,7 +66,7 @@ impl WorksheetLayout {
 /// Names are read as the worksheet shows them. Numbers and times are read by their values, since a
 /// format may round them.
 fn is_name(field: Field) -> bool {
-    !(times::FIELDS.contains(&field)
+    !(times::is_time(field)
         || field.may_repeat()
         || matches!(field, Field::Capacity | Field::X | Field::Y | Field::AllDay))
 }

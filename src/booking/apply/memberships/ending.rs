@@ -1,0 +1,229 @@
+//! Ending a membership on a date, and undoing a member's last dated change.
+
+use crate::{
+    accounts::{account::User, identity::AccountEvent},
+    apply::{Applier, check_version},
+    format::Since,
+    ids::UserId,
+    instant::Instant,
+    keys,
+    memberships::{
+        dates::{LastChange, LostAssignment, MembershipDates},
+        pass::Pass,
+        saved::SavedAction,
+        timeline::{DayStart, Status},
+    },
+    query,
+    reply::{Invalid, Outcome, Refusal},
+    spaces::calendar::LocalDate,
+    statistics::Month,
+};
+
+/// How many endings in a row one Undo takes back.
+const MAX_ENDINGS: usize = 8;
+
+impl Applier<'_> {
+    /// Ends a member's plan, team and assignments before the day `end`. It writes even if it
+    /// refuses, so it must run atomically.
+    pub(super) fn end_membership(
+        &mut self,
+        id: UserId,
+        end: DayStart,
+        cancels_bookings: bool,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let mut user = self.account(id)?;
+        check_version(expected_version, user.version)?;
+        if end.date <= first_day_of_membership(&user, &self.dates_of(&user)) {
+            return Err(Refusal::Invalid(Invalid::EndBeforeStart));
+        }
+
+        self.store_ending(&mut user, end, cancels_bookings)?;
+        Ok(Outcome::User(user))
+    }
+
+    /// As [`Self::end_membership`], without its checks of the caller and of the first day.
+    pub(in crate::apply) fn store_ending(
+        &mut self,
+        user: &mut User,
+        end: DayStart,
+        cancels_bookings: bool,
+    ) -> Result<(), Refusal> {
+        let id = user.id;
+        self.check_days([end].into_iter())?;
+        let until = end.date.previous().ok_or(Refusal::BadCommand)?;
+
+        // Another date for the same ending starts from what the member had before the first.
+        let present = self.dates_of(user);
+        let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id);
+        let last = last.filter(|last| !last.endings.is_empty());
+        let mut last = last.unwrap_or_else(|| self.without_end(user, &present));
+
+        // A last day within a pause is the last day of what came before that pause.
+        let mut new = last.before.clone();
+        let pause = new
+            .plans
+            .spans()
+            .find(|span| span.status == Status::Left && span.period().contains(until));
+        if let Some(start) = pause.and_then(|pause| pause.start) {
+            new.remove_end(start);
+        }
+        new.plans.fill(end, None, Status::Left);
+        new.teams.fill(end, None, Status::Without);
+        self.check_new_dates(&present, &new)?;
+
+        if let Some(changed) = present.first_difference(&new) {
+            self.store_dates(user, new, Month::of(changed));
+            self.restore_manager(user, &last);
+            self.save_user(user);
+            self.note(AccountEvent::MembershipEnded { since: Since, user: id, until });
+        }
+        last.desks = self.end_assignments(id, end, &last.desks)?;
+        if cancels_bookings {
+            self.cancel_from(id, end);
+        }
+        self.restore_lost_passes(id, present.final_end());
+        self.take_later_passes(id, end.date)?;
+
+        last.endings.push(self.stamp.index);
+        if last.endings.len() > MAX_ENDINGS {
+            last.endings.remove(0);
+        }
+        keys::LAST_MEMBERSHIP_CHANGE.put(self.store, id, &last);
+        Ok(())
+    }
+
+    /// A member's dates and desks without the end of their membership. A team or a desk with the
+    /// same last day ends only because of it.
+    fn without_end(&self, user: &User, present: &MembershipDates) -> LastChange {
+        let mut last = LastChange {
+            at: self.now(),
+            before: present.clone(),
+            was_manager: user.team.is_some_and(|membership| membership.is_manager),
+            desks: Vec::new(),
+            endings: Vec::new(),
+        };
+        let Some(end) = present.final_end() else {
+            return last;
+        };
+
+        last.before.remove_end(end);
+        let last_day = end.date.previous().unwrap_or(end.date);
+        for (desk, period) in query::leaving::assignments_from(self.store, user.id, last_day) {
+            if period.until == Some(last_day) {
+                last.desks.push(LostAssignment { desk: desk.id, start: end, end: None });
+            }
+        }
+        last
+    }
+
+    /// Takes back the passes that a member could no longer use, and keeps them for an Undo.
+    fn take_later_passes(&mut self, user: UserId, end: LocalDate) -> Result<(), Refusal> {
+        for pass in query::leaving::passes_from(self.store, user, end) {
+            self.remove_pass(user, pass.id, true)?;
+            keys::LOST_PASS.put(self.store, (user, pass.id), &Pass { used: 0, ..pass });
+        }
+        Ok(())
+    }
+
+    /// Gives back the passes that the end on this day has taken, and forgets those of earlier ends.
+    fn restore_lost_passes(&mut self, user: UserId, end: Option<DayStart>) {
+        for pass in keys::LOST_PASS.all_of(self.store, user) {
+            keys::LOST_PASS.delete(self.store, (user, pass.id));
+            let first = pass.covers_from.filter(|first| end.is_some_and(|end| end.date <= *first));
+            if first.is_some_and(|first| self.check_open(first).is_ok()) {
+                self.store_pass(&pass, None);
+            }
+        }
+    }
+
+    /// Cancels a member's series and bookings from a day on, as far as they have not started.
+    fn cancel_from(&mut self, user: UserId, day: DayStart) {
+        let leaving = query::leaving::bookings_from(self.view(), user, day.date);
+
+        for series in query::leaving::series_from(self.view(), user, day.date, &leaving) {
+            let starts = leaving.iter().filter(|booking| booking.series == Some(series.id));
+            let first = starts.map(|booking| booking.interval.starts()).fold(day.at, Instant::min);
+            // A series with nothing left to give up stays as it is.
+            self.cancel_series(series.id, Some(first), None, Some((day.date, LocalDate::LAST)))
+                .ok();
+        }
+
+        for booking in leaving {
+            let booking = self.stored_booking(booking.id);
+            if booking.is_active() {
+                self.save_for_undo(&booking, SavedAction::Cancellation(booking.id));
+                self.cancel(booking);
+            }
+        }
+    }
+
+    /// Gives a member the dates that they had before their last dated change. It writes even if it
+    /// refuses, so it must run atomically.
+    pub(super) fn undo_membership_change(
+        &mut self,
+        id: UserId,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let mut user = self.account(id)?;
+        check_version(expected_version, user.version)?;
+        let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id);
+        let last = last.ok_or(Refusal::Invalid(Invalid::NoMembershipChange))?;
+
+        let present = self.dates_of(&user);
+        self.check_new_dates(&present, &last.before)?;
+        let from = present.first_difference(&last.before).unwrap_or_else(|| self.today());
+
+        self.store_dates(&mut user, last.before.clone(), Month::of(from));
+        self.restore_manager(&mut user, &last);
+        self.save_user(&mut user);
+        self.restore_assignments(id, &last.desks)?;
+        if !last.endings.is_empty() {
+            self.restore_lost_passes(id, present.final_end());
+            keys::UNDONE_ENDINGS.put(self.store, id, &(self.stamp.index, last.endings));
+        }
+
+        self.note(AccountEvent::MembershipDatesChanged { since: Since, user: id, from });
+        Ok(Outcome::User(user))
+    }
+
+    /// Makes a member who is back in the team that they managed its manager again.
+    fn restore_manager(&mut self, user: &mut User, last: &LastChange) {
+        let former_team = last.before.teams.present(last.before.as_of).status.id();
+        let has_just_returned = user.team.is_some_and(|membership| !membership.is_manager)
+            && user.team() == former_team
+            && self.has_joined_in_this_entry(user);
+        if last.was_manager && has_just_returned {
+            self.set_team(user, former_team, Some(true));
+        }
+    }
+
+    /// Whether an account that is not saved yet has another team than the stored one.
+    fn has_joined_in_this_entry(&self, user: &User) -> bool {
+        keys::USER.get(self.store, user.id).is_some_and(|stored| stored.team() != user.team())
+    }
+
+    /// Ends the dates of an account that is being erased. Today is still invoiced.
+    pub(super) fn end_dates_of_erased(&mut self, user: &mut User) {
+        let end = self.after_today();
+        let mut dates = self.dates_of(user);
+        dates.plans.end_at_once(end, Status::Left);
+        dates.teams.end_at_once(end, Status::Without);
+        self.store_dates(user, dates, self.month());
+
+        for pass in keys::LOST_PASS.all_of(self.store, user.id) {
+            keys::LOST_PASS.delete(self.store, (user.id, pass.id));
+        }
+    }
+}
+
+/// The day before which a membership cannot end: that of the account, or of an earlier plan or
+/// team.
+fn first_day_of_membership(user: &User, dates: &MembershipDates) -> LocalDate {
+    let created = user.joined_on.or(LocalDate::from_days(user.created_at.day().number()));
+    let first_plan = dates.plans.steps().first().map(|step| step.day.date);
+    let first_team = dates.teams.steps().first().map(|step| step.day.date);
+    [created, first_plan, first_team].into_iter().flatten().min().unwrap_or(LocalDate::LAST)
+}

@@ -1,0 +1,137 @@
+//! Correcting the time, the desk or the person of a booking that is over.
+
+use crate::{
+    apply::{Applier, bookings::Draft, check_version},
+    authorization::{own_booking, user_booked_for},
+    bookings::{
+        admission::Admission,
+        booking::Booking,
+        judge::{Admitted, Rule, check_coherent},
+        origin::Origin,
+    },
+    format::{Added, Since},
+    ids::index_of,
+    ledger::EventKind,
+    memberships::settlement::SettlementCause,
+    reply::{Invalid, Refusal},
+    statements::{Correction, Exception},
+};
+
+impl Applier<'_> {
+    /// Corrects a booking. It writes even if it refuses, so it must run atomically.
+    pub(super) fn correct_booking(&mut self, correction: &Correction) -> Result<Booking, Refusal> {
+        let old = self.booking_to_correct(correction)?;
+        let user = correction.user.unwrap_or(old.user);
+        let time = correction.occupied.unwrap_or(correction.placement.interval);
+        if (old.user, old.desk, old.interval) == (user, correction.desk, time) {
+            return Ok(old);
+        }
+
+        // Its present place must not stand in its own way.
+        self.lift(&old);
+        self.remember_rows_of(&old);
+        let admitted = self.admit_correction(&old, correction)?;
+
+        // A series and a group list their bookings, and must not show another person's.
+        let is_listed = old.series.is_some() || old.group.is_some();
+        let new = if user != old.user && is_listed {
+            self.commit_withdrawal(&old);
+            self.create(&admitted, Draft::default())
+        } else {
+            self.replace_with(&old, &admitted)
+        };
+
+        let what = Exception::Corrected(Since);
+        self.record(new.space, EventKind::Exception { booking: new.id, what });
+        Ok(new)
+    }
+
+    fn booking_to_correct(&self, correction: &Correction) -> Result<Booking, Refusal> {
+        check_coherent(&correction.placement)?;
+        let old = own_booking(self.store, self.actor, correction.booking)?;
+        self.require_staff_of(old.space)?;
+        self.require_staff_of(correction.placement.space)?;
+        check_version(correction.expected_version, old.version)?;
+        if correction.placed_from != old.version {
+            return Err(self.stale_schedule(old.space));
+        }
+
+        if old.cancelled_at.is_some() {
+            return Err(Refusal::BookingCancelled);
+        }
+        let time = correction.occupied.unwrap_or(correction.placement.interval);
+        if !old.is_correctable(self.now()) || time.ends() > self.now() {
+            return Err(Refusal::Invalid(Invalid::CorrectionAhead));
+        }
+        if old.is_anonymous() && self.customer_of(&old).is_none() {
+            return Err(Refusal::Invalid(Invalid::AnonymousMonth));
+        }
+
+        let user = correction.user.unwrap_or(old.user);
+        if user != old.user {
+            if old.is_guest() {
+                return Err(Refusal::Invalid(Invalid::CorrectionOfGuest));
+            }
+            user_booked_for(self.store, self.actor, Some(user), correction.desk)?;
+            self.check_is_member(Some(user), &correction.placement)?;
+        }
+        self.check_visit(Some(user), &correction.placement).map_err(Refusal::Invalid)?;
+        Ok(old)
+    }
+
+    fn admit_correction(
+        &self,
+        old: &Booking,
+        correction: &Correction,
+    ) -> Result<Admitted, Refusal> {
+        let user = correction.user.unwrap_or(old.user);
+        let admission = Admission::new(self.view(), Origin::Visit, user).for_guest(old.is_guest());
+        let case = admission.case(correction.desk, &correction.placement)?;
+        if !case.is_in(correction.placement.space) {
+            return Err(Refusal::BadCommand);
+        }
+        if let Some(occupied) = correction.occupied {
+            case.occupy_only(occupied)?;
+        }
+
+        // The desk's hours and state may have changed since, which says nothing about time that the
+        // booking has had.
+        let keeps_place =
+            old.desk == correction.desk && old.charged().covers(correction.placement.interval);
+        case.admit_by(if keeps_place { Rule::OF_SHORTER_VISITS } else { Rule::OF_VISITS })
+    }
+
+    /// Gives a lifted booking its corrected place and person.
+    fn replace_with(&mut self, old: &Booking, admitted: &Admitted) -> Booking {
+        let mut new = Booking {
+            user: admitted.user,
+            space: admitted.desk.space,
+            hall: admitted.desk.hall,
+            desk: admitted.desk.id,
+            check_in: None,
+            charged_until: Added(None),
+            ..admitted.place(old)
+        };
+        new.slots = new.slots.max(1);
+        if new.desk == old.desk {
+            new.zone = old.zone;
+            new.kind = old.kind;
+            new.charge_percent = old.charge_percent;
+        }
+
+        if new.user != old.user {
+            new.waived_minutes = Added(None);
+            self.erase_booking_info(old);
+            self.erase_attendees(old);
+        } else if old.is_waived() {
+            new.waived_minutes = Added(Some(super::exceptions::minutes_of(new.charged())));
+        }
+        self.commit_correction(old, &mut new);
+
+        // The former payer gives the time back first. A pass that was given after the booking does
+        // not pay for it.
+        self.mark_unsettled(old, SettlementCause::Other);
+        self.mark_unsettled(&new, SettlementCause::Booked(index_of(old.id.number())));
+        new
+    }
+}

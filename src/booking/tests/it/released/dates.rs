@@ -1,0 +1,114 @@
+//! A history with the commands and records of membership dates and corrections.
+
+use mesto_booking::{
+    Actor, Command, Outcome, Refusal,
+    accounts::account::AccountDetailsChange,
+    format::{Added, Since},
+    ids::UserId,
+    memberships::{
+        MembershipCommand,
+        assignment::DeskChange,
+        dates::DatedChange,
+        plan::PlanChange,
+        terms::MembershipChange,
+        timeline::{DayStart, PeriodChange},
+    },
+    statements::{Correction, StatementCommand, codes::CodesChange},
+    statistics::Month,
+};
+
+use crate::{
+    retention::pass_until,
+    world::{World, hour, local_of, moment},
+};
+
+fn day(number: u64) -> DayStart {
+    let at = moment(number, 0);
+    DayStart { date: local_of(at).date, at }
+}
+
+fn membership(command: MembershipCommand) -> Command {
+    Command::Membership { since: Since, command }
+}
+
+fn end(user: UserId, end: DayStart) -> Command {
+    let expected_version = None;
+    membership(MembershipCommand::EndMembership {
+        since: Since,
+        user,
+        end,
+        cancel_bookings: true,
+        expected_version,
+    })
+}
+
+pub(crate) fn world() -> World {
+    let mut world = World::new();
+    let (_, _, desk) = world.make_one_desk();
+    let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
+    let staff = Actor::Operator;
+    let today = day(1).date;
+
+    let codes = CodesChange { own: Some("FLEX".parse().ok()), of_allowances: Vec::new() };
+    let change = PlanChange {
+        name: "Flex".parse().ok(),
+        codes: Added(Some(codes)),
+        ..PlanChange::default()
+    };
+    let save = MembershipCommand::SavePlan { plan: None, change, expected_version: None };
+    let Outcome::MembershipPlan(plan) = world.must(staff, membership(save)) else {
+        panic!("a plan is saved");
+    };
+    let dated = DatedChange {
+        today,
+        plan: Some(PeriodChange::from_day(Some(plan.id), day(2))),
+        team: None,
+    };
+    let details = AccountDetailsChange {
+        membership: MembershipChange { dated: Added(Some(dated)), ..MembershipChange::default() },
+        customer_ref: Added(Some("C-1".parse().ok())),
+        ..AccountDetailsChange::default()
+    };
+    let details = Added(Some(details));
+    world.must(
+        staff,
+        Command::ChangeUser {
+            user: anna,
+            role: None,
+            disabled: None,
+            plan: Added(None),
+            details,
+            expected_version: None,
+        },
+    );
+
+    let assignment = Some(PeriodChange::from_day(Some(anna), day(6)));
+    let change = DeskChange { today, assignment, active: None, code: Some("DESK".parse().ok()) };
+    world.must(staff, membership(MembershipCommand::ChangeDesk { since: Since, desk, change }));
+    let booking = world.book(anna, desk, hour(2, 9));
+
+    pass_until(&mut world, moment(40, 0));
+    world.must(staff, StatementCommand::Close { month: Month::of(today) }.into());
+    let correction = Correction {
+        booking,
+        user: Some(boris),
+        desk,
+        placement: world.place(desk, hour(2, 10)),
+        occupied: None,
+        placed_from: 1,
+        expected_version: None,
+    };
+    world.must(staff, StatementCommand::Correct { since: Since, correction }.into());
+
+    let too_early = world.submit(staff, end(anna, day(3))).result;
+    assert_eq!(too_early, Err(Refusal::MonthClosed(Since, Month::of(today))));
+    world.must(staff, end(anna, day(45)));
+    let undo = MembershipCommand::UndoMembershipChange {
+        since: Since,
+        user: anna,
+        expected_version: None,
+    };
+    world.must(staff, membership(undo));
+    world.must(staff, end(anna, day(50)));
+    world
+}

@@ -1,0 +1,58 @@
+//! The fields for first and last days and for codes, which a cluster in an older format lacks.
+
+use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
+use mesto_booking::{gate, memberships::timeline::Period, text};
+
+use crate::shared::{context::PageContext, draft::Draft, field::Field, form::Form, locale::Locale};
+
+pub(in crate::admin) fn are_offered(ctx: &PageContext) -> bool {
+    ctx.service().is_enabled(gate::HAS_MEMBERSHIP_DATES)
+}
+
+/// The fields `{prefix}from` and `{prefix}until`. They are empty, unless their form was refused.
+pub(in crate::admin) fn fields(
+    ctx: &PageContext,
+    prefix: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let first = format!("{prefix}from");
+    let sent = sent.filter(|(form, _)| !form.all(&first).is_empty());
+    let field = |name: &str, label| {
+        let typed = sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+        Field::input("date", name, ctx.locale.t(label)).value(typed)
+    };
+
+    let problem = sent.map(|(_, problem)| problem);
+    html! {
+        (field(&first, "first-day").refused_as(Code::MonthClosed).show(ctx, problem))
+        (field(&format!("{prefix}until"), "last-day").show(ctx, problem))
+    }
+}
+
+/// The field for a code or a customer number; empty in an older format.
+pub(in crate::admin) fn code_field(
+    ctx: &PageContext,
+    draft: Draft<'_>,
+    (name, label): (&str, &str),
+    stored: Option<&text::Code>,
+) -> Markup {
+    let stored = stored.map(ToString::to_string).unwrap_or_default();
+    html! {
+        @if are_offered(ctx) { (draft.field(Field::text(name, ctx.locale.t(label)), &stored)) }
+    }
+}
+
+/// The value of an optional field for a request: `None` if the form lacks it, and `Some(None)` if
+/// it is empty.
+pub(in crate::admin) fn sent(form: &Form, name: &str) -> Option<Option<String>> {
+    form.all(name).first().map(|_| form.optional(name))
+}
+
+/// Such as "from 1 Mar 2027, until 30 Jun 2027"; empty without dates.
+pub(in crate::admin) fn in_words(locale: &Locale, period: Period) -> String {
+    let with_date = |id, date| locale.t_with(id, &[("date", locale.date(date).into())]);
+    let from = period.from.map(|date| with_date("statement-from", date));
+    let until = period.until.map(|date| with_date("pass-until", date));
+    Vec::from_iter(from.into_iter().chain(until)).join(", ")
+}

@@ -1,0 +1,194 @@
+//! The form with which staff correct the person, the desk or the time of a booking that is over.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use axum::{extract::Path, response::Response};
+use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_booking::{Instant, gate, query::BookingDetails};
+use mesto_service::{Consistency, Failure, bookings::booking::Move, spaces::local_time::LocalTime};
+
+use super::visit::{place_fields, time_of_form};
+use crate::{
+    PageResult,
+    admin::{
+        context::StaffContext,
+        form_problem,
+        layout::{Section, page},
+        undo,
+    },
+    shared::{
+        alert::alert,
+        calls::{read, with_retries},
+        context::PageContext,
+        form::Form,
+        links,
+        picker::{self, Picker},
+    },
+    spaces::booking_id,
+};
+
+fn path(details: &BookingDetails) -> String {
+    format!("/admin/bookings/{}/correct", details.booking.id)
+}
+
+/// For staff: the link to the form. Empty for a booking that cannot be corrected.
+pub(crate) fn link(ctx: &PageContext, details: &BookingDetails) -> Markup {
+    let booking = &details.booking;
+    let service = ctx.service();
+    let can_correct = service.is_enabled(gate::CORRECTS_PAST_BOOKINGS)
+        && ctx.caller().is_some_and(|caller| caller.manages(booking.space))
+        && booking.is_correctable(Instant::from_ms(service.now_ms()))
+        && (!booking.is_anonymous() || booking.is_guest());
+
+    let word = ctx.locale.t("correct");
+    html! {
+        @if can_correct {
+            @let when = ctx.interval(booking.interval, &details.time_zone);
+            a href=(path(details)) aria-label={ (word) ": " (details.desk_label) ", " (when) } {
+                (word) "…"
+            }
+        }
+    }
+}
+
+/// The fields of the form, as a booking fills them.
+fn fields_of(details: &BookingDetails) -> [(&'static str, String); 4] {
+    let booking = &details.booking;
+    let local = |at| LocalTime::of(at, &details.time_zone);
+    let clock = |time: LocalTime| format!("{:02}:{:02}", time.minute / 60, time.minute % 60);
+    let start = local(booking.interval.starts());
+
+    [
+        ("desk", booking.desk.to_string()),
+        ("date", start.date.to_string()),
+        ("starts_at", clock(start)),
+        ("ends_at", clock(local(booking.interval.ends()))),
+    ]
+}
+
+pub(crate) async fn form(staff_ctx: StaffContext, Path(id): Path<String>) -> PageResult {
+    form_page(&staff_ctx, &id, None).await
+}
+
+async fn form_page(
+    staff_ctx: &StaffContext,
+    id: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let id = booking_id(id)?;
+    let found = read(|consistency| service.booking(caller, consistency, id)).await?;
+    let details = &found.indexed.value.details;
+    let booking = &details.booking;
+    let space = booking.space.to_string();
+    let today = service.today(caller, Consistency::LOCAL, &space, None).await?.value;
+
+    let stored = fields_of(details);
+    let value = |name: &str| match sent {
+        Some((form, _)) => form.text(name),
+        None => stored
+            .iter()
+            .find(|(own, _)| *own == name)
+            .map(|(_, value)| value.clone())
+            .unwrap_or_default(),
+    };
+    let summary = undo::summary(staff_ctx, "correct-which", found.indexed.value.clone())?;
+    let problem = sent.map(|(_, problem)| problem);
+
+    let title = locale.t("correct-title");
+    let main = html! {
+        div.page-head { h1 { (title) } }
+        form.card.stack.book-for method="post" action=(path(details)) data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="version" value=(booking.version);
+            p.user-text { strong { (summary) } }
+            p.hint { (locale.t("correct-why")) }
+            (alert(ctx, problem))
+
+            (place_fields(ctx, &today, &value, problem))
+            @if !booking.is_guest() {
+                (Picker {
+                    name: "user",
+                    label: locale.t("correct-person"),
+                    value: &value("user"),
+                    required: false,
+                }
+                .show(ctx, problem))
+                p.hint { (locale.t("correct-person-hint")) }
+            }
+
+            div.actions {
+                button.main { (locale.t("save")) }
+                a.button href={ "/bookings/" (id) } { (locale.t("back")) }
+            }
+        }
+    };
+
+    let status = problem.map(|problem| problem.code().status());
+    let page =
+        page(ctx, Section::Bookings, title, &main).at_index(found.indexed.index, found.stale);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+pub(crate) async fn submit(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    match correct(&staff_ctx, &id, &form).await {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(super::at_field(failure), &staff_ctx.ctx, &form)?;
+            form_page(&staff_ctx, &id, Some((&form, &problem))).await
+        }
+    }
+}
+
+/// Corrects the booking, and redirects to it with a notice that offers Undo.
+async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Response, Failure> {
+    let StaffContext { ctx, caller, staff } = staff_ctx;
+    let service = ctx.service();
+    let id = id.parse().map_err(|_| Failure::NotFound("booking"))?;
+    let old = read(|consistency| service.booking(caller, consistency, id)).await?;
+    let old = old.indexed.value.details;
+
+    // The fields cannot say a booking of several days, or its seconds. So unchanged ones keep its
+    // time, and an Undo sends the moments themselves.
+    let keeps_time = fields_of(&old)[1..].iter().all(|(name, value)| form.text(name) == *value);
+    let exact = |name| links::instant_in_query(&form.text(name));
+    let (starts_at, ends_at) = match exact("from").zip(exact("to")) {
+        Some(time) => time,
+        None if keeps_time => (old.booking.interval.starts(), old.booking.interval.ends()),
+        None => time_of_form(form, &old.time_zone)?,
+    };
+
+    let space = old.booking.space.to_string();
+    let user = match form.optional("user") {
+        Some(typed) => Some(picker::booked_for(ctx, staff, &space, "user", &typed).await?),
+        None => None,
+    };
+    let wanted = Move {
+        booking: id,
+        desk: Some(form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?),
+        starts_at: Some(starts_at),
+        ends_at: Some(ends_at),
+        expected_version: form.text("version").parse().ok(),
+    };
+    let write = form.write();
+    let new = with_retries(|| service.correct_booking(caller, &write, wanted, user)).await?.value;
+
+    let mut undo_fields = vec![
+        ("version", new.details.booking.version.to_string()),
+        ("desk", old.booking.desk.to_string()),
+        ("from", links::instant(old.booking.interval.starts())),
+        ("to", links::instant(old.booking.interval.ends())),
+    ];
+    undo_fields.extend(user.map(|_| ("user", old.booking.user.to_string())));
+    let undo_path = path(&new.details);
+    let page = format!("/bookings/{}", new.details.booking.id);
+    let notice = undo::message(staff_ctx, "notice-corrected", new)?;
+    Ok(notice.undo(undo_path, undo_fields).at(ctx, &page, ""))
+}

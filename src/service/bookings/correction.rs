@@ -1,0 +1,97 @@
+//! Correcting the time, the desk or the person of a booking that is over.
+
+use mesto_booking::{
+    Command, Interval, Placement,
+    bookings::booking::Booking,
+    format::Since,
+    gate,
+    ids::UserId,
+    statements::{Correction, StatementCommand},
+};
+
+use super::{
+    booking::{Move, visible_booking},
+    placement::{for_move, interval, place_in, space_at},
+    shown::ShownBooking,
+};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Write, spaces::schedule::Schedule,
+};
+
+impl Service {
+    /// Gives a booking that is over another time, desk or user. A date of a series or a seat of a
+    /// group that gets another user is replaced by a new booking, which is returned.
+    ///
+    /// # Errors
+    /// Fails if the caller is not staff, the booking or its new time is not over, or the desk or
+    /// the user had another booking then.
+    #[crate::boxed]
+    pub async fn correct_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: Move,
+        user: Option<UserId>,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let command = |view: &ReadView<'_>| correction(view, &wanted, user);
+        let prepare = || async {
+            let command = self.read_own(caller, Consistency::Linearizable, &command).await?.value?;
+            Ok((command, ()))
+        };
+        let proposed = self.propose_by_schedule(caller.actor(), write, prepare).await.decided?;
+        self.show(caller.actor(), proposed).await
+    }
+}
+
+/// Whether staff ask to move a booking from one time that is over to another.
+pub(super) fn is_correction(view: &ReadView<'_>, booking: &Booking, wanted: &Move) -> bool {
+    gate::CORRECTS_PAST_BOOKINGS.is_enabled(view.format)
+        && view.caller.is_some_and(|caller| caller.manages(booking.space))
+        && booking.is_correctable(view.now)
+        && real_time(booking, wanted).is_ok_and(|time| time.ends() <= view.now)
+}
+
+/// When the booking really had its desk. A new start without an end keeps the length.
+fn real_time(booking: &Booking, wanted: &Move) -> Result<Interval, Failure> {
+    let old = booking.interval;
+    let starts = wanted.starts_at.unwrap_or(old.starts());
+    interval(starts, wanted.ends_at.unwrap_or(starts.plus_ms(old.length_ms())), "/ends_at")
+}
+
+fn correction(
+    view: &ReadView<'_>,
+    wanted: &Move,
+    user: Option<UserId>,
+) -> Result<Command, Failure> {
+    let booking = visible_booking(view, wanted.booking)?;
+    let desk = wanted.desk.unwrap_or(booking.desk);
+    let time = real_time(&booking, wanted)?;
+
+    let space = space_at(view, desk)?;
+    let (placement, occupied) = place_visit(view, &Schedule::of(&space)?, time)?;
+    let correction = Correction {
+        booking: booking.id,
+        user,
+        desk,
+        placement: for_move(view, &booking, desk, placement)?,
+        occupied,
+        placed_from: booking.version,
+        expected_version: wanted.expected_version,
+    };
+    Ok(StatementCommand::Correct { since: Since, correction }.into())
+}
+
+/// Places the whole slots that a visit touches. Also returns its own time, if that is shorter.
+pub(super) fn place_visit(
+    view: &ReadView<'_>,
+    schedule: &Schedule<'_>,
+    time: Interval,
+) -> Result<(Placement, Option<Interval>), Failure> {
+    let (starts, ends) = schedule.whole_slots(time);
+    let slots = interval(starts, ends, "/ends_at")?;
+
+    // A visit that still runs keeps its desk to the end of its last slot.
+    let occupied_until = if time.ends() <= view.now { time.ends() } else { ends };
+    let occupied = interval(time.starts(), occupied_until, "/ends_at")?;
+    Ok((place_in(view.format, schedule, slots)?, (occupied != slots).then_some(occupied)))
+}

@@ -1,0 +1,106 @@
+//! The itemised rows of a statement: each line, divided among its bookings.
+
+use mesto_booking::statements::{
+    itemised::{Row, shared},
+    line::{Item, Line, Payer},
+};
+
+use super::read::{PayerStatement, Statement};
+
+/// A part of a line. Quantities are in hundredths of its unit, and add up to the line's.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ChargeRow<'a> {
+    pub line: &'a Line,
+    /// `None` for a line that no bookings make up, and for the part of a line whose bookings are
+    /// not known any more.
+    pub booking: Option<&'a Row>,
+    pub used: i64,
+    pub overage: i64,
+}
+
+impl PayerStatement {
+    /// The rows of one of its lines, by start.
+    #[must_use]
+    pub fn rows_of<'a>(&'a self, line: &'a Line) -> Vec<ChargeRow<'a>> {
+        let mut rows = Vec::new();
+        let mut used = RunningSum::default();
+        let mut overage = RunningSum::default();
+        for row in self.figures.rows.iter().filter(|row| row.is_of(line)) {
+            rows.push(ChargeRow {
+                line,
+                booking: Some(row),
+                used: used.add(line, row.used.into()),
+                overage: overage.add(line, row.overage.into()),
+            });
+        }
+
+        let rest = ChargeRow {
+            line,
+            booking: None,
+            used: used.add(line, line.used - used.0),
+            overage: overage.add(line, line.overage - overage.0),
+        };
+        if rest.used != 0 || rest.overage != 0 || line.unit.is_none() {
+            rows.push(rest);
+        }
+        rows
+    }
+}
+
+/// Rounds the sum so far instead of each part, so that three times 20 minutes are one hour.
+#[derive(Default)]
+struct RunningSum(i64);
+
+impl RunningSum {
+    /// Returns the hundredths by which a quantity raises the rounded sum.
+    fn add(&mut self, line: &Line, quantity: i64) -> i64 {
+        let before = line.hundredths(self.0);
+        self.0 += quantity;
+        line.hundredths(self.0) - before
+    }
+}
+
+impl Statement {
+    /// Gives each team's lines the bookings and the space that they have from its members.
+    pub(super) fn itemise_teams(&mut self) {
+        let first_member =
+            self.entries.partition_point(|entry| matches!(entry.figures.payer, Payer::Team(_)));
+        let (teams, members) = self.entries.split_at_mut(first_member);
+
+        let mut spaces = vec![Vec::new(); teams.len()];
+        for member in members.iter() {
+            for line in member.figures.lines.iter().filter(|line| line.corrects.is_none()) {
+                let Item::TeamShare(id) = line.item else {
+                    continue;
+                };
+                let found = teams.binary_search_by_key(&Payer::Team(id), |team| team.figures.payer);
+                if let Ok(position) = found {
+                    teams[position].add_share(member, line);
+                    spaces[position].push((line.kinds, line.unit, line.space.as_ref()));
+                }
+            }
+        }
+
+        for (team, spaces) in teams.iter_mut().zip(spaces) {
+            team.figures.rows.sort_by_key(|row| (row.interval, row.booking));
+            let is_own = |line: &&mut Line| line.corrects.is_none() && line.space.is_none();
+            for line in team.figures.lines.iter_mut().filter(is_own) {
+                let of_line = spaces
+                    .iter()
+                    .filter(|(kinds, unit, _)| (*kinds, *unit) == (line.kinds, line.unit));
+                *line.space = shared(of_line.map(|(.., space)| *space)).flatten().cloned();
+            }
+        }
+    }
+}
+
+impl PayerStatement {
+    /// Adds to a team the rows of a member's share of one of its allowances.
+    fn add_share(&mut self, member: &PayerStatement, share: &Line) {
+        for row in member.figures.rows.iter().filter(|row| row.is_of(share)) {
+            self.figures.rows.push(Row { item: Item::TeamAllowance, ..row.clone() });
+            let name = if member.is_erased { "" } else { member.name() };
+            self.members.insert(row.booking, name.to_owned());
+        }
+    }
+}
