@@ -23,6 +23,6 @@ mod permissions;
 mod reports;
 mod rotation;
 pub(crate) mod spaces;
-mod statements;
+pub(crate) mod statements;
 mod upgrade;
 mod webhooks;

@@ -1,18 +1,42 @@
 //! Statements: sales, closing, waivers, and who pays after new terms.
 
 mod closing;
+mod dates;
 mod exceptions;
+mod invoicing;
+mod last_day;
 mod late_changes;
+mod leaving;
 mod new_terms;
+mod past;
 mod sales;
 mod upgrade;
+
+use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
 use super::{
     club::{Club, email, local, succeeded},
-    fixture::{OPERATOR, Response, post},
+    fixture::{OPERATOR, Response, get, patch, post},
 };
+
+/// A row of a CSV file, by the names of its columns.
+pub(crate) type Row = BTreeMap<String, String>;
+
+pub(crate) fn rows(file: &str) -> Vec<Row> {
+    let mut reader = csv::Reader::from_reader(file.as_bytes());
+    reader.deserialize().map(|row| row.expect("a row")).collect()
+}
+
+/// Some cells of each row, with spaces between those that are not empty.
+pub(crate) fn cells(file: &str, columns: &[&str]) -> Vec<String> {
+    let show = |row: &Row| {
+        let cells = columns.iter().map(|column| row[*column].as_str());
+        Vec::from_iter(cells.filter(|cell| !cell.is_empty())).join(" ")
+    };
+    rows(file).iter().map(show).collect()
+}
 
 impl Club {
     /// A month's lines as `who item included used+overage from..until note corrects`, without the
@@ -56,6 +80,41 @@ impl Club {
         let mut lines = self.lines(month).await;
         lines.retain(|it| it.contains(word));
         lines
+    }
+
+    /// An export such as `charges?month=2026-03`.
+    pub(crate) async fn file(&self, name: &str) -> String {
+        let file =
+            self.app.send(get(&format!("/api/v1/admin/exports/{name}")).token(OPERATOR)).await;
+        assert_eq!(file.status, 200, "{file:?}");
+        file.text
+    }
+
+    pub(crate) async fn end(&self, name: &str, until: &str, cancel_bookings: bool) -> Response {
+        let body = json!({"until": format!("2026-{until}"), "cancel_bookings": cancel_bookings});
+        self.admin_post(&format!("users/{}/membership/end", email(name)), &body).await
+    }
+
+    pub(crate) async fn undo_dates(&self, name: &str) -> Response {
+        let path = format!("/api/v1/admin/users/{}/membership/undo", email(name));
+        self.app.send(post(&path).token(OPERATOR)).await
+    }
+
+    pub(crate) async fn set_desk(&self, desk: &str, body: Value) -> Value {
+        self.change(&format!("desks/{desk}"), body).await
+    }
+
+    pub(crate) async fn add_plan(&self, name: &str, allowances: &[Value]) {
+        succeeded(self.admin_post("plans", &json!({"name": name, "allowances": allowances})).await);
+    }
+
+    pub(crate) async fn id_of(&self, name: &str) -> Value {
+        self.read(&format!("users/{}", email(name))).await["id"].take()
+    }
+
+    /// A change of a booking by the front desk `desk`.
+    pub(crate) async fn correct(&self, booking: &str, body: Value) -> Response {
+        self.call("desk", patch(&format!("/api/v1/bookings/{booking}")).json(&body)).await
     }
 
     pub(crate) async fn close(&self, month: &str) -> Response {
