@@ -22,6 +22,7 @@ mod links;
 mod lived_week;
 mod mail;
 mod members;
+mod membership_dates;
 mod memberships;
 mod messages;
 mod names;
