@@ -86,7 +86,7 @@ impl Club {
         transport.taken.lock().clone()
     }
 
-    async fn fire_all_timers(&self) {
+    pub(crate) async fn fire_all_timers(&self) {
         let next_due = || self.app.look(|store| query::head(store).next_due);
         while next_due().is_some_and(|it| it.as_ms() <= self.app.service.now_ms()) {
             self.app.service.fire_due_timers().await;

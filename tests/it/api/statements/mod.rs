@@ -7,6 +7,7 @@ mod invoicing;
 mod last_day;
 mod late_changes;
 mod leaving;
+mod lived_year;
 mod new_terms;
 mod past;
 mod sales;

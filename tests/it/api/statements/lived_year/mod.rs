@@ -1,0 +1,169 @@
+//! A year at two spaces, in which people join, change, pause and leave.
+//!
+//! Two offices enter the same facts on different days and with different mistakes. Each month they
+//! must get the same statement, and it must equal the test's own count.
+//!
+//! `MESTO_YEAR_SEED` chooses another year. With `MESTO_YEAR_FILES`, the files and the test's totals
+//! are written to that folder, for `scripts/hledger`.
+
+mod facts;
+mod office;
+
+use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
+
+use jiff::{ToSpan, civil::Date};
+use mesto_testing::rng::Rng;
+
+use self::{
+    facts::{FIRST_DAY, Facts, Quantities, months},
+    office::{Office, diary},
+};
+use super::rows;
+use crate::api::{
+    club::succeeded,
+    fixture::{OPERATOR, post},
+};
+
+const PRICES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/guide/invoicing/prices.journal");
+
+/// The statement and the itemised file of a month.
+type Files = [String; 2];
+
+/// Returns the files of each month as they were just before its closing.
+async fn live(facts: &Facts, rng: Rng) -> BTreeMap<Date, Files> {
+    let diary = diary(facts, rng);
+    let mut office = Office::open(facts).await;
+    let mut all = BTreeMap::new();
+
+    for day in FIRST_DAY.series(1.day()) {
+        office.go_to(day).await;
+        eprintln!("{day}");
+        office.work(diary.get(&day).map_or(&[], Vec::as_slice)).await;
+
+        let month = day.first_of_month() - 1.month();
+        if day.day() == 2 && day > FIRST_DAY {
+            all.insert(month, files_of(&office, month).await);
+            let path = format!("/api/v1/admin/statements/{}/close", month.strftime("%Y-%m"));
+            succeeded(office.club.app.send(post(&path).token(OPERATOR)).await);
+        }
+        if all.len() == months().count() {
+            break;
+        }
+    }
+
+    // Only the outside customer's name has been erased since.
+    for (month, files) in &all {
+        for (then, now) in files.iter().zip(files_of(&office, *month).await) {
+            assert_same(then, &now, &["name", "email"]);
+        }
+    }
+    all
+}
+
+async fn files_of(office: &Office<'_>, month: Date) -> Files {
+    let month = month.strftime("%Y-%m");
+    [
+        office.club.file(&format!("statement?month={month}")).await,
+        office.club.file(&format!("charges?month={month}")).await,
+    ]
+}
+
+fn hundredths(text: &str) -> i64 {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    format!("{whole}{fraction:0<2}").parse().expect("a number")
+}
+
+fn quantities(file: &str) -> Quantities {
+    let mut all = Quantities::new();
+    for row in rows(file) {
+        let customer = if row["customer_ref"].is_empty() { "name" } else { "customer_ref" };
+        let key = (row[customer].clone(), row["code"].clone());
+        *all.entry(key).or_default() += hundredths(&row["quantity"]);
+    }
+    all.retain(|_, quantity| *quantity != 0);
+    all
+}
+
+/// The sums of a file's numbers for each line, without those that are 0.
+fn sums(file: &str) -> BTreeMap<Vec<String>, i64> {
+    let mut all = BTreeMap::new();
+    for row in rows(file) {
+        for number in ["used", "overage", "quantity"] {
+            let line = ["payer", "item", "kinds", "unit", "corrects"].map(|name| row[name].clone());
+            let key = Vec::from_iter(line.into_iter().chain([number.to_owned()]));
+            *all.entry(key).or_default() += hundredths(&row[number]);
+        }
+    }
+    all.retain(|_, sum| *sum != 0);
+    all
+}
+
+#[track_caller]
+fn assert_same(one: &str, other: &str, ignored: &[&str]) {
+    let [one, other] = [one, other].map(|file| {
+        let mut all = rows(file);
+        for row in &mut all {
+            row.retain(|column, cell| !ignored.contains(&column.as_str()) && !cell.is_empty());
+        }
+        all.sort();
+        all
+    });
+
+    for (one, other) in one.iter().zip(&other) {
+        assert_eq!(one, other);
+    }
+    assert_eq!(one.len(), other.len());
+}
+
+/// Each customer's total at the guide's prices, as `scripts/hledger` compares it.
+fn totals(quantities: &Quantities) -> String {
+    let prices = fs::read_to_string(PRICES).expect("the guide has prices");
+    let price = |code: &str| {
+        let line = prices.lines().find(|line| line.split_whitespace().nth(2) == Some(code));
+        hundredths(line.and_then(|line| line.split_whitespace().nth(3)).expect("a price"))
+    };
+    let mut cents = BTreeMap::<_, i64>::new();
+    for ((customer, code), quantity) in quantities {
+        *cents.entry(customer).or_default() += quantity * price(code) / 100;
+    }
+
+    let mut file = String::new();
+    for (customer, cents) in cents.into_iter().filter(|(_, cents)| *cents != 0) {
+        let sign = if cents < 0 { "-" } else { "" };
+        let amount = format!("{sign}{}.{:02}", cents.abs() / 100, cents.abs() % 100);
+        writeln!(file, "\"customers:{customer}\",\"{amount} EUR\"").expect("a string");
+    }
+    file
+}
+
+#[tokio::test]
+async fn the_statement_does_not_depend_on_when_a_fact_was_entered() {
+    let seed = std::env::var("MESTO_YEAR_SEED").map_or(2026, |seed| seed.parse().expect("a seed"));
+    eprintln!("MESTO_YEAR_SEED={seed}");
+    let facts = Facts::new(seed);
+    let one = live(&facts, Rng::new(seed, "one office")).await;
+    let other = live(&facts, Rng::new(seed, "another office")).await;
+
+    for month in months() {
+        let invoiced = facts.invoiced(month);
+        for [statement, charges] in [&one[&month], &other[&month]] {
+            assert_eq!(quantities(statement), invoiced, "{month}\n{statement}");
+            assert_eq!(quantities(charges), invoiced, "{month}\n{charges}");
+            assert_eq!(sums(charges), sums(statement), "{month}");
+        }
+        let [statement, charges] = &one[&month];
+        // An outside customer gets an id on entry.
+        assert_same(statement, &other[&month][0], &["payer"]);
+
+        if let Some(folder) = std::env::var_os("MESTO_YEAR_FILES") {
+            for (name, text) in [
+                ("statement.csv", statement),
+                ("charges.csv", charges),
+                ("totals", &totals(&invoiced)),
+            ] {
+                let path = Path::new(&folder).join(format!("{}.{name}", month.strftime("%Y-%m")));
+                fs::write(path, text).expect("the folder can be written");
+            }
+        }
+    }
+}
