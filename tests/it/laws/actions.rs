@@ -3,9 +3,9 @@
 use futures_util::future::LocalBoxFuture;
 
 use super::{
-    Checked, administration, bookings, changes, devices, emails, exceptions, files, front_desk,
-    invitations, managers, meetings, memberships, offers, page_offers, rights, totals, undo,
-    webhooks, world::World,
+    Checked, administration, bookings, changes, dates, devices, emails, exceptions, files,
+    front_desk, invitations, managers, meetings, memberships, offers, page_offers, rights, totals,
+    undo, webhooks, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -64,6 +64,11 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     5 memberships::book_beyond_allowance,
     10 memberships::book_overnight,
     2 memberships::reach_month_end,
+    6 dates::change_dates,
+    3 dates::end_membership,
+    3 dates::weigh_room,
+    6 dates::correct_booking,
+    3 dates::leave_long_booking,
     6 exceptions::waive,
     4 exceptions::book_as_staff,
     3 exceptions::close_month,

@@ -52,7 +52,9 @@ pub(super) async fn change(
         "/user",
     ];
     for field in kept.into_iter().chain(stays.then_some("/checked_in_at")) {
-        let holds = before.pointer(field) == response.body.pointer(field);
+        // A change confirms a hold, which invites the attendees of its waitlist entry.
+        let is_gained = old.hold.is_some() && before.pointer(field).is_none();
+        let holds = is_gained || before.pointer(field) == response.body.pointer(field);
         Law::GivingBack.require(holds, format!("a change loses {field}"), &response.text)?;
     }
     let adds = new.desk != old.desk || !old.interval.covers(new.interval);

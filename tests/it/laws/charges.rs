@@ -30,7 +30,8 @@ use super::{
 /// Minutes or days, by the member and month that they are charged for.
 pub(super) type Taken = BTreeMap<(UserId, Month, AllowanceKey, Cover), u32>;
 /// The parts of one member's bookings, by local date, kind, and whether they are for guests.
-type Parts = BTreeMap<(String, DeskKind, bool), Vec<Interval>>;
+/// Each has its weighted minutes.
+type Parts = BTreeMap<(String, DeskKind, bool), Vec<(Interval, u64)>>;
 
 /// The months from the start of the scenario to the last that can have a booking.
 fn months(world: &World) -> impl Iterator<Item = Month> + use<> {
@@ -184,14 +185,25 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
             if world.history.reduced.contains(&(booking.id, month)) {
                 continue;
             }
-            parts.entry(key).or_default().push(part);
+            if booking.is_at_own_desk.is_some() {
+                world.coverage.note("charge", "none at one's own desk");
+                continue;
+            }
+            let percent = u64::from(booking.charge_percent.unwrap_or(100));
+            parts
+                .entry(key)
+                .or_default()
+                .push((part, part.length_ms() / MINUTE_MS * percent / 100));
             let terms = world.history.terms.get(&(user, month));
-            let is_charged =
-                terms.is_some_and(|it| is_charged(it, booking.kind(), booking.is_guest()));
+            let is_charged = terms.is_some_and(|terms| {
+                is_charged(terms, &date.to_string(), booking.kind(), booking.is_guest())
+            });
             let cases = [
                 ("across a month's end", date.month() != starts.month()),
                 ("across a clock change", starts.offset() != ends.offset()),
                 ("in the second space", booking.space != main),
+                ("of a weighted room", percent != 100),
+                ("after leaving late", booking.paid_for() != booking.charged()),
                 ("of a guest", booking.is_guest()),
                 ("of a no-show", !booking.is_active()),
                 ("in a past month", month < terms::current_month(world)),
@@ -207,22 +219,30 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
 /// The time of a booking that staff have not waived.
 pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
     let waived_ms = u64::from(booking.waived_minutes.unwrap_or(0)) * MINUTE_MS;
-    Interval::new(booking.charged().starts().plus_ms(waived_ms), booking.charged().ends()).ok()
+    Interval::new(booking.charged().starts().plus_ms(waived_ms), booking.paid_for().ends()).ok()
 }
 
-/// The time that is charged for a booking, without a slot that its member has paid for with an
-/// earlier one.
+/// The time that is charged for a booking, without a slot that its member has paid for with one
+/// that counts more, or else an earlier one.
 pub(super) fn unshared<'a>(
     booking: &Booking,
     own: impl IntoIterator<Item = &'a Booking>,
 ) -> Vec<Interval> {
     let is_stay = |booking: &Booking| booking.is_active() && !booking.is_guest();
+    let rank = |booking: &Booking| {
+        let weight = if booking.is_at_own_desk.is_some() {
+            0
+        } else {
+            booking.charge_percent.unwrap_or(100)
+        };
+        (std::cmp::Reverse(weight), booking.paid_for(), booking.id)
+    };
     let is_earlier = |other: &&Booking| {
         is_stay(booking)
             && is_stay(other)
             && other.kind() == booking.kind()
             && other.id != booking.id
-            && (other.charged(), other.id) < (booking.charged(), booking.id)
+            && rank(other) < rank(booking)
     };
 
     let mut time = Vec::from_iter(unwaived(booking));
@@ -269,8 +289,10 @@ fn key_month(date: &str) -> Month {
     date[..7].parse().expect("a month")
 }
 
-fn is_charged(terms: &Terms, kind: DeskKind, is_guest: bool) -> bool {
-    let mut all = terms.plan_allowances.iter().chain(&terms.team_allowances);
+fn is_charged(terms: &Terms, date: &str, kind: DeskKind, is_guest: bool) -> bool {
+    let date = date.parse().expect("a date");
+    let teams = terms.teams().filter(|(.., days)| days.contains(date));
+    let mut all = terms.plan_allowances.iter().chain(teams.flat_map(|(_, own, _)| own));
     all.any(|it| it.kinds.includes(kind)) && (!is_guest || terms.charges_guests)
 }
 
@@ -291,13 +313,14 @@ fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[DayCharges]
     }
     for (key, (minutes, people)) in charged {
         let parts = parts.get(&key).map_or(&[][..], Vec::as_slice);
-        let booked: u64 = parts.iter().map(|it| it.length_ms() / MINUTE_MS).sum();
+        let booked: u64 = parts.iter().map(|(_, minutes)| minutes).sum();
         let detail = (&key, minutes, booked, days);
         Law::Totals.require(minutes <= booked, "more is charged than is booked", detail)?;
-        if is_charged(terms, key.1, key.2) {
+        if is_charged(terms, &key.0, key.1, key.2) {
             Law::Totals.require(minutes == booked, "booked time is not charged", detail)?;
-            let at_once =
-                |part: &Interval| parts.iter().filter(|it| it.contains(part.starts())).count();
+            let at_once = |(part, _): &(Interval, u64)| {
+                parts.iter().filter(|(other, _)| other.contains(part.starts())).count()
+            };
             let holds = !key.2 || people.len() == parts.iter().map(at_once).max().unwrap_or(0);
             Law::Totals.require(holds, "guests are miscounted", detail)?;
         }
@@ -323,12 +346,17 @@ fn check_sources(
             Law::Totals.require(holds, "an allowance pays for another kind", detail)?;
             let own = match key.source {
                 AllowanceSource::Plan => terms.plan_allowances.clone(),
-                AllowanceSource::Team(team) if terms.team == Some(team) => {
-                    terms.team_allowances.clone()
-                }
-                AllowanceSource::Team(_) => {
-                    world.coverage.note("charge", "to a former team");
-                    continue;
+                AllowanceSource::Team(team) => {
+                    let paying = terms
+                        .teams()
+                        .find(|(own, _, days)| *own == team && days.contains(day.date));
+                    let Some((_, allowances, _)) = paying else {
+                        let has_dates = terms.teams_by_day.is_some();
+                        Law::Totals.require(!has_dates, "a team pays outside its dates", detail)?;
+                        world.coverage.note("charge", "to a former team");
+                        continue;
+                    };
+                    allowances.to_vec()
                 }
                 AllowanceSource::Pass(id) => {
                     let Some(pass) = passes.iter().find(|it| it.id == id) else {
@@ -348,7 +376,8 @@ fn check_sources(
             let stays_spent = matches!(key.source, AllowanceSource::Pass(_))
                 && before.contains_key(&(user, month, key, charge.cover));
             let holds = own.iter().any(pays)
-                && (stays_spent || is_charged(terms, charge.kind, day.person > 0));
+                && (stays_spent
+                    || is_charged(terms, &day.date.to_string(), charge.kind, day.person > 0));
             Law::Totals.require(holds, "a charge is outside the month's terms", detail)?;
         }
     }
@@ -365,7 +394,7 @@ fn check_balances(
 ) -> Checked {
     let balances = world.app.look(|store| balance::of_member(store, user, month));
     let monthly = balances.iter().filter(|it| !matches!(it.source, AllowanceSource::Pass(_)));
-    let wanted = terms.plan_allowances.iter().chain(&terms.team_allowances);
+    let wanted = terms.plan_allowances.iter().chain(terms.teams().flat_map(|(_, own, _)| own));
     let holds = monthly.map(|it| &it.allowance).eq(wanted);
     Law::Totals.require(holds, "a month has other terms", (month, &balances, terms))?;
     for shown in balances {
@@ -395,8 +424,9 @@ fn check_balances(
         // The charges of former members stay even if the amount is lowered. Then the others get
         // nothing.
         let has_left = |payer| {
-            let team = world.history.terms.get(&(payer, month)).and_then(|it| it.team);
-            name == "team" && team != terms.team
+            let of_payer = world.history.terms.get(&(payer, month));
+            let mut teams = of_payer.into_iter().flat_map(Terms::teams);
+            name == "team" && teams.all(|(team, ..)| AllowanceSource::Team(team) != shown.source)
         };
         let amount = shown.allowance.quantity().unwrap_or(u32::MAX);
         let holds = shown.used <= amount.max(count(true, &has_left));

@@ -12,6 +12,7 @@ use mesto_booking::{
     Instant,
     accounts::account::UserStatus,
     bookings::{booking::Booking, group_and_series::Series},
+    ids::SeriesId,
     meetings::attendee::Attendee,
     query,
     spaces::calendar::LocalDate,
@@ -32,7 +33,17 @@ pub(super) struct Inbox(BTreeMap<(String, String), Email>, pub(super) Calendars)
 #[derive(Default)]
 pub(super) struct Calendars {
     apps: BTreeMap<String, CalendarApp>,
+    /// The series in which a date that is over has been corrected.
+    corrected: BTreeSet<SeriesId>,
     pub(super) tokens: BTreeMap<String, String>,
+}
+
+impl Inbox {
+    /// For a booking that is corrected after it is over. Its emails were true when it took place.
+    pub(super) fn forget(&mut self, booking: &Booking) {
+        self.0.retain(|(id, _), _| *id != booking.id.to_string());
+        self.1.corrected.extend(booking.series);
+    }
 }
 
 fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
@@ -53,9 +64,14 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     for sent in sent {
         let holds = !sent.text.contains("Reason: ")
             || property(&sent, "METHOD") == Some("CANCEL")
-            || ["Booking cancelled", "Request declined", "Change not approved"]
-                .iter()
-                .any(|it| sent.subject.starts_with(it));
+            || [
+                "Booking cancelled",
+                "Request declined",
+                "Change not approved",
+                "Closed at that time",
+            ]
+            .iter()
+            .any(|it| sent.subject.starts_with(it));
         Law::Emails.require(
             holds,
             "an email has the reason of a later cancellation",
@@ -156,8 +172,9 @@ fn check_calendar(
     // The attendees of a past date are erased in time, and its event stays. An event has one status
     // for all its dates, which is that of the upcoming ones.
     let now = timestamp(world.now());
+    let has_past = is_host && !world.inbox.1.corrected.contains(&series.id);
     let compared = |starts: Timestamp, ends: Timestamp, is_tentative: bool| {
-        (is_host || ends > now).then_some((starts, ends, is_tentative && ends > now))
+        (has_past || ends > now).then_some((starts, ends, is_tentative && ends > now))
     };
     let own = dates.iter().filter(|date| {
         date.is_active() && (is_host || listed(date).is_some_and(|one| one.is_invited()))

@@ -10,7 +10,7 @@ use mesto_booking::{
 use serde_json::{Value, json};
 
 use super::{
-    Checked, Law, emails, offers, terms,
+    Checked, Law, charges, emails, offers, terms,
     world::{MEMBERS, World, email, instant, merged, span},
 };
 
@@ -71,6 +71,7 @@ pub(super) async fn book_beyond_allowance(world: &mut World) -> Checked {
         .call("operator", "PATCH /admin/plans/Metered", json!({"allowances": [allowance]}))
         .await?;
     world.call("operator", format!("PATCH {user}"), json!({"plan": "Metered"})).await?;
+    charges::recount(world)?;
     if world.rng.one_in(3) {
         world
             .call("operator", format!("POST {user}/passes"), json!({"unit": "days", "amount": 1}))
@@ -126,7 +127,10 @@ pub(super) async fn give_or_remove_pass(world: &mut World) -> Checked {
     let kinds = *world.rng.pick(&kinds);
     let last = world.date_of(world.now()) + world.rng.pick(&[0, 1, 3]).days();
     let more = json!({"amount": world.rng.between(1, 3), "expires_on": world.rng.chance(0.5).then(|| last.to_string())});
-    let body = merged(pick_allowance(world, kinds), more);
+    let mut body = merged(pick_allowance(world, kinds), more);
+    if world.rng.one_in(3) {
+        body["covers_from"] = world.date_of(world.now()).to_string().into();
+    }
     world.call("operator", format!("POST {path}"), body).await.map(drop)
 }
 

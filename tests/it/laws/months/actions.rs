@@ -14,7 +14,7 @@ const LAST_DAY: &str = "2026-08-01T00:00:00Z";
 
 impl Owner {
     pub(super) async fn act(&mut self) {
-        match self.rng.below(100) {
+        match self.rng.below(105) {
             0..30 => self.book().await,
             30..36 => self.import().await,
             36..40 => self.cancel().await,
@@ -28,6 +28,8 @@ impl Owner {
             70..74 => self.close().await,
             74..85 => self.act_and_undo().await,
             85..86 => self.move_space().await,
+            86..89 => drop(self.change_dates().await),
+            89..91 => self.correct_booking().await,
             _ => self.wait().await,
         }
     }
@@ -181,6 +183,58 @@ impl Owner {
         Some((format!("PATCH {path}"), json!({field: old[field]})))
     }
 
+    /// Gives a plan, a team or the membership a date, often in an earlier month. Returns the
+    /// request that takes it back.
+    async fn change_dates(&mut self) -> Option<(String, Value)> {
+        let path = format!("/admin/users/{}", self.pick_member());
+        let is_past = !self.rng.one_in(3);
+        let date = self.pick_start(is_past).strftime("%Y-%m-%d").to_string();
+        let plan = *self.rng.pick(&["Small", "Large"]);
+        let team = *self.rng.pick(&["Acme", "Beta"]);
+        let (request, body) = match self.rng.below(6) {
+            0 | 1 => (format!("PATCH {path}"), json!({"plan": plan, "plan_from": date})),
+            2 | 3 => (format!("PATCH {path}"), json!({"team": team, "team_from": date})),
+            4 => (format!("PATCH {path}"), json!({"team_until": date})),
+            _ => (format!("POST {path}/membership/end"), json!({"until": date})),
+        };
+
+        let old = self.must(&format!("GET {path}"), Value::Null).await;
+        let new = self.call(&request, body).await?;
+        // An Undo takes back all ends in a row.
+        let has_undo = new["version"] != old["version"] && old["membership_until"].is_null();
+        has_undo.then(|| (format!("POST {path}/membership/undo"), Value::Null))
+    }
+
+    /// A booking that is over was only one hour long, or somebody else's.
+    async fn correct_booking(&mut self) {
+        let now = self.now();
+        let zones = self.zones;
+        let is_over = |sale: &Sale| {
+            let ends = sale.starts + SignedDuration::from_hours(sale.hours);
+            ends <= now && !sale.is_no_show && !sale.is_waived && sale.zone == zones[sale.space]
+        };
+        let Some(id) = self.pick_booking(is_over) else {
+            return;
+        };
+
+        let member = self.pick_member();
+        let first_hour = self.sales[&id].starts + SignedDuration::from_hours(1);
+        let is_shorter = self.rng.chance(0.5);
+        let body = if is_shorter {
+            json!({"ends_at": first_hour.to_string()})
+        } else {
+            json!({"user": member})
+        };
+        if self.call(&format!("PATCH /bookings/{id}"), body).await.is_some() {
+            let sale = self.sales.get_mut(&id).expect("it was picked");
+            if is_shorter {
+                sale.hours = 1;
+            } else {
+                sale.member = Some(member);
+            }
+        }
+    }
+
     async fn change_allowances(&mut self) {
         let path = *self.rng.pick(&["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"]);
         let allowances = self.pick_allowances();
@@ -199,7 +253,12 @@ impl Owner {
         let (unit, kind) = *self.rng.pick(&[("hours", "room"), ("days", "desk")]);
         let pass =
             json!({"name": name, "unit": unit, "amount": self.rng.between(1, 4), "kinds": [kind]});
-        let pass = self.must(&format!("POST {path}"), pass).await;
+        let Some(pass) = self.call(&format!("POST {path}"), pass).await else {
+            let user =
+                self.must(&format!("GET {}", path.trim_end_matches("/passes")), Value::Null).await;
+            self.require(user["membership_until"].is_string(), "a member gets no pass", user);
+            return None;
+        };
         self.passes.insert(name, pass.clone());
         Some((format!("DELETE {path}/{}", text(&pass["id"])), Value::Null))
     }
@@ -241,13 +300,17 @@ impl Owner {
                 }
                 None => None,
             },
+            4 => self.change_dates().await,
             _ => self.change_terms().await,
         };
         // A next plan cannot be entered again once its month has begun in any space.
         let Some((request, body)) = undo else { return };
         if self.call(&request, body).await.is_some() {
             self.passes = passes;
-            for (before, after) in before.iter().zip(self.statements().await) {
+            for (before, mut after) in before.iter().zip(self.statements().await) {
+                if request.ends_with("/membership/undo") {
+                    forget_ends_with_the_month(before, &mut after);
+                }
                 let only_in = |one: &Value, other: &Value| {
                     Value::from_iter(
                         items(&one["lines"])
@@ -324,6 +387,20 @@ impl Owner {
             let booking = self.app.look(|store| query::booking(store, id.parse().ok()?));
             sale.is_no_show = booking.is_some_and(|it| it.released_at.is_some());
             self.seen.extend(sale.is_no_show.then(|| "a no-show".to_owned()));
+        }
+    }
+}
+
+/// A plan that another one followed on the first has no last day on its line, until the member has
+/// dates. Then it has the last day of the month, which means the same.
+fn forget_ends_with_the_month(before: &Value, after: &mut Value) {
+    let first: jiff::civil::Date = format!("{}-01", text(&after["month"])).parse().expect("a date");
+    let last = first.last_of_month().to_string();
+
+    let lines = after["lines"].as_array_mut().expect("lines");
+    for (line, old) in lines.iter_mut().zip(items(&before["lines"])) {
+        if line["item"] == "plan" && line["until"] == last && old["until"].is_null() {
+            line["until"] = Value::Null;
         }
     }
 }
