@@ -390,7 +390,8 @@ impl Stored {
     /// Nothing is due, and everything is waited for that must be.
     fn check_timers(&self, now_ms: u64) -> Result<(), String> {
         self.images.check(&self.timers)?;
-        self.charges.check_timers(&self.users, &self.timers.0)?;
+        let now = mesto_booking::Instant::from_ms(now_ms);
+        self.charges.check_timers(&self.users, &self.waits.desks, &self.timers.0, now)?;
         retention::check(&self.bookings, &self.groups_and_series, &self.ledger.records, now_ms)?;
         let waits = &self.waits.waits;
         let told = (&self.ledger.head, &self.ledger.records[..]);

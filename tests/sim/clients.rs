@@ -16,6 +16,7 @@ mod guests;
 mod identity;
 mod images;
 mod imports;
+mod leaving;
 mod maintenance;
 mod meetings;
 pub(crate) mod memberships;

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
+    Instant,
     accounts::account::User,
     codec,
     ids::{TeamId, UserId},
@@ -12,7 +13,9 @@ use mesto_booking::{
         charges::{AllowanceKey, AllowanceSource, Cover, DayCharges, Quantities},
         pass::Pass,
         team::{Team, TeamInvitation},
+        timeline::Timeline,
     },
+    spaces::layout::Desk,
     statistics::Month,
 };
 
@@ -28,7 +31,10 @@ const TEAM_MONTH: u8 = 0xbb;
 const NEXT_PLAN: u8 = 40;
 const INVITATION_EXPIRES: u8 = 41;
 const NEXT_TEAM: u8 = 42;
-pub(crate) const TIMERS: [u8; 3] = [NEXT_PLAN, INVITATION_EXPIRES, NEXT_TEAM];
+const MEMBERSHIP_STEP: u8 = 55;
+const ASSIGNMENT_STEP: u8 = 56;
+pub(crate) const TIMERS: [u8; 5] =
+    [NEXT_PLAN, INVITATION_EXPIRES, NEXT_TEAM, MEMBERSHIP_STEP, ASSIGNMENT_STEP];
 /// Those that delete saved charges, names for invoices and counted recipients, or find nothing to
 /// do.
 pub(crate) const EXPIRIES: [u8; 4] = [43, 44, 45, 52];
@@ -124,11 +130,14 @@ impl Charges {
         sums
     }
 
-    /// There is a timer for each next plan and each invitation, and no other of those kinds.
+    /// There is a timer for each next plan, each invitation and the next step of each timeline, and
+    /// no other of those kinds.
     pub(crate) fn check_timers(
         &self,
         users: &BTreeMap<UserId, User>,
+        desks: &[Desk],
         timers: &BTreeSet<(u64, u8, u64)>,
+        now: Instant,
     ) -> Result<(), String> {
         let plans = users.values().filter_map(|it| {
             Some((it.next_plan.get()?.starts_at.as_ms(), NEXT_PLAN, it.id.number()))
@@ -140,10 +149,25 @@ impl Charges {
             .invitations
             .iter()
             .map(|it| (it.expires_at.as_ms(), INVITATION_EXPIRES, it.id.number()));
+        let of_members = users.values().filter_map(|user| {
+            let dates = user.dates.as_deref()?;
+            let due = [next_step(&dates.plans, now), next_step(&dates.teams, now)];
+            Some((due.into_iter().flatten().min()?, MEMBERSHIP_STEP, user.id.number()))
+        });
+        let of_desks = desks.iter().filter_map(|desk| {
+            Some((next_step(desk.owners.as_deref()?, now)?, ASSIGNMENT_STEP, desk.id.number()))
+        });
+
+        let wanted = plans.chain(teams).chain(invitations).chain(of_members).chain(of_desks);
         let stored = timers.iter().filter(|(_, kind, _)| TIMERS.contains(kind));
-        if BTreeSet::from_iter(plans.chain(teams).chain(invitations)).iter().eq(stored) {
+        if BTreeSet::from_iter(wanted).iter().eq(stored) {
             return Ok(());
         }
-        Err("the timers are not what next plans and invitations ask for".to_owned())
+        Err("the timers are not what next plans, invitations and dates ask for".to_owned())
     }
+}
+
+fn next_step<Id: Copy + Eq>(timeline: &Timeline<Id>, now: Instant) -> Option<u64> {
+    let all = timeline.steps().iter().map(|step| step.day.at);
+    all.filter(|due| *due > now).min().map(Instant::as_ms)
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 25;
+const STORIES: u64 = 26;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -65,6 +65,7 @@ impl Client {
             17..22 => self.meeting_story(story - 17).await,
             22 => self.correct_closed_month().await,
             23 => self.hand_over_a_desk().await,
+            24 => self.join_and_leave().await,
             _ => self.suspend_by_old_command().await,
         }
     }
