@@ -9,9 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::{
     Actor, Interval,
     bookings::booking::Booking,
+    format::Since,
     ids::{BookingId, DeskId},
     instant::MINUTE_MS,
     ledger::{ChainHash, Event, EventKind, LedgerHead, LedgerRecord},
+    statements::Exception,
 };
 
 /// The ledger's records in key order, and its stored head, which says where it ends.
@@ -92,6 +94,13 @@ impl Ledger {
                 continue;
             }
             let next = self.records.get(at + 1).map(|next| &next.event.kind);
+
+            // A correction by staff says so, and stays in the past.
+            let corrected = EventKind::Exception { booking, what: Exception::Corrected(Since) };
+            if next == Some(&corrected) && from.ends().max(to.ends()) <= event.at {
+                continue;
+            }
+
             let is_kept = Interval::new(from.starts(), to.starts()).ok().is_none_or(|used| {
                 matches!(next, Some(EventKind::Booked { desk, interval, .. }) if (*desk, *interval) == (from_desk, used))
             });
