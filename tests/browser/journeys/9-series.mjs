@@ -51,7 +51,7 @@ export const alone = {
 
     await organiser.reload();
     await organiser.getByRole("button", { name: "Cancel all upcoming dates" }).click();
-    await organiser.locator(".toast").getByRole("button", { name: "Undo" }).click();
+    await organiser.locator(".toast", { hasText: "Bookings cancelled" }).getByRole("button", { name: "Undo" }).click();
     await organiser.locator(".toast", { hasText: "Bookings restored" }).waitFor();
     const restored = await api("GET", path, { token: bearer, at });
     assert.deepEqual([restored.rrule, restored.bookings.map(({ status }) => status)], [series.rrule, ["active", "active", "active"]]);
