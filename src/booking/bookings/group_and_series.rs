@@ -197,7 +197,7 @@ impl Series {
         self.intent.as_ref().is_some_and(|intent| intent.has_undecided_days())
     }
 
-    /// Sorts its bookings by time. They are in order already, unless a change has added some.
+    /// Sorts its bookings as they were made, or by start once a change has added some.
     pub(crate) fn sort(&self, bookings: &mut [Booking]) {
         let has_added = || {
             bookings.iter().any(|booking| booking.created_at != self.created_at)
@@ -205,6 +205,9 @@ impl Series {
         };
         if self.added.is_some() || (self.intent.is_some() && has_added()) {
             bookings.sort_by_key(|booking| (booking.interval.starts(), booking.id));
+        } else if self.intent.is_some() {
+            // A date that was moved before the series had an intent is listed there by its new day.
+            bookings.sort_by_key(|booking| booking.id);
         }
     }
 

@@ -363,3 +363,17 @@ async fn a_daily_desk_forgets_its_oldest_dates_and_goes_on() {
         (212, &json!("2026-12-09"), &json!([]))
     );
 }
+
+#[tokio::test]
+async fn a_series_from_format_9_keeps_the_order_of_its_bookings() {
+    let club = Club::in_format(9, &["anna"]).await;
+    let body =
+        json!({"desk": club.room, "starts_at": local("03-03", 9), "rrule": "FREQ=DAILY;COUNT=3"});
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&body)).await);
+    let last = series["bookings"][2]["id"].as_str().expect("an id");
+    succeeded(club.try_move("anna", last, "03-02", (15, 16)).await);
+
+    club.app.replica.set_format(mesto_booking::format::NEWEST);
+    let cancelled = succeeded(club.call("anna", post(&series_path(&series, "/cancel"))).await);
+    assert_eq!(cancelled["bookings"][2]["id"], last);
+}
