@@ -174,7 +174,11 @@ async function watchPage(form) {
   const id = currentDraftId() ?? newDraftId();
   history.replaceState({ ...history.state, sheet: id }, "");
   const { update } = watch(form, { id, isEdited: draft?.isEdited ?? false }, (url) => location.assign(url));
-  if (!draft?.isEdited) return;
+  if (!draft?.isEdited) {
+    // A field may have been changed while this script was loading.
+    if (!form.hasAttribute("data-current")) form.dispatchEvent(new Event("change"));
+    return;
+  }
 
   // The fields hold the address's values until the draft is back, so they must not be used.
   form.setAttribute("inert", "");

@@ -283,6 +283,29 @@ export const journeys = {
     await removeSpace("plain");
   },
 
+  async "a field that is changed before the script has loaded is taken over"() {
+    const [room] = await addSpace("slow-script");
+    const page = await person();
+    // A service worker would serve the script from its cache.
+    await page.addInitScript("delete Navigator.prototype.serviceWorker");
+    await register(page);
+    let release;
+    const held = new Promise((resolve) => (release = resolve));
+    await page.route(/\/dialog[^/]*\.js/, async (route) => {
+      await held;
+      await route.continue();
+    });
+
+    await page.goto(`/spaces/slow-script/book?desk=${room.id}&local_start=${day(4)}T09:00`, { waitUntil: "domcontentloaded" });
+    await page.selectOption("#sheet [name=every]", "week");
+    assert.equal(await page.locator("#sheet[data-enhanced]").count(), 0);
+    release();
+    await settled(page);
+    assert.match(await buttonText(page), /Book \d+ dates/);
+    clean(page);
+    await removeSpace("slow-script");
+  },
+
   async "after random steps, what is booked is what the button said"() {
     report(`seed ${SEED}; MESTO_SHEET_SEED and MESTO_SHEET_ROUNDS choose others`);
     const rooms = await addSpace("random");
