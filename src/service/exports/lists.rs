@@ -130,6 +130,10 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 14]> {
     let plan_dates = plan_dates.unwrap_or_default();
     let team_dates = team_dates.unwrap_or_default();
 
+    // A member in a pause is listed with their return, which an end before it would contradict.
+    let latest_start = plan_dates.from.max(team_dates.from);
+    let membership_until = user.membership_until().filter(|until| latest_start <= Some(*until));
+
     Some([
         text(user.email.as_ref()),
         text(user.display_name.as_ref()),
@@ -143,7 +147,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 14]> {
         text(plan_dates.until),
         text(team_dates.from),
         text(team_dates.until),
-        text(user.membership_until()),
+        text(membership_until),
         text(user.customer_ref.as_ref()),
     ])
 }

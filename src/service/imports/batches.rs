@@ -60,8 +60,8 @@ pub(super) trait RowResolver: Send + 'static {
 
     fn batch(&self, rows: Vec<Self::Row>) -> Batch;
 
-    /// Turns the state machine's refusal of a row into the error that the report shows.
-    fn explain(refusal: &Refusal) -> RowError;
+    /// Turns the state machine's refusal of the row at `index` into the error that the report shows.
+    fn explain(refusal: &Refusal, batch: &Batch, index: usize) -> RowError;
 
     /// Returns a warning, if any, about the row at `index`, which has created a record.
     fn warning_about_new(&self, _batch: &Batch, _index: usize) -> Option<RowError> {
@@ -259,7 +259,8 @@ impl<R: RowResolver> ImportState<R> {
                 RowOutcome::Updated => self.tally.report.updated += 1,
                 RowOutcome::Unchanged => self.tally.report.unchanged += 1,
                 RowOutcome::Refused(refusal) => {
-                    self.tally.refuse(number, R::explain(&refusal).on(date));
+                    let error = R::explain(&refusal, &prepared.batch, index);
+                    self.tally.refuse(number, error.on(date));
                 }
             }
         }

@@ -122,7 +122,7 @@ impl RowResolver for Bookings {
         }
     }
 
-    fn explain(refusal: &Refusal) -> RowError {
+    fn explain(refusal: &Refusal, _batch: &Batch, _index: usize) -> RowError {
         let field = match refusal {
             Refusal::Forbidden => {
                 return RowError::new(Field::Email, "member_suspended", "the member is suspended");

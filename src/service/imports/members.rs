@@ -9,11 +9,9 @@ use mesto_booking::{
     format::Added,
     gate,
     ids::{MembershipPlanId, SpaceId, UserId},
-    imports::{Batch, ImportedDates, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
-    memberships::{dates::MAX_BACKDATE_DAYS, timeline::Period},
+    imports::{Batch, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
     query,
     reply::{Invalid, RecordKind},
-    spaces::calendar::LocalDate,
     text::{Email, Name},
 };
 
@@ -21,18 +19,12 @@ use super::{
     ImportReport, Job,
     batches::{RowResolver, Unresolved},
     file::{self, Field, RowValues, Rows},
+    member_dates::{dates_of, has_dates, refused_column},
     names::NameIndex,
     only_space,
     report::{RowError, Tally, parse},
 };
-use crate::{
-    Admin, Failure, Indexed, ReadView, Service,
-    memberships::{
-        balances::{time_zone_for, today_for},
-        dates::{RequestedDates, day_after},
-    },
-    text,
-};
+use crate::{Admin, Failure, Indexed, ReadView, Service, text};
 
 pub(super) async fn import(
     job: &Job<'_>,
@@ -195,7 +187,14 @@ impl RowResolver for MemberResolver {
         Some(RowError::new(Field::Email, POSSIBLE_DUPLICATE, detail))
     }
 
-    fn explain(refusal: &Refusal) -> RowError {
+    fn explain(refusal: &Refusal, batch: &Batch, index: usize) -> RowError {
+        let date_column = match batch {
+            Batch::Members { rows, .. } => {
+                rows[index].dates.as_deref().and_then(|dates| refused_column(dates, refusal))
+            }
+            Batch::Bookings { .. } => None,
+        };
+
         match refusal {
             Refusal::Forbidden => {
                 RowError::new(Field::Role, "own_role", "an import cannot change your own role")
@@ -209,14 +208,12 @@ impl RowResolver for MemberResolver {
                 RowError::new(Field::Plan, "unknown_plan", refusal.to_string())
             }
             Refusal::MonthClosed(..) => {
-                RowError::new(Field::PlanFrom, refusal.code(), refusal.to_string())
+                RowError::new(date_column, refusal.code(), refusal.to_string())
             }
             Refusal::Invalid(Invalid::MembershipEnded) => {
                 RowError::new(Field::Plan, "membership_ended", refusal.to_string())
             }
-            Refusal::Invalid(_) => {
-                RowError::new(Field::PlanUntil, "invalid_date", refusal.to_string())
-            }
+            Refusal::Invalid(_) => RowError::new(date_column, "invalid_date", refusal.to_string()),
             Refusal::Full { .. } => RowError::new(Field::Team, refusal.code(), refusal.to_string()),
             _ => RowError::new(Field::Role, refusal.code(), refusal.to_string()),
         }
@@ -302,46 +299,6 @@ impl MemberResolver {
         left.remove(&user);
         Ok(())
     }
-}
-
-fn has_dates(row: &file::MemberValues) -> bool {
-    [row.plan_dates, row.team_dates] != [Period::default(); 2] || row.membership_until.is_some()
-}
-
-/// A row's dates, in the time zone where its member books; `None` if it has none.
-fn dates_of(
-    view: &ReadView<'_>,
-    email: &Email,
-    row: &file::MemberValues,
-) -> Result<Option<ImportedDates>, RowError> {
-    if !has_dates(row) {
-        return Ok(None);
-    }
-
-    let user = query::user_by_email(view.store, email).map_or(UserId::NOBODY, |user| user.id);
-    let zone = time_zone_for(view, user);
-    let today = today_for(view, user);
-    let out_of_range =
-        |field| move |_| RowError::new(field, "invalid_date", Invalid::DateOutOfRange.to_string());
-
-    // A start from years ago says only that the member has the plan, and invoices no past month.
-    let requested = |period: Period| {
-        let is_recent = |from: &LocalDate| from.plus_days(MAX_BACKDATE_DAYS) > Some(today);
-        let dates =
-            RequestedDates { from: period.from.filter(is_recent), until: period.until.map(Some) };
-        (!dates.is_empty()).then_some(dates)
-    };
-    let plan = requested(row.plan_dates).map(|dates| dates.resolve(None, &zone, ("", "")));
-    let team = requested(row.team_dates).map(|dates| dates.resolve(None, &zone, ("", "")));
-    let end = row.membership_until.map(|last| day_after(last, &zone, ""));
-
-    let dates = ImportedDates {
-        today,
-        plan: plan.transpose().map_err(out_of_range(Field::PlanUntil))?,
-        team: team.transpose().map_err(out_of_range(Field::TeamUntil))?,
-        end: end.transpose().map_err(out_of_range(Field::MembershipUntil))?,
-    };
-    Ok((dates.plan.is_some() || dates.team.is_some() || dates.end.is_some()).then_some(dates))
 }
 
 /// Visits all accounts, with one read for each page, so that `apply` does not wait.

@@ -15,6 +15,7 @@ mod desks;
 pub mod file;
 pub mod invitations;
 mod layout;
+mod member_dates;
 mod members;
 mod names;
 mod places;

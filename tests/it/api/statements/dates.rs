@@ -238,3 +238,46 @@ async fn members_are_imported_and_exported_with_their_dates_and_customer_numbers
     let again = succeeded(imports::send(&club.app, OPERATOR, "members", export.as_bytes()).await);
     assert_eq!([&again["created"], &again["updated"]], [0, 0], "{again}");
 }
+
+#[tokio::test]
+async fn an_import_names_the_column_of_a_refused_date() {
+    let club = with_plans().await;
+    club.team(&[], &[]).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    for (dates, column, code) in [
+        ("2026-03-20,,,", "plan_from", "month_closed"),
+        ("2026-04-01,2026-03-20,,", "team_from", "month_closed"),
+        ("2026-04-01,2026-05-10,2026-05-09,", "team_until", "invalid_date"),
+        ("2026-05-10,,,2026-05-09", "membership_until", "invalid_date"),
+        (",,,2062-05-09", "membership_until", "invalid_date"),
+    ] {
+        let file = format!(
+            "email,plan,team,plan_from,team_from,team_until,membership_until\n\
+             carl@example.com,Lite,Acme,{dates}\n"
+        );
+        let report = imports::send(&club.app, OPERATOR, "members", file.as_bytes()).await;
+        let report = succeeded(report);
+        let error = &report["problems"][0];
+        assert_eq!([&error["column"], &error["code"]], [column, code], "{dates}: {report}");
+    }
+    assert!(!club.file("members").await.contains("carl"));
+}
+
+#[tokio::test]
+async fn a_member_in_a_pause_moves_to_another_cluster_with_their_return() {
+    let club = with_plans().await;
+    club.set("anna", json!({"plan": "Lite"})).await;
+    succeeded(club.end("anna", "03-31", true).await);
+    club.set("anna", json!({"plan": "Flex", "plan_from": "2026-06-01"})).await;
+    club.go_to("04-02", 9).await;
+    let export = club.file("members").await;
+
+    let other = with_plans().await;
+    for target in [&club, &other] {
+        succeeded(imports::send(&target.app, OPERATOR, "members", export.as_bytes()).await);
+        assert_eq!(target.lines("05").await, [""; 0]);
+        assert_ne!(target.lines_with("06", "anna plan").await, [""; 0]);
+    }
+}
