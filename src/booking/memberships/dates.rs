@@ -257,6 +257,14 @@ impl User {
         self.dates.as_deref().is_some_and(|dates| dates.plans.on(date) == Status::Left)
     }
 
+    /// Whether the membership has ended, and is going to begin again.
+    #[must_use]
+    pub fn is_paused(&self) -> bool {
+        let dates = self.dates.as_deref();
+        let upcoming = dates.map_or(&[][..], |dates| dates.plans.upcoming(dates.as_of));
+        self.has_left() && upcoming.iter().any(|step| step.status != Status::Left)
+    }
+
     /// Whether the membership has ended, and has not begun again.
     #[must_use]
     pub fn has_left(&self) -> bool {

@@ -91,7 +91,8 @@ fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
 /// The tag that shows the status of an account.
 fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
     let id = match user.status {
-        UserStatus::Active if user.has_left() => "team-has-left",
+        UserStatus::Active if user.is_paused() => "people-paused",
+        UserStatus::Active if user.has_left() => "people-has-left",
         UserStatus::Active if needs_invitation => "people-no-password",
         UserStatus::Active => "account-active",
         UserStatus::Disabled => "account-disabled",

@@ -118,3 +118,5 @@ invited-nobody-selected = Wählen Sie zuerst die Mitglieder aus, die Sie einlade
 invited-already = Bereits eingeladen: { $count }. Eine Einladung lässt sich erneut senden, wenn sie { $days } Tage nach dem Versand abläuft. Bis dahin können Sie den Link auf der Seite des Mitglieds kopieren.
 invited-can-sign-in = Können sich bereits anmelden: { $count }.
 invited-inactive = Gesperrt oder gelöscht: { $count }.
+people-paused = Pausiert
+people-has-left = Ausgetreten

@@ -118,3 +118,5 @@ invited-nobody-selected = Select the members to invite first.
 invited-already = Already invited: { $count }. An invitation can be sent again when it expires, { $days } days after it was sent. Until then, copy its link on the member’s page.
 invited-can-sign-in = Can sign in already: { $count }.
 invited-inactive = Suspended or deleted: { $count }.
+people-paused = Paused
+people-has-left = Has left

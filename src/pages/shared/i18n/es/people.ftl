@@ -118,3 +118,5 @@ invited-nobody-selected = Seleccione primero a los miembros que quiere invitar.
 invited-already = Ya invitados: { $count }. Una invitación se puede reenviar cuando caduca, { $days } días después de su envío. Hasta entonces, copie su enlace en la página del miembro.
 invited-can-sign-in = Ya pueden iniciar sesión: { $count }.
 invited-inactive = Suspendidos o eliminados: { $count }.
+people-paused = En pausa
+people-has-left = De baja

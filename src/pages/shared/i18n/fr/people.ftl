@@ -118,3 +118,5 @@ invited-nobody-selected = Sélectionnez d’abord les membres à inviter.
 invited-already = Déjà invités : { $count }. Une invitation peut être renvoyée à son expiration, { $days } jours après l’envoi. D’ici là, copiez son lien sur la page du membre.
 invited-can-sign-in = Peuvent déjà se connecter : { $count }.
 invited-inactive = Suspendus ou supprimés : { $count }.
+people-paused = En pause
+people-has-left = Adhésion terminée
