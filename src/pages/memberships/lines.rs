@@ -90,7 +90,7 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
 }
 
 /// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only
-/// for its dates.
+/// for its dates or its code.
 pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>) -> Markup {
     html! {
         @for line in lines.into_iter().filter(|line| is_shown(line)) {
@@ -100,7 +100,8 @@ pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>
 }
 
 fn is_shown(line: &Line) -> bool {
-    let has_remark = line.from.or(line.until).is_some() || line.is_suspended.is_some();
+    let has_remark =
+        line.from.or(line.until).is_some() || line.is_suspended.is_some() || line.code.is_some();
     line.corrects.is_none() && (has_remark || !matches!(line.item, Item::Plan | Item::Team))
 }
 
@@ -115,6 +116,7 @@ fn in_words(locale: &Locale, line: &Line) -> Markup {
         }
         @if matches!(line.item, Item::TeamShare(_)) { " " (overage(locale, Overage::of([line]))) }
         (dates(locale, line))
+        @if let Some(code) = line.code.as_ref() { " " span.tag { (code) } }
         @if line.is_suspended.is_some() { " " span.tag.bad { (locale.t("account-disabled")) } }
     }
 }
@@ -239,6 +241,14 @@ pub(crate) fn closed_tag(locale: &Locale, statement: &Statement) -> Markup {
     }
 }
 
+pub(crate) fn customer_ref(locale: &Locale, entry: &PayerStatement) -> Markup {
+    html! {
+        @if let Some(number) = entry.customer_ref() {
+            p.fine { (locale.t("customer-ref")) ": " span.user-text { (number) } }
+        }
+    }
+}
+
 /// One payer's part of a statement, with its corrections.
 pub(crate) fn card(
     locale: &Locale,
@@ -256,6 +266,7 @@ pub(crate) fn card(
             {
                 div {
                     @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
+                    (customer_ref(locale, entry))
                     (itemised(locale, statement, entry))
                     @let over = Overage::of(figures.invoiced());
                     @if !over.is_none() {

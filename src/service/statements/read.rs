@@ -20,7 +20,7 @@ use mesto_booking::{
         used::Used,
     },
     statistics::Month,
-    text::TimeZoneName,
+    text::{Code, TimeZoneName},
 };
 
 use super::closing::has_ended;
@@ -77,6 +77,11 @@ impl PayerStatement {
     #[must_use]
     pub fn email(&self) -> &str {
         self.contact.email.as_ref().map_or("", |email| email.as_str())
+    }
+
+    #[must_use]
+    pub fn customer_ref(&self) -> Option<&Code> {
+        self.contact.customer_ref.as_ref().or(self.figures.customer_ref.as_ref())
     }
 
     /// Whether it is a member who was in this team, or whose bookings it pays for.

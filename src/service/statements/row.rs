@@ -35,10 +35,8 @@ impl<'a> StatementRow<'a> {
         statement.lines().map(|(entry, line)| Self::of(entry, line))
     }
 
-    pub(crate) fn of(
-        PayerStatement { figures, contact, .. }: &'a PayerStatement,
-        line: &'a Line,
-    ) -> Self {
+    pub(crate) fn of(entry: &'a PayerStatement, line: &'a Line) -> Self {
+        let PayerStatement { figures, contact, .. } = entry;
         let is_correction = line.corrects.is_some();
         let item = line.item.name();
         let has_overage =
@@ -86,11 +84,7 @@ impl<'a> StatementRow<'a> {
             note: if is_correction { Some(corrected()) } else { note },
             quantity,
             code: line.code.as_ref().map(Code::as_str),
-            customer_ref: contact
-                .customer_ref
-                .as_ref()
-                .or(figures.customer_ref.as_ref())
-                .map(Code::as_str),
+            customer_ref: entry.customer_ref().map(Code::as_str),
             space: line.space.as_ref().map(Slug::as_str),
         }
     }

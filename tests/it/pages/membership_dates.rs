@@ -204,3 +204,49 @@ async fn a_line_opens_to_its_bookings_and_a_teams_page_exports_only_that_team() 
         assert!(file.contains("Acme") && !file.contains("anna"), "{link}: {file}");
     }
 }
+
+#[tokio::test]
+async fn a_pause_is_told_apart_from_leaving() {
+    let (club, _) = with_anna().await;
+    club.add_plan("Flex", &[]).await;
+    succeeded(club.end("anna", "03-31", true).await);
+    club.go_to("04-02", 9).await;
+
+    let mut root = admin(&club.app).await;
+    let people = root.open("/admin/users").await.text;
+    assert!(people.contains("Has left") && !people.contains("Paused"), "{people}");
+
+    club.set("anna", json!({"plan": "Flex", "plan_from": "2026-06-01"})).await;
+    let people = root.open("/admin/users").await.text;
+    assert!(people.contains("Paused") && !people.contains("Has left"), "{people}");
+}
+
+#[tokio::test]
+async fn closing_warns_of_missing_codes_and_customer_numbers_once_some_are_used() {
+    let club = Club::with_front_desk(&["anna", "boris"]).await;
+    for (member, plan) in [("anna", "Lite"), ("boris", "Flex")] {
+        club.add_plan(plan, &[]).await;
+        club.set(member, json!({"plan": plan})).await;
+    }
+    club.go_to("04-02", 9).await;
+
+    let mut root = admin(&club.app).await;
+    let mut warnings = async || {
+        let page = root.open("/admin/statement?month=2026-03").await.text;
+        ["has no code: 1", "without a customer number: 1"].map(|warning| page.contains(warning))
+    };
+    assert_eq!(warnings().await, [false, false]);
+
+    club.change("plans/Lite", json!({"code": "LITE-1"})).await;
+    club.set("anna", json!({"customer_ref": "C-17"})).await;
+    assert_eq!(warnings().await, [true, true]);
+
+    club.change("plans/Flex", json!({"code": "FLEX-1"})).await;
+    assert_eq!(warnings().await, [false, true]);
+    club.set("boris", json!({"customer_ref": "C-18"})).await;
+    assert_eq!(warnings().await, [false, false]);
+
+    let of_anna = page_of(&club, "anna").await.replace("users", "statement");
+    let page = root.open(&format!("{of_anna}?month=2026-03")).await.text;
+    assert!(page.contains("LITE-1") && page.contains("C-17"), "{page}");
+}

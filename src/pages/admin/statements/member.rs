@@ -86,7 +86,7 @@ pub(crate) async fn show(
                         @for date in dates {
                             tr {
                                 th scope="row" { (locale.short_date(date)) }
-                                td { (bookings_on(ctx, member, date, &here)) }
+                                td.wrapping { (bookings_on(ctx, member, date, &here)) }
                                 td {
                                     @for day in days.iter().filter(|day| day.date == date) {
                                         (charges(locale, day))

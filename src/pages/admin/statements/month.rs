@@ -20,7 +20,10 @@ use mesto_service::{
     Consistency, Failure,
     collation::sort_by_name,
     settings::SettingsChange,
-    statements::read::{PayerStatement, Statement},
+    statements::{
+        read::{PayerStatement, Statement},
+        row::StatementRow,
+    },
     text::PersonSearch,
 };
 
@@ -48,6 +51,8 @@ use crate::{
 };
 
 const PAGE: usize = 100;
+/// The most payers that a warning names.
+const NAMED_PAYERS: usize = 5;
 
 /// The filters and the offset in the query string.
 struct Params {
@@ -146,7 +151,10 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
             @if let Some(team) = chosen_team {
                 div.banner {
-                    div { (lines::itemised(locale, statement, team)) }
+                    div {
+                        (lines::customer_ref(locale, team))
+                        (lines::itemised(locale, statement, team))
+                    }
                     (lines::overage(locale, Overage::of(&team.figures.lines)))
                 }
             }
@@ -242,9 +250,51 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
                 {
                     (ctx.hidden_fields())
                     p { (locale.t("statement-close-why")) }
+                    (missing_references(locale, statement))
                     button.main { (with_month("statement-close", statement.month)) }
                 }
             }
+        }
+    }
+}
+
+/// Warns of lines to invoice that lack a code or a customer number, since closing fixes both. An
+/// owner who uses none is not warned.
+fn missing_references(locale: &Locale, statement: &Statement) -> Markup {
+    let rows = Vec::from_iter(StatementRow::all(statement));
+    let uses_codes = rows.iter().any(|row| row.code.is_some());
+    let uses_numbers = rows.iter().any(|row| row.customer_ref.is_some());
+
+    // A correction has the code of its closed month, and an outside customer has no number.
+    let to_invoice = || rows.iter().filter(|row| row.quantity != 0);
+    let without_code = to_invoice().filter(|row| row.code.is_none() && row.line.corrects.is_none());
+    let without_number = to_invoice()
+        .filter(|row| row.customer_ref.is_none() && !matches!(row.payer, Payer::Customer(_)));
+
+    let warning = |id, mut payers: Vec<Payer>| {
+        payers.dedup();
+        let entries = payers.iter().take(NAMED_PAYERS).filter_map(|payer| {
+            statement.entries.iter().find(|entry| entry.figures.payer == *payer)
+        });
+        html! {
+            @if !payers.is_empty() {
+                div.banner {
+                    div {
+                        p { (locale.t_with(id, &[("count", payers.len().into())])) }
+                        @for entry in entries { div { (payer(locale, statement.month, entry)) } }
+                        @if payers.len() > NAMED_PAYERS { div { "…" } }
+                    }
+                }
+            }
+        }
+    };
+
+    html! {
+        @if uses_codes {
+            (warning("statement-without-code", without_code.map(|row| row.payer).collect()))
+        }
+        @if uses_numbers {
+            (warning("statement-without-number", without_number.map(|row| row.payer).collect()))
         }
     }
 }

@@ -138,3 +138,5 @@ limit-membership-ended = Die Mitgliedschaft ist dann schon beendet. Geben Sie de
 leaving-pass = Pass
 assignment-end-hint = Ohne letzten Tag endet eine Zuweisung heute, und dieser Monat wird noch berechnet.
 kind-series-email-due = E-Mail zu einer wiederkehrenden Buchung
+statement-without-code = Zahler mit einer Zeile ohne Code: { $count }. In einem abgeschlossenen Monat lässt er sich nicht nachtragen.
+statement-without-number = Zahler ohne Kundennummer: { $count }. In einem abgeschlossenen Monat lässt sie sich nicht nachtragen.

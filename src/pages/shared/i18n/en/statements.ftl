@@ -138,3 +138,5 @@ limit-membership-ended = The membership has ended by then. First give the member
 leaving-pass = Pass
 assignment-end-hint = Without a last day, an assignment ends today, and this month is still invoiced.
 kind-series-email-due = Email about a recurring booking
+statement-without-code = Payers with a line that has no code: { $count }. A closed month can't get one.
+statement-without-number = Payers without a customer number: { $count }. A closed month can't get one.

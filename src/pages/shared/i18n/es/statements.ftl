@@ -138,3 +138,5 @@ limit-membership-ended = Para entonces la membresía ya ha terminado. Asigne pri
 leaving-pass = Bono
 assignment-end-hint = Sin último día, la asignación termina hoy y este mes aún se factura.
 kind-series-email-due = Correo sobre una reserva periódica
+statement-without-code = Pagadores con una línea sin código: { $count }. No se puede añadir en un mes cerrado.
+statement-without-number = Pagadores sin número de cliente: { $count }. No se puede añadir en un mes cerrado.

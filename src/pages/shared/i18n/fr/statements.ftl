@@ -138,3 +138,5 @@ limit-membership-ended = L’adhésion est alors terminée. Attribuez d’abord 
 leaving-pass = Pass
 assignment-end-hint = Sans dernier jour, l’attribution se termine aujourd’hui et ce mois reste facturé.
 kind-series-email-due = E-mail sur une réservation récurrente
+statement-without-code = Payeurs avec une ligne sans code : { $count }. Il ne peut pas être ajouté dans un mois clôturé.
+statement-without-number = Payeurs sans numéro de client : { $count }. Il ne peut pas être ajouté dans un mois clôturé.
