@@ -87,6 +87,7 @@ async fn one_follower_that_neither_hears_nor_reaches_the_leader_cannot_unseat_it
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_silent_leader_is_replaced_in_one_election_before_any_timeout() {
     for seed in 0..10 {
         let (cluster, leader) = settled(3 + 2 * (seed % 2), seed).await;

@@ -55,6 +55,7 @@ async fn assert_time_is_right(cluster: &Cluster, through: NodeId, key: &str) {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_leader_whose_clock_jumps_stamps_the_right_time_and_hands_over() {
     for (offset_ms, seed) in OFFSETS_MS.into_iter().zip(50..) {
         let (cluster, leader, [other, _]) = three(seed).await;
@@ -198,6 +199,7 @@ async fn follower_restored_from_a_copy_is_sent_its_lost_entries() {
 
 /// The third node's log ends before or after the others', in a lower, the same or a higher term.
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_node_that_a_restored_majority_differs_from_stops_serving() {
     for (seed, elections, booked_again) in
         [(80, 0, 5), (90, 0, 60), (81, 1, 5), (91, 1, 60), (83, 3, 5)]

@@ -264,6 +264,7 @@ async fn a_lone_survivor_does_not_hold_up_a_restored_node() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn after_a_partition_the_cluster_with_most_addresses_goes_on() {
     for (is_new_machine, grows) in [(false, false), (true, false), (false, true), (true, true)] {
         let mut site = Site::new(5, false).await;
@@ -553,6 +554,7 @@ async fn old_disks_of_removed_members_form_no_second_majority() {
 /// Restores of restores, siblings of different backups, bootstraps on wiped and new machines, and
 /// restarts, in random orders.
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn no_order_of_slips_lets_two_clusters_serve() {
     for seed in 0..4 {
         eprintln!("seed {seed}");

@@ -61,6 +61,7 @@ async fn a_snapshot_travels_in_pieces() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_node_catches_up_though_snapshots_are_built_faster_than_it_takes_one_in() {
     seed_this_thread(32);
     let (mut cluster, leader, away) = Cluster::with_one_away(snapshots_every(50, 5)).await;

@@ -44,6 +44,7 @@ async fn has_all(cluster: &Cluster, count: u64, seed: u64) {
 /// Nodes die while memtables are full, half flushed and empty; what they had not flushed is applied
 /// again, and comes to the same digest.
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_restart_in_the_middle_of_memtables_applies_the_rest_again() {
     let mut behind = 0;
     for seed in 200..212 {
@@ -143,6 +144,7 @@ async fn a_snapshot_takes_over_in_the_middle_of_memtables() {
 
 /// Power fails everywhere at once while memtables are flushed, again and again on the same disks.
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn power_is_lost_everywhere_in_the_middle_of_memtables() {
     for seed in 240..252 {
         seed_this_thread(seed);

@@ -414,6 +414,7 @@ fn histories_of_a_correct_system_pass() {
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn long_histories_pass_in_few_steps() {
     let wide = Shape {
         operations: 5_000,

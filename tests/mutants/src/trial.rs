@@ -160,6 +160,12 @@ fn command(binary: &Binary) -> Command {
         .env("CARGO_MANIFEST_DIR", &binary.folder)
         .env("RUST_BACKTRACE", "0")
         .stderr(Stdio::null());
+
+    // The long tests of the workspace's root package take minutes, or need a script.
+    let is_root_package = binary.folder.join("Cargo.lock").exists();
+    if !is_root_package {
+        command.arg("--include-ignored");
+    }
     command
 }
 

@@ -116,6 +116,7 @@ async fn a_drill_that_has_booked_stays_below_its_original() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn unfencing_holds_when_the_successor_returns() {
     for (first, second) in [(&[3][..], &[1, 2][..]), (&[1, 2], &[3])] {
         let mut site = after_a_restore(false, false).await;
@@ -163,6 +164,7 @@ async fn an_unrelated_cluster_only_raises_the_alarm() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_later_of_two_opposite_decisions_holds() {
     let mut site = after_a_restore(false, false).await;
     site.start(&[1, 2, 3]).await;

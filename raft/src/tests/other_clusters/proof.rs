@@ -63,6 +63,7 @@ impl Site {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn one_serves_if_the_old_cluster_has_left_the_address_of_the_restore() {
     for (is_used, serving) in [(true, &[1][..]), (false, &[2, 4, 5])] {
         let mut site = Site::new(30, false).await;
@@ -86,6 +87,7 @@ async fn one_serves_if_the_backup_does_not_know_the_address_of_the_restore() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn one_serves_if_every_disk_was_replaced_since_the_backup() {
     for (is_used, serving) in [(true, &[1][..]), (false, &[4, 5, 6])] {
         let mut site = Site::of_build(PROBES, 32, false).await;
@@ -171,6 +173,7 @@ async fn a_stranger_fences_a_cluster_without_writes_only_while_it_runs() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_restore_that_cannot_prove_itself_stops_beside_an_old_cluster_that_serves_on() {
     // The backup is from before format 10, and the old cluster answers at one or at two of its
     // addresses.

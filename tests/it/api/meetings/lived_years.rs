@@ -379,6 +379,7 @@ fn start(booking: &Value) -> Timestamp {
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_api_the_calendars_and_the_list_agree_for_two_years() {
     let seed = std::env::var("MESTO_YEARS_SEED").map_or(2027, |seed| seed.parse().expect("a seed"));
     eprintln!("MESTO_YEARS_SEED={seed}");

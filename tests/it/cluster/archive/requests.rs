@@ -87,6 +87,7 @@ async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_l
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off() {
     let (cluster, bucket) = start(3, Bucket::default()).await;
     cluster.known_to_be_shipped().await;

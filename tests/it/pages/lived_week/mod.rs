@@ -256,6 +256,7 @@ async fn a_week_with_hourly_slots() {
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_week_with_whole_days() {
     live_week(true, &["somebody walks in"]).await;
 }

@@ -5,6 +5,7 @@ use super::*;
 /// A history in which the interesting things certainly happen, so that the property above can't
 /// pass by never getting anywhere.
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn random_histories_reach_every_refusal_about_bookings() {
     use proptest::strategy::ValueTree;
     let mut runner = proptest::test_runner::TestRunner::deterministic();
