@@ -164,7 +164,7 @@ impl From<StoredGap> for Gap {
     }
 }
 
-/// The refusal of a date, as a position in [`SKIP_CODES`].
+/// The refusal of a date, as a position in `SKIP_CODES`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SkipReason(u8);
 
