@@ -104,7 +104,7 @@ pub(crate) fn of_kind_from_day(
     let pairs =
         store.scan(&key(user, kind, first), &super::after(&prefix), Order::Ascending, max_days);
 
-    let mut stays: Vec<Stay> = Vec::new();
+    let mut stays: Vec<Stay> = Vec::with_capacity(pairs.len());
     for (key, value) in pairs {
         for stay in super::read_timetable(&key, value).rows() {
             // A stay across midnight is the last of one timetable and the first of the next.

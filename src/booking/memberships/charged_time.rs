@@ -47,12 +47,13 @@ impl ChargedPart {
     pub(crate) fn midnights(&self) -> (Instant, Instant) {
         let local = self.booking.local;
         let starts = self.booking.interval.starts();
+        if self.date == local.date {
+            let before = starts.minus_ms(u64::from(local.minute) * MINUTE_MS);
+            return (before, local.midnight(starts, 1));
+        }
+
         let day_offset = self.date.days_since_epoch() - local.date.days_since_epoch();
-        let before = match day_offset {
-            0 => starts.minus_ms(u64::from(local.minute) * MINUTE_MS),
-            _ => local.midnight(starts, day_offset),
-        };
-        (before, local.midnight(starts, day_offset + 1))
+        (local.midnight(starts, day_offset), local.midnight(starts, day_offset + 1))
     }
 }
 

@@ -90,9 +90,11 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
     let mut all = Vec::new();
     for kind in DeskKind::ALL {
         let stays = keys::user_timetable::of_kind_from_day(store, user, kind, first, timetables);
-        let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
-        for booking in near.map(|stay| booking_of(store, stay)) {
-            add_charged(&mut all, booking);
+        all.reserve(stays.len());
+        for stay in stays.iter().filter(|stay| stay.interval.overlaps(around)) {
+            // A booking is large, so it is borrowed where it was decoded.
+            let booking = keys::BOOKING.get(store, stay.booking);
+            add_charged(&mut all, booking.as_ref().expect("a timetable names bookings that exist"));
         }
     }
 
@@ -100,7 +102,7 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
         .filter(|(_, interval)| interval.overlaps(around))
         .filter_map(|(id, _)| keys::BOOKING.get(store, id));
     for booking in others {
-        add_charged(&mut all, booking);
+        add_charged(&mut all, &booking);
     }
 
     all.retain(|booking| {
@@ -111,11 +113,11 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
 
 /// Adds what a booking is charged as. One with a waiting change can be found several times, and is
 /// added once.
-fn add_charged(all: &mut Vec<CountedBooking>, booking: Booking) {
+fn add_charged(all: &mut Vec<CountedBooking>, booking: &Booking) {
     if booking.approved_as.is_none() {
-        all.push(CountedBooking::from(&booking));
+        all.push(CountedBooking::from(booking));
     } else if all.iter().all(|listed| listed.id != booking.id) {
-        all.extend(booking.as_charged().map(|charged| CountedBooking::from(&charged)));
+        all.extend(booking.clone().as_charged().map(|charged| CountedBooking::from(&charged)));
     }
 }
 

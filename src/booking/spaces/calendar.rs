@@ -192,10 +192,10 @@ impl LocalStart {
     /// Splits an interval with this start at the local midnights.
     pub fn days(self, interval: Interval) -> impl Iterator<Item = (LocalDate, Interval)> {
         let midnight = move |number| self.midnight(interval.starts(), number).min(interval.ends());
-        let days =
-            (0..u32::from(Self::MAX_DAYS)).take_while(move |day| midnight(*day) < interval.ends());
-        days.filter_map(move |day| {
-            let part = Interval::new(midnight(day), midnight(day + 1)).ok()?;
+        let starts = (0..u32::from(Self::MAX_DAYS)).map(move |day| (day, midnight(day)));
+        let days = starts.take_while(move |(_, start)| *start < interval.ends());
+        days.filter_map(move |(day, start)| {
+            let part = Interval::new(start, midnight(day + 1)).ok()?;
             Some((self.date.plus_days(day)?, part))
         })
     }
