@@ -270,6 +270,9 @@ pub const KEEPS_ATTENDEE_INDEX: Gate = Gate(10);
 /// Whether plans, teams and assigned desks can have [dates](crate::memberships::dates), and a
 /// member who accepts a team's invitation joins from that day.
 pub const HAS_MEMBERSHIP_DATES: Gate = Gate(10);
+/// Whether an assignment that is ended and resumed keeps its start, so that it is not taken for a
+/// fresh mistake.
+pub const KEEPS_STARTS_OF_ASSIGNMENTS: Gate = Gate(10);
 /// Whether a booking of a member's own assigned desk is charged to no allowance.
 pub const INCLUDES_OWN_DESKS: Gate = Gate(10);
 /// Whether lines have codes, spaces and [itemised rows](crate::statements::itemised).

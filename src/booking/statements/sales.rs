@@ -92,6 +92,41 @@ pub(crate) struct AssignmentPeriod {
     pub(crate) changed_at: Instant,
     /// Set if staff have entered its dates: from the first day's start to the last day's end.
     pub(crate) during: Added<10, Interval>,
+    /// When it began, if it has been ended or resumed without dates since.
+    pub(crate) began_at: Added<10, Instant>,
+}
+
+impl AssignmentPeriod {
+    /// A record of a desk as it is now, without entered dates.
+    pub(crate) fn new(
+        desk: &Desk,
+        recorded_on: LocalDate,
+        period: SalesPeriod,
+        now: Instant,
+    ) -> AssignmentPeriod {
+        AssignmentPeriod {
+            desk: desk.id,
+            recorded_on,
+            label: desk.label.clone(),
+            kind: desk.kind(),
+            period,
+            changed_at: now,
+            during: Added(None),
+            began_at: Added(None),
+        }
+    }
+
+    /// When it began. One that ended before format 10 does not know that, and counts as old.
+    pub(crate) fn start(&self) -> Instant {
+        let entered = self.during.get().map(Interval::starts);
+        let recorded = if self.period.until.is_none() { self.changed_at } else { Instant::EPOCH };
+        self.began_at.get().or(entered).unwrap_or(recorded)
+    }
+
+    /// When an ended one ended.
+    pub(crate) fn end(&self) -> Instant {
+        self.during.get().map_or(self.changed_at, Interval::ends)
+    }
 }
 
 /// Whether a desk or its space is archived. Such a desk stays assigned, but is not invoiced.

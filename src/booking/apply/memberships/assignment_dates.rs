@@ -206,8 +206,9 @@ impl Applier<'_> {
             };
 
             let ends = span.end.map_or(Instant::MAX, |end| end.at);
-            let during = Interval::new(start.at, ends).ok();
-            self.save_assigned_desk(user, desk, start.date, period, during);
+            let mut record = AssignmentPeriod::new(desk, start.date, period, self.now());
+            record.during = Added(Interval::new(start.at, ends).ok());
+            self.save_assigned_desk(user, &record);
         }
     }
 

@@ -8,7 +8,7 @@ use crate::{
     format::Added,
     gate,
     ids::{MembershipPlanId, TeamId, UserId},
-    instant::{Instant, Interval},
+    instant::Instant,
     keys,
     memberships::pass::Pass,
     spaces::{calendar::LocalDate, layout::Desk},
@@ -120,27 +120,27 @@ impl Applier<'_> {
         }
     }
 
-    pub(in crate::apply) fn save_assigned_desk(
+    pub(in crate::apply) fn save_assigned_desk(&mut self, user: UserId, record: &AssignmentPeriod) {
+        if self.is_enabled(gate::HAS_MEMBERSHIP_DATES) {
+            keys::OWNER_OF_DESK.insert(self.store, (record.desk, user));
+        }
+        keys::ASSIGNED_DESK.put(self.store, (user, (record.desk, record.recorded_on)), record);
+    }
+
+    /// Gives a recorded assignment a last day, or takes that away.
+    fn set_end_of_assignment(
         &mut self,
         user: UserId,
         desk: &Desk,
-        recorded_on: LocalDate,
-        period: SalesPeriod,
-        during: Option<Interval>,
+        old: &AssignmentPeriod,
+        until: Option<LocalDate>,
     ) {
-        let record = AssignmentPeriod {
-            desk: desk.id,
-            recorded_on,
-            label: desk.label.clone(),
-            kind: desk.kind(),
-            period,
-            changed_at: self.now(),
-            during: Added(during),
-        };
-        if self.is_enabled(gate::HAS_MEMBERSHIP_DATES) {
-            keys::OWNER_OF_DESK.insert(self.store, (desk.id, user));
+        let period = SalesPeriod { until, ..old.period };
+        let mut record = AssignmentPeriod::new(desk, old.recorded_on, period, self.now());
+        if self.is_enabled(gate::KEEPS_STARTS_OF_ASSIGNMENTS) {
+            record.began_at = Added(Some(old.start()));
         }
-        keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
+        self.save_assigned_desk(user, &record);
     }
 
     /// Records that a desk is assigned from today. An assignment that has only just ended goes on
@@ -150,14 +150,17 @@ impl Applier<'_> {
             return;
         }
 
-        let (recorded_on, period) = match self.last_assignment(user, desk) {
-            Some(last) if last.period.until.is_none() => return,
-            Some(last) if self.can_take_back(last.period.until, last.changed_at) => {
-                (last.recorded_on, SalesPeriod { until: None, ..last.period })
+        match self.last_assignment(user, desk) {
+            Some(last) if last.period.until.is_none() => {}
+            Some(last) if self.can_take_back(last.period.until, last.end()) => {
+                self.set_end_of_assignment(user, desk, &last, None);
             }
-            _ => (self.today(), SalesPeriod::starting(self.today())),
-        };
-        self.save_assigned_desk(user, desk, recorded_on, period, None);
+            _ => {
+                let period = SalesPeriod::starting(self.today());
+                let record = AssignmentPeriod::new(desk, self.today(), period, self.now());
+                self.save_assigned_desk(user, &record);
+            }
+        }
     }
 
     /// Records that an assignment ends today. With `is_by_staff`, one that has only just begun was
@@ -175,13 +178,12 @@ impl Applier<'_> {
         };
 
         let is_new = open.period.from >= self.today().previous()
-            && self.can_take_back(open.period.from, open.changed_at);
+            && self.can_take_back(open.period.from, open.start());
         if is_new && is_by_staff {
             return keys::ASSIGNED_DESK.delete(self.store, (user, (desk.id, open.recorded_on)));
         }
 
-        let period = SalesPeriod { until: Some(self.today()), ..open.period };
-        self.save_assigned_desk(user, desk, open.recorded_on, period, None);
+        self.set_end_of_assignment(user, desk, &open, Some(self.today()));
     }
 
     /// Call this once a desk or its space is archived or restored.

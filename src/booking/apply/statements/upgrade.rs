@@ -16,7 +16,7 @@ use crate::{
     },
     spaces::calendar::LocalDate,
     statements::{
-        sales::{self, SalesPeriod, USERS_PER_STEP},
+        sales::{self, AssignmentPeriod, SalesPeriod, USERS_PER_STEP},
         used::Used,
     },
     statistics::Month,
@@ -64,7 +64,8 @@ impl Applier<'_> {
                     && !sales::is_archived(self.store, &desk)
                 {
                     let period = SalesPeriod { first: self.month(), from: None, until: None };
-                    self.save_assigned_desk(user.id, &desk, self.today(), period, None);
+                    let record = AssignmentPeriod::new(&desk, self.today(), period, self.now());
+                    self.save_assigned_desk(user.id, &record);
                 }
             }
 

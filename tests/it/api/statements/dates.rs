@@ -37,6 +37,38 @@ async fn a_desk_is_invoiced_for_its_dates_whenever_they_are_entered() {
 }
 
 #[tokio::test]
+async fn an_assignment_that_was_resumed_or_had_an_end_is_not_taken_for_a_fresh_mistake() {
+    let resumed = [json!({"assigned_to": null}), json!({"assigned_to": email("anna")})];
+    let prolonged = [json!({"assigned_until": "2026-03-20"}), json!({"assigned_until": null})];
+
+    for changes in [resumed, prolonged] {
+        let club = Club::new(&["anna"]).await;
+        club.go_to("03-09", 9).await;
+        club.set_desk(&club.desk, json!({"assigned_to": email("anna")})).await;
+
+        club.go_to("03-10", 15).await;
+        for change in changes {
+            club.set_desk(&club.desk, change).await;
+        }
+        club.set_desk(&club.desk, json!({"assigned_to": null})).await;
+        assert_eq!(club.lines("03").await, ["anna assigned_desk 1 03-09..03-10 D"]);
+    }
+}
+
+#[tokio::test]
+async fn a_new_assignment_does_not_resume_one_whose_end_was_entered_late() {
+    let club = Club::new(&["anna"]).await;
+    club.set_desk(&club.desk, json!({"assigned_to": email("anna")})).await;
+
+    club.go_to("05-05", 9).await;
+    club.set_desk(&club.desk, json!({"assigned_until": "2026-03-20"})).await;
+    club.set_desk(&club.desk, json!({"assigned_to": email("anna")})).await;
+    assert_eq!(club.lines("03").await, ["anna assigned_desk 1 03-02..03-20 D"]);
+    assert_eq!(club.lines("04").await, [""; 0]);
+    assert_eq!(club.lines("05").await, ["anna assigned_desk 1 05-05.. D"]);
+}
+
+#[tokio::test]
 async fn an_assignment_begins_and_ends_at_local_midnight() {
     let club = Club::new(&["anna"]).await;
     let body = json!({"assigned_to": email("anna"), "assigned_from": "2026-03-10", "assigned_until": "2026-03-11"});
