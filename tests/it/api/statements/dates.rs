@@ -69,6 +69,26 @@ async fn a_new_assignment_does_not_resume_one_whose_end_was_entered_late() {
 }
 
 #[tokio::test]
+async fn a_plan_ends_with_its_month_however_its_successor_is_entered() {
+    let dated = json!({"plan": "Flex", "plan_from": "2026-04-01"});
+    let next = json!({"next_plan": {"plan": "Flex", "from": "2026-04-01"}});
+    let undated = json!({"plan": "Flex"});
+
+    for (date, change) in
+        [("03-20", &dated), ("04-03", &dated), ("03-20", &next), ("04-01", &undated)]
+    {
+        let club = with_plans().await;
+        club.set("anna", json!({"plan": "Lite"})).await;
+        club.go_to(date, 9).await;
+        club.set("anna", change.clone()).await;
+
+        club.go_to("04-10", 9).await;
+        let lines = club.lines_with("03", "anna plan ").await;
+        assert_eq!(lines, ["anna plan 1 03-02..03-31"], "{date} {change}");
+    }
+}
+
+#[tokio::test]
 async fn an_assignment_begins_and_ends_at_local_midnight() {
     let club = Club::new(&["anna"]).await;
     let body = json!({"assigned_to": email("anna"), "assigned_from": "2026-03-10", "assigned_until": "2026-03-11"});

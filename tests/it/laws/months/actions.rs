@@ -307,10 +307,7 @@ impl Owner {
         let Some((request, body)) = undo else { return };
         if self.call(&request, body).await.is_some() {
             self.passes = passes;
-            for (before, mut after) in before.iter().zip(self.statements().await) {
-                if request.ends_with("/membership/undo") {
-                    forget_ends_with_the_month(before, &mut after);
-                }
+            for (before, after) in before.iter().zip(self.statements().await) {
                 let only_in = |one: &Value, other: &Value| {
                     Value::from_iter(
                         items(&one["lines"])
@@ -387,20 +384,6 @@ impl Owner {
             let booking = self.app.look(|store| query::booking(store, id.parse().ok()?));
             sale.is_no_show = booking.is_some_and(|it| it.released_at.is_some());
             self.seen.extend(sale.is_no_show.then(|| "a no-show".to_owned()));
-        }
-    }
-}
-
-/// A plan that another one followed on the first has no last day on its line, until the member has
-/// dates. Then it has the last day of the month, which means the same.
-fn forget_ends_with_the_month(before: &Value, after: &mut Value) {
-    let first: jiff::civil::Date = format!("{}-01", text(&after["month"])).parse().expect("a date");
-    let last = first.last_of_month().to_string();
-
-    let lines = after["lines"].as_array_mut().expect("lines");
-    for (line, old) in lines.iter_mut().zip(items(&before["lines"])) {
-        if line["item"] == "plan" && line["until"] == last && old["until"].is_null() {
-            line["until"] = Value::Null;
         }
     }
 }
