@@ -336,7 +336,10 @@ impl<Id: Copy + Eq> Timeline<Id> {
         }
 
         if let Some(start) = start {
-            let through = old_start.map_or(today.date, |old_start| old_start.date);
+            // A change without a date takes effect at once, although its step is dated tomorrow.
+            let last_taken = self.present(today.at).start.map(|day| day.date);
+            let past = last_taken.map_or(today.date, |date| date.max(today.date));
+            let through = old_start.map_or(past, |old_start| old_start.date);
             self.begin(start, through, status);
         }
         if change.end.is_some() {
@@ -360,7 +363,11 @@ impl<Id: Copy + Eq> Timeline<Id> {
             }
             (None, _) => self.present(today.at),
         };
-        (span.status == Status::Has(id?)).then_some(span)
+
+        // A period that was ended earlier today is followed by one from today, and not moved.
+        let is_followed =
+            span.is_over(today.at) && change.start.is_some_and(|start| start.date >= today.date);
+        (span.status == Status::Has(id?) && !is_followed).then_some(span)
     }
 
     /// Frees the first days of a period whose start moves to a later day.

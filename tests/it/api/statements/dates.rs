@@ -69,6 +69,41 @@ async fn a_new_assignment_does_not_resume_one_whose_end_was_entered_late() {
 }
 
 #[tokio::test]
+async fn a_desk_that_was_given_up_today_can_be_assigned_from_today() {
+    let for_boris = ["anna assigned_desk 1 03-02..03-09 D", "boris assigned_desk 1 03-10.. D"];
+    let for_anna = ["anna assigned_desk 1 03-02.. D"];
+
+    for (name, expected) in [("boris", &for_boris[..]), ("anna", &for_anna[..])] {
+        let club = Club::new(&["anna", "boris"]).await;
+        club.set_desk(&club.desk, json!({"assigned_to": email("anna")})).await;
+        club.go_to("03-10", 9).await;
+        club.set_desk(&club.desk, json!({"assigned_to": null})).await;
+
+        let body = json!({"assigned_to": email(name), "assigned_from": "2026-03-10"});
+        club.set_desk(&club.desk, body).await;
+        assert_eq!(club.lines("03").await, expected);
+        let own = succeeded(club.call(name, get("/api/v1/me/desks")).await);
+        assert_eq!(own["items"].as_array().map(Vec::len), Some(1), "{name}");
+    }
+}
+
+#[tokio::test]
+async fn a_member_who_left_a_team_today_can_join_one_from_today() {
+    let club = with_plans().await;
+    club.team(&[], &[]).await;
+    succeeded(club.admin_post("teams", &json!({"name": "Beta", "allowances": []})).await);
+    club.set("anna", json!({"team": "Acme", "team_from": "2026-03-02"})).await;
+    club.go_to("03-10", 9).await;
+    club.set("anna", json!({"team": null})).await;
+
+    club.set("anna", json!({"team": "Beta", "team_from": "2026-03-10"})).await;
+    club.go_to("03-20", 9).await;
+    let export = club.file("members").await;
+    let members = cells(&export, &["email", "team", "team_from"]);
+    assert!(members.contains(&"anna@example.com Beta 2026-03-10".to_owned()), "{members:?}");
+}
+
+#[tokio::test]
 async fn a_plan_ends_with_its_month_however_its_successor_is_entered() {
     let dated = json!({"plan": "Flex", "plan_from": "2026-04-01"});
     let next = json!({"next_plan": {"plan": "Flex", "from": "2026-04-01"}});
