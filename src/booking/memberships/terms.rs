@@ -253,7 +253,7 @@ impl Terms {
         Terms::with(store, plan.or_else(|| default_plan_in(store, month)), team, month)
     }
 
-    fn by_dates(store: &dyn Store, dates: &MembershipDates, month: Month) -> Terms {
+    pub(crate) fn by_dates(store: &dyn Store, dates: &MembershipDates, month: Month) -> Terms {
         if dates.is_away_in(month) {
             return Terms::default();
         }

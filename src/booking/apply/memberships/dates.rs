@@ -134,6 +134,7 @@ impl Applier<'_> {
         };
 
         let was_manager = user.team.is_some_and(|membership| membership.is_manager);
+        self.save_undated_charges(user, Month::of(from));
         self.store_dates(user, new, Month::of(from));
         let last = LastChange {
             at: self.now(),

@@ -74,6 +74,7 @@ impl Applier<'_> {
         self.check_new_dates(&present, &new)?;
 
         if let Some(changed) = present.first_difference(&new) {
+            self.save_undated_charges(user, Month::of(changed));
             self.store_dates(user, new, Month::of(changed));
             self.restore_manager(user, &last);
             self.save_user(user);

@@ -2,6 +2,7 @@
 //! [`crate::memberships::saved`].
 
 use crate::{
+    accounts::account::User,
     apply::Applier,
     bookings::booking::Booking,
     gate,
@@ -16,6 +17,7 @@ use crate::{
         month::{self, CountedBooking},
         saved::{MAX_CHANGES, SavedAction, SavedChange, SavedDay, UNDO_TERMS_WITHIN_MS},
         settlement::{self, SettlementCause},
+        terms::Terms,
     },
     statistics::Month,
 };
@@ -30,6 +32,26 @@ impl Applier<'_> {
             }
         }
         self.mark_new_terms(user, from);
+    }
+
+    /// Call this before dates take over a member's months from `from` on. It saves their charges
+    /// under the terms that the member's history implies as dates, because an Undo returns to those.
+    /// A month whose terms the dates do not change keeps its charges in the same way.
+    pub(super) fn save_undated_charges(&mut self, user: &User, from: Month) {
+        let implied = self.dates_of(user);
+        let mut months = month::booked_from(self.store, user.id, from.min(self.month()));
+        months.retain(|month| user.dates_in(*month).is_none());
+
+        for month in months {
+            let terms = Terms::by_dates(self.store, &implied, month);
+            let mut days = settlement::days_to_save(self.store, user.id, month, self.stamp);
+            for day in &mut days {
+                day.terms = terms.clone();
+            }
+            if self.saved_by_this_entry(user.id, month).is_none() {
+                self.save_change(user.id, month, SavedAction::NewTerms, &days);
+            }
+        }
     }
 
     /// Call this before a booking is cancelled or moved. While the plan includes everything, charging
@@ -95,10 +117,13 @@ impl Applier<'_> {
         month: Month,
         action: SavedAction,
     ) {
-        if self.saved_by_this_entry(user, month).is_some() {
-            return;
+        if self.saved_by_this_entry(user, month).is_none() {
+            let days = settlement::days_to_save(self.store, user, month, self.stamp);
+            self.save_change(user, month, action, &days);
         }
-        let days = settlement::days_to_save(self.store, user, month, self.stamp);
+    }
+
+    fn save_change(&mut self, user: UserId, month: Month, action: SavedAction, days: &[SavedDay]) {
         let Some(terms) = days.first().map(|saved| saved.terms.clone()) else {
             return;
         };
@@ -113,7 +138,7 @@ impl Applier<'_> {
         changes.push(SavedChange { month, index, at, terms, action });
         keys::RECENT_CHANGES.put(self.store, (user, month), &changes);
 
-        self.save_days(user, month, index, &days);
+        self.save_days(user, month, index, days);
         self.arm(Timer {
             due: at.plus_ms(UNDO_TERMS_WITHIN_MS),
             kind: TimerKind::SavedChargesExpire,
@@ -141,7 +166,12 @@ impl Applier<'_> {
     /// Settles a month after a change of its member's plan or team.
     pub(super) fn settle_new_terms(&mut self, (user, month): (UserId, Month)) {
         let terms = settlement::terms_by_history(self.store, user, month);
-        if self.saved_by_this_entry(user, month).is_none_or(|change| change.terms != terms) {
+        let saved = self.saved_by_this_entry(user, month);
+        let has_other_terms = saved.is_none_or(|change| change.terms != terms);
+        let is_newly_dated = self.is_enabled(gate::HAS_MEMBERSHIP_DATES)
+            && settlement::terms(self.store, user, month) != terms;
+
+        if has_other_terms || is_newly_dated {
             self.settle_undoing((user, month), SettlementCause::NewTerms, |change| {
                 change.action == SavedAction::NewTerms && change.terms == terms
             });

@@ -138,3 +138,25 @@ async fn a_suspended_members_plan_is_marked() {
     club.set("anna", json!({"status": "active"})).await;
     assert_eq!(club.lines_with("03", "anna plan ").await, ["anna plan 1 03-02.."]);
 }
+
+#[tokio::test]
+async fn a_members_first_dates_and_their_undo_keep_the_charges_of_an_earlier_team() {
+    for until in ["03-15", "04-30"] {
+        let club = Club::new(&["anna"]).await;
+        club.team(&["anna"], &[hours(0, "room")]).await;
+        let other = json!({"name": "Beta", "allowances": [days(5, "desk")]});
+        succeeded(club.admin_post("teams", &other).await);
+        club.pass("anna", hours(4, "room")).await;
+        club.book("anna", &club.room, "03-20", (9, 13)).await;
+
+        club.go_to("03-10", 9).await;
+        club.set("anna", json!({"team": "Beta"})).await;
+        club.go_to("03-12", 9).await;
+        let before = club.lines("03").await;
+        assert_eq!(club.lines_with("03", "pass_used").await, ["anna pass_used 4"]);
+
+        succeeded(club.end("anna", until, false).await);
+        succeeded(club.undo_dates("anna").await);
+        assert_eq!(club.lines("03").await, before, "{until}");
+    }
+}
