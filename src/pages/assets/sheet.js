@@ -204,6 +204,11 @@ export function enhance(form, listener) {
     if (target instanceof HTMLSelectElement) commitTyped(form);
     changed();
   });
+  // What a press unfolds would otherwise lie behind the footer.
+  form.addEventListener("click", ({ target }) => {
+    const fold = target instanceof Element ? target.closest(".sheet-fold > summary")?.parentElement : null;
+    if (fold) requestAnimationFrame(() => fold.scrollIntoView({ block: "nearest" }));
+  });
   enhanceChips(form, changed);
 
   // A browser may put values back into a page after its scripts have run.
