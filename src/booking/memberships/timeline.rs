@@ -75,7 +75,7 @@ impl<Id: Copy> Status<Id> {
         }
     }
 
-    fn is_end(self) -> bool {
+    pub(crate) fn is_end(self) -> bool {
         matches!(self, Status::Expired | Status::Left)
     }
 }

@@ -3,7 +3,7 @@
 use super::{
     itemised::{Place, Rows, describe_lines, only_space, shared},
     line::{Item, Line, Payer, PayerMonth},
-    sales::SoldPass,
+    sales::{self, SoldPass},
 };
 use crate::{
     View,
@@ -48,11 +48,23 @@ pub fn lines_now(
     let sums = keys::ANONYMOUS_SUMS.get(store, (month, user.id)).unwrap_or_default();
     let sums = sums.with(&parts, &days, now);
 
-    let mut plans = plans_in(store, user, month, terms.plan);
-    if gate::HAS_MEMBERSHIP_DATES.is_enabled(format)
+    let mut plans = match user.dates_in(month) {
+        Some(dates) if dates.plans.ids_in(month).next().is_none() => {
+            // A plan that was given up before the account had dates keeps its line of 0 months.
+            let mut plans = plans_by_month(store, user, month, None);
+            plans.extend(dated_plans(user, dates, month, terms.plan));
+            plans
+        }
+        Some(dates) => dated_plans(user, dates, month, terms.plan),
+        None => plans_by_month(store, user, month, terms.plan),
+    };
+    if let Some(dates) = user.dates_in(month.next())
         && let Some(last) = plans.last_mut()
+        && let Some(last_day) = month.dates().last()
+        && dates.plans.on(last_day) == Status::Has(last.id)
     {
-        last.set_end_of_month(store, user, month);
+        last.dates.until =
+            sales::names_last_day(store, user.id, &dates.plans, month).then_some(last_day);
     }
     let mut lines = Vec::from_iter(plans.iter().map(|plan| plan.line(view, month)));
 
@@ -154,26 +166,6 @@ struct PlanOfMonth {
 }
 
 impl PlanOfMonth {
-    /// Gives a plan that reaches the month's last day that date as its end, unless the next month
-    /// begins with it. Its line is then the same however and whenever the change was entered.
-    fn set_end_of_month(&mut self, store: &dyn Store, user: &User, month: Month) {
-        let last_day = month.dates().last();
-        if self.dates.until.is_some() && self.dates.until != last_day {
-            return;
-        }
-
-        let next = month.next();
-        let is_gone = user.status == UserStatus::Erased && !was_member(store, user, next);
-        let next_plans = plans_in(store, user, next, Terms::of(store, user, next).plan);
-
-        // A month that an import has filled has the terms of the account's first month.
-        let is_imported = next == user.first_month() && user.dates_in(month).is_none();
-        let goes_on = next_plans
-            .first()
-            .is_some_and(|plan| plan.id == self.id && (plan.dates.from.is_none() || is_imported));
-        self.dates.until = if goes_on && !is_gone { None } else { last_day };
-    }
-
     fn line(&self, view: View<'_>, month: Month) -> Line {
         let store = view.store;
         let mut line = Line {
@@ -191,25 +183,6 @@ impl PlanOfMonth {
             *line.code = plan.codes.into_inner().and_then(|codes| codes.own);
         }
         line
-    }
-}
-
-/// A member's plans in a month, in order. `counted` is the one whose allowances hold.
-fn plans_in(
-    store: &dyn Store,
-    user: &User,
-    month: Month,
-    counted: Option<MembershipPlanId>,
-) -> Vec<PlanOfMonth> {
-    match user.dates_in(month) {
-        Some(dates) if dates.plans.ids_in(month).next().is_none() => {
-            // A plan that was given up before the account had dates keeps its line of 0 months.
-            let mut plans = plans_by_month(store, user, month, None);
-            plans.extend(dated_plans(user, dates, month, counted));
-            plans
-        }
-        Some(dates) => dated_plans(user, dates, month, counted),
-        None => plans_by_month(store, user, month, counted),
     }
 }
 

@@ -7,7 +7,11 @@ use crate::{
     ids::{DeskId, MembershipPlanId, UserId},
     instant::{Instant, Interval},
     keys,
-    memberships::{allowance::DeskKinds, pass::Pass, timeline::Period},
+    memberships::{
+        allowance::DeskKinds,
+        pass::Pass,
+        timeline::{Period, Timeline},
+    },
     spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Desk},
     statistics::Month,
     store::Store,
@@ -148,6 +152,25 @@ pub(crate) struct PlanChanged {
     pub(crate) date: LocalDate,
     pub(crate) at: Instant,
     pub(crate) before: Option<MembershipPlanId>,
+}
+
+/// Whether the line of a plan that a member has on a month's last day names that day as its end.
+///
+/// It does if that end was entered. A later change without a date leaves the month's line as it is.
+pub(crate) fn names_last_day(
+    store: &dyn Store,
+    user: UserId,
+    plans: &Timeline<MembershipPlanId>,
+    month: Month,
+) -> bool {
+    let Some((last_day, next_day)) = month.dates().last().zip(month.next().dates().next()) else {
+        return false;
+    };
+    let undated = |month| keys::PLAN_DATES.get(store, (month, user)).unwrap_or_default();
+
+    let next = plans.on(next_day);
+    let is_replaced = next != plans.on(last_day) && undated(month.next()).changes.is_empty();
+    next.is_end() || is_replaced || undated(month).until == Some(last_day)
 }
 
 /// Whether the sales and outside customers from before format 9 are recorded.

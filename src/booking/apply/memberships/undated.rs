@@ -152,8 +152,10 @@ impl Applier<'_> {
             None => self.first_day_of(self.month()),
         };
 
-        let end = dates.plans.present(self.now()).end;
+        let old = dates.plans.clone();
+        let end = old.present(self.now()).end;
         dates.plans.fill(before(start, end), end, plan.into());
+        self.keep_last_months_line(user.id, &old, &dates.plans);
         self.store_undated(user, dates);
     }
 

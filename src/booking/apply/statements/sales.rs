@@ -10,7 +10,7 @@ use crate::{
     ids::{MembershipPlanId, TeamId, UserId},
     instant::Instant,
     keys,
-    memberships::pass::Pass,
+    memberships::{pass::Pass, timeline::Timeline},
     spaces::{calendar::LocalDate, layout::Desk},
     statements::{
         line::Payer,
@@ -102,6 +102,35 @@ impl Applier<'_> {
             let mut dates = keys::PLAN_DATES.get(self.store, key).unwrap_or_default();
             dates.until = dates.until.or(Some(last));
             keys::PLAN_DATES.put(self.store, key, &dates);
+        }
+    }
+
+    /// Call this before a change without a date gives a member these plans. It records what the
+    /// previous month's line needs to stay as it is: see [`sales::names_last_day`].
+    pub(in crate::apply) fn keep_last_months_line(
+        &mut self,
+        user: UserId,
+        old: &Timeline<MembershipPlanId>,
+        new: &Timeline<MembershipPlanId>,
+    ) {
+        let month = self.month();
+        let Some(first_day) = month.dates().next() else {
+            return;
+        };
+        let Some(eve) = first_day.previous().filter(|eve| old.on(*eve).id().is_some()) else {
+            return;
+        };
+
+        let names_eve = |plans| sales::names_last_day(self.store, user, plans, Month::of(eve));
+        match (names_eve(old), names_eve(new)) {
+            (true, false) => self.end_plan(user, eve),
+            (false, true) => {
+                let mut dates = keys::PLAN_DATES.get(self.store, (month, user)).unwrap_or_default();
+                let before = old.on(eve).id();
+                dates.changes.push(PlanChanged { date: first_day, at: self.now(), before });
+                keys::PLAN_DATES.put(self.store, (month, user), &dates);
+            }
+            _ => {}
         }
     }
 

@@ -104,14 +104,11 @@ async fn a_member_who_left_a_team_today_can_join_one_from_today() {
 }
 
 #[tokio::test]
-async fn a_plan_ends_with_its_month_however_its_successor_is_entered() {
+async fn a_plan_ends_with_its_month_whenever_that_end_is_entered() {
     let dated = json!({"plan": "Flex", "plan_from": "2026-04-01"});
     let next = json!({"next_plan": {"plan": "Flex", "from": "2026-04-01"}});
-    let undated = json!({"plan": "Flex"});
 
-    for (date, change) in
-        [("03-20", &dated), ("04-03", &dated), ("03-20", &next), ("04-01", &undated)]
-    {
+    for (date, change) in [("03-20", &dated), ("04-03", &dated), ("03-20", &next)] {
         let club = with_plans().await;
         club.set("anna", json!({"plan": "Lite"})).await;
         club.go_to(date, 9).await;
@@ -120,6 +117,27 @@ async fn a_plan_ends_with_its_month_however_its_successor_is_entered() {
         club.go_to("04-10", 9).await;
         let lines = club.lines_with("03", "anna plan ").await;
         assert_eq!(lines, ["anna plan 1 03-02..03-31"], "{date} {change}");
+    }
+}
+
+#[tokio::test]
+async fn neither_a_plan_without_a_date_nor_an_undo_changes_the_month_before() {
+    let starts = [json!({"plan": "Lite"}), json!({"plan": "Lite", "plan_from": "2026-03-02"})];
+    let changes = [("04-01", json!({"plan": "Flex"})), ("04-09", json!({"plan": null}))];
+
+    for (start, (date, change)) in
+        starts.iter().flat_map(|start| [start; 2].into_iter().zip(&changes))
+    {
+        let club = with_plans().await;
+        club.set("anna", start.clone()).await;
+        club.go_to(date, 9).await;
+        let before = club.lines("03").await;
+
+        club.set("anna", change.clone()).await;
+        assert_eq!(club.lines("03").await, before, "{start} {change}");
+        succeeded(club.end("anna", "03-20", false).await);
+        succeeded(club.undo_dates("anna").await);
+        assert_eq!(club.lines("03").await, before, "{start} {change}");
     }
 }
 
