@@ -273,6 +273,8 @@ pub const HAS_MEMBERSHIP_DATES: Gate = Gate(10);
 /// Whether an assignment that is ended and resumed keeps its start, so that it is not taken for a
 /// fresh mistake.
 pub const KEEPS_STARTS_OF_ASSIGNMENTS: Gate = Gate(10);
+/// Whether the bookings that an entry changes are settled apart from the new terms that it gives.
+pub const SETTLES_BOOKINGS_BESIDE_TERMS: Gate = Gate(10);
 /// Whether a booking of a member's own assigned desk is charged to no allowance.
 pub const INCLUDES_OWN_DESKS: Gate = Gate(10);
 /// Whether lines have codes, spaces and [itemised rows](crate::statements::itemised).

@@ -39,9 +39,13 @@ impl Applier<'_> {
             return;
         }
 
+        // A month whose new terms equal the old ones is not settled for them.
+        let is_apart = self.is_enabled(gate::SETTLES_BOOKINGS_BESIDE_TERMS);
+        let can_merge = |marked| !is_apart || marked != SettlementCause::NewTerms;
+
         for month in CountedBooking::from(booking).months() {
             let key = (booking.user, month);
-            match self.unsettled.iter_mut().find(|(own, _)| *own == key) {
+            match self.unsettled.iter_mut().find(|(own, old)| *own == key && can_merge(*old)) {
                 Some((_, old)) if cause != SettlementCause::Other => *old = cause,
                 Some(_) => {}
                 None => self.unsettled.push((key, cause)),

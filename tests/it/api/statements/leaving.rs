@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::api::{
-    club::{Club, days, email, hours, succeeded},
+    club::{Club, days, email, hours, succeeded, with_overage},
     fixture::{get, post},
 };
 
@@ -159,4 +159,16 @@ async fn a_members_first_dates_and_their_undo_keep_the_charges_of_an_earlier_tea
         succeeded(club.undo_dates("anna").await);
         assert_eq!(club.lines("03").await, before, "{until}");
     }
+}
+
+#[tokio::test]
+async fn the_bookings_that_an_ending_cancels_are_no_longer_charged() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(hours(1, "room"))]).await;
+    club.book("anna", &club.room, "03-10", (9, 10)).await;
+    club.book("anna", &club.room, "03-25", (9, 12)).await;
+    assert_eq!(club.balances("anna", "03").await, "plan 1/1+3");
+
+    succeeded(club.end("anna", "03-20", true).await);
+    assert_eq!(club.balances("anna", "03").await, "plan 1/1");
 }
