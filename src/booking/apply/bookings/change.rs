@@ -9,7 +9,7 @@ use crate::{
         admission::Admission,
         booking::Booking,
         info::BookingInfo,
-        judge::{Admitted, check_coherent, only_shrinks},
+        judge::{Admitted, charge_percent_after, check_coherent, only_shrinks},
         review::Unavailable,
     },
     command::{Actor, MoveTo, Placement},
@@ -304,15 +304,17 @@ impl Applier<'_> {
         Ok(new)
     }
 
-    /// Decides which of its zone, kind, check-in and waiver a booking keeps when it moves.
+    /// Decides which of its zone, kind, weight, check-in and waiver a booking keeps when it moves.
     fn carry_over(&self, old: &Booking, new: &mut Booking) {
+        new.charge_percent =
+            charge_percent_after(old, (new.desk, new.interval), new.charge_percent);
+
         if self.is_enabled(gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD) {
             if only_shrinks(old, new.desk, new.interval) {
                 // The desk may have another zone or kind by now, whose quotas a shorter booking was
                 // not asked about.
                 new.zone = old.zone;
                 new.kind = old.kind;
-                new.charge_percent = old.charge_percent;
             } else {
                 self.accept_seat(new);
             }

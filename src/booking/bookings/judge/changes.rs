@@ -5,12 +5,29 @@
 
 use super::{Case, Rule};
 use crate::{
-    bookings::booking::Booking, gate, ids::DeskId, instant::Interval, keys, spaces::layout::Rules,
+    bookings::booking::Booking, format::Added, gate, ids::DeskId, instant::Interval, keys,
+    spaces::layout::Rules,
 };
 
 /// Whether a booking that moves to this desk and interval only gives time back.
 pub(crate) fn only_shrinks(booking: &Booking, desk: DeskId, interval: Interval) -> bool {
     booking.desk == desk && booking.interval.covers(interval)
+}
+
+/// The weight of a booking that moves to this desk and interval, where `of_desk` is the desk's
+/// present one. An extension does not make the time that was booked dearer.
+pub(crate) fn charge_percent_after(
+    booking: &Booking,
+    (desk, interval): (DeskId, Interval),
+    of_desk: Added<10, u16>,
+) -> Added<10, u16> {
+    let stays = booking.desk == desk && booking.interval.overlaps(interval);
+    let is_cheaper = booking.charge_percent.unwrap_or(100) < of_desk.unwrap_or(100);
+    if only_shrinks(booking, desk, interval) || (stays && is_cheaper) {
+        booking.charge_percent
+    } else {
+        of_desk
+    }
 }
 
 impl<'a> Case<'a> {

@@ -1,6 +1,6 @@
 //! The rules of memberships (rule 5): the user's plan, team and allowances.
 
-use super::{Case, MAX_DAYS_TOUCHED, Verdict, only_shrinks, require};
+use super::{Case, MAX_DAYS_TOUCHED, Verdict, charge_percent_after, only_shrinks, require};
 use crate::{
     accounts::account::User,
     bookings::origin::Applies,
@@ -291,6 +291,10 @@ impl Case<'_> {
             _ => 0,
         };
 
+        let of_desk = self.desk.charge_percent();
+        let place = (self.desk.id, self.interval());
+        let charge_percent = old.map_or(of_desk, |old| charge_percent_after(old, place, of_desk));
+
         let new = CountedBooking {
             id: old.map_or(PROPOSED, |old| old.id),
             kind,
@@ -299,10 +303,7 @@ impl Case<'_> {
             is_guest: !self.has_user(),
             waived_minutes,
             released_index: None,
-            charge_percent: match old {
-                Some(old) if self.only_shrinks() => old.charge_percent,
-                _ => self.desk.charge_percent(),
-            },
+            charge_percent,
             is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
             desk: Some(self.desk.id),
         };

@@ -48,7 +48,7 @@ mod time;
 
 pub use cancellation::{cancel_notice_minutes, charged_after_leaving, may_decline};
 pub(crate) use cancellation::{is_too_late_to_cancel, may_change, may_give_up, may_move};
-pub(crate) use changes::only_shrinks;
+pub(crate) use changes::{charge_percent_after, only_shrinks};
 pub(crate) use occupied::has_room_for_short_bookings;
 pub use rule::{Rule, Verdict};
 pub(crate) use running::used_before;

@@ -32,6 +32,19 @@ async fn a_room_weighs_charged_hours_and_a_booking_keeps_its_weight() {
 }
 
 #[tokio::test]
+async fn an_extension_does_not_give_a_booking_a_higher_weight() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[hours(5, "room")]).await;
+    let booking = club.book("anna", &club.room, "03-03", (9, 11)).await;
+    club.set_desk(&club.room, json!({"charge_percent": 200})).await;
+
+    succeeded(club.try_move("anna", &booking, "03-03", (9, 12)).await);
+    assert_eq!(club.balances("anna", "03").await, "plan 3/5");
+    succeeded(club.try_move("anna", &booking, "03-04", (9, 11)).await);
+    assert_eq!(club.balances("anna", "03").await, "plan 4/5");
+}
+
+#[tokio::test]
 async fn an_outside_customers_rows_name_the_room_and_the_date_after_the_guest_is_erased() {
     let club = Club::with_front_desk(&[]).await;
     club.set_desk(&club.room, json!({"code": "0471"})).await;
