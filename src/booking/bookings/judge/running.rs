@@ -144,6 +144,11 @@ impl<'a> Case<'a> {
             return Some(check_in.window(interval));
         }
 
+        // A visit that is over may have ended within a slot that is still running.
+        if self.occupied().ends() <= self.now {
+            return None;
+        }
+
         // It has started, so the time to check in counts from now.
         let left = Interval::new(self.now.max(self.occupied().starts()), interval.ends()).ok()?;
         if left.length_ms() < MIN_LEFT_TO_CHECK_IN_MS || self.candidate.policy.is_history {

@@ -76,6 +76,26 @@ async fn a_date_of_a_series_that_gets_another_person_leaves_the_series() {
 }
 
 #[tokio::test]
+async fn a_date_that_gets_another_person_within_its_slot_does_not_become_a_no_show() {
+    let club = Club::with_front_desk(&["anna", "boris"]).await;
+    let check_in = json!({"opens_minutes_before": 30, "release_minutes_after": 20});
+    club.two_weeks_ahead(json!({"check_in": check_in})).await;
+    let series = club.rolling(json!({})).await;
+    let first = series["bookings"][0]["id"].as_str().expect("an id");
+
+    club.go_to("03-03", 9).await;
+    club.app.clock.advance_ms(60_000);
+    let end = post(&format!("/api/v1/bookings/{first}/end")).json(&json!({"at_once": true}));
+    succeeded(club.call("anna", end).await);
+    club.app.clock.advance_ms(60_000);
+    let new = succeeded(club.correct(first, json!({"user": club.id_of("boris").await})).await);
+
+    club.go_to("03-03", 12).await;
+    let id = new["id"].as_str().expect("an id");
+    assert_eq!(club.booking("boris", id).await["no_show"], false);
+}
+
+#[tokio::test]
 async fn a_correction_in_a_closed_month_names_that_months_plan_and_code() {
     let (club, booking) = with_past_booking().await;
     let mut allowance = with_overage(hours(2, "room"));
