@@ -291,7 +291,12 @@ impl Planner<'_> {
         for date in &mut plan.intent.dates {
             let part = date.part.and_then(|number| parts.part(number));
             let is_edited = date.date >= self.from || date.date > parts.until;
-            let goes = is_edited && part.is_some_and(|part| !is_on_rule(part, date.date));
+
+            // A date with an event of its own may be off its rule since an edit of later dates.
+            let has_stayed = date.date <= parts.until
+                && self.old.date_of(date.booking).is_some_and(|old| self.is_off_old_rule(old));
+            let goes =
+                is_edited && !has_stayed && part.is_some_and(|part| !is_on_rule(part, date.date));
             if goes {
                 date.part = None;
             }
@@ -310,6 +315,11 @@ impl Planner<'_> {
 
         let stays = |date: LocalDate| date < self.from || is_on_rule(parts.part_on(date), date);
         plan.intent.gaps.retain(|gap| stays(gap.date));
+    }
+
+    fn is_off_old_rule(&self, date: &SeriesDate) -> bool {
+        let part = date.part.and_then(|number| self.old.part(number));
+        part.is_some_and(|part| !part.template.falls_on(date.date))
     }
 
     fn leave_out_and_put_back(&self, plan: &mut DatePlan) -> Result<(), Failure> {

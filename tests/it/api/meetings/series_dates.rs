@@ -38,6 +38,19 @@ async fn new_weekdays_leave_cancelled_weeks_and_moved_dates_alone() {
 }
 
 #[tokio::test]
+async fn a_new_time_keeps_a_changed_date_from_before_the_new_weekdays() {
+    let club = club().await;
+    let series = club.weekly("2026-03-17", json!({})).await;
+    let longer = json!({"ends_at": local("03-03", 12)});
+    succeeded(club.call("anna", patch(&path(&series["bookings"][0], "")).json(&longer)).await);
+    let later = json!({"from": "2026-03-09", "weekdays": ["wed"]});
+    succeeded(club.change_series(&series, later).await);
+
+    let changed = succeeded(club.change_series(&series, json!({"start_time": "13:00"})).await);
+    assert_eq!(starts(&changed), ["03-03 13:00", "03-11 13:00", "03-18 13:00"]);
+}
+
+#[tokio::test]
 async fn a_date_moves_to_an_earlier_day_of_its_week() {
     let club = club().await;
     let body =
