@@ -91,6 +91,7 @@ impl Applier<'_> {
                 && (old.space, old.charged().starts()) == (space, starts)
             {
                 self.commit_local_start(&old, local);
+                self.follow_time_zone(&old, local);
             }
         }
 

@@ -12,6 +12,7 @@ mod dates;
 mod erasure;
 mod notes;
 mod roll;
+mod time_zone;
 
 pub(super) use notes::SeriesNotes;
 

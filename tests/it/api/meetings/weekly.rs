@@ -105,6 +105,22 @@ async fn a_calendar_follows_every_change_of_a_series() {
 }
 
 #[tokio::test]
+async fn a_calendar_keeps_the_times_of_a_series_whose_space_gets_another_time_zone() {
+    // New York changes its clocks three weeks before Berlin, and in Honolulu it is still Monday.
+    for zone in ["Europe/London", "America/New_York", "Pacific/Honolulu"] {
+        let club = club().await;
+        let mut inbox = Vec::new();
+        let series = club.weekly("2026-04-07", json!({"attendees": people(&["out1"])})).await;
+        club.deliver(&mut inbox).await;
+
+        club.edit_space(|space| space["time_zone"] = zone.into()).await;
+        succeeded(club.call("anna", post(&path(&series["bookings"][0], "/cancel"))).await);
+        club.deliver(&mut inbox).await;
+        assert_eq!(calendar_of(&inbox, "out1"), starts(&series)[1..], "{zone}");
+    }
+}
+
+#[tokio::test]
 async fn an_attendee_gets_only_their_own_dates() {
     let club = club().await;
     let mut inbox = Vec::new();
