@@ -6,7 +6,7 @@ use mesto_booking::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
 use serde_json::{Value, json};
 
 use super::{
-    Checked, Law, emails,
+    Checked, Law, charges, emails,
     features::Feature,
     rights,
     world::{MEMBERS, STAFF, VISITOR, World, email, items, merged, rfc3339, span, text},
@@ -210,6 +210,8 @@ pub(super) async fn let_time_pass(world: &mut World) -> Checked {
         for days in waits {
             emails::read_mail(world).await?;
             world.wait_until(world.now().plus_ms(days * DAY_MS)).await;
+            // The model must see a month's last charges before its bookings become anonymous.
+            charges::recount(world)?;
         }
         for name in STAFF.into_iter().chain(MEMBERS).chain([VISITOR]) {
             world.sign_in(name).await;

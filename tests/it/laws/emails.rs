@@ -64,6 +64,7 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     for sent in sent {
         let holds = !sent.text.contains("Reason: ")
             || property(&sent, "METHOD") == Some("CANCEL")
+            || sent.text.contains("closed this place while your booking is running")
             || [
                 "Booking cancelled",
                 "Request declined",

@@ -99,7 +99,7 @@ pub(super) fn follow(world: &mut World) {
     for booking in world.bookings() {
         let starts = booking.interval.starts();
         let present = present_zone(world, &booking);
-        let local = timestamp(starts).to_zoned_datetime(present.clone());
+        let local = timestamp(booking.charged().starts()).to_zoned_datetime(present.clone());
         let is_placed_again = i32::from(booking.local.minute)
             == i32::from(local.hour()) * 60 + i32::from(local.minute());
         let former = history.zones.get(&booking.id);
