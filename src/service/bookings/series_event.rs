@@ -3,7 +3,8 @@
 //! It is written anew for every email, and replaces the event in the person's calendar. So emails
 //! can be merged or lost, and the last one is still right.
 //!
-//! It has only what Outlook's documentation lists (MS-OXCICAL): one rule, and excluded dates.
+//! It has only what Outlook's documentation lists (MS-OXCICAL): one rule, and excluded or moved
+//! dates.
 
 use std::collections::BTreeSet;
 
@@ -27,7 +28,7 @@ use super::{
     ical::{EventStatus, IcalEvent, Recurring},
     series_dates::interval_on,
 };
-use crate::ReadView;
+use crate::{ReadView, json::timestamp};
 
 /// For how long an event without an end excludes the last days of short months.
 const SHORT_MONTHS_DAYS: u32 = 3 * 366;
@@ -188,7 +189,14 @@ impl<'a> PartDates<'a> {
 
         let rule = for_outlook(template.rule);
         let at_start = |date| local_time(date, template.start_minute);
-        let excluded = self.excluded(&rule, first, last);
+        let mut excluded = self.excluded(&rule, first, last);
+        let mut added = Vec::new();
+        for (date, starts) in self.displaced(view) {
+            excluded.push(date);
+            added.push(zone.to_datetime(timestamp(starts)));
+        }
+        excluded.sort_unstable();
+
         let length_ms = u64::from(template.minutes) * mesto_booking::instant::MINUTE_MS;
         let recurring = Recurring::Rule {
             first: at_start(first)?,
@@ -196,9 +204,25 @@ impl<'a> PartDates<'a> {
             rule: format!("{rule:#}"),
             until,
             skipped: excluded.into_iter().filter_map(at_start).collect(),
-            added: Vec::new(),
+            added,
         };
         Some((Interval::new(starts, starts.plus_ms(length_ms)).ok()?, recurring))
+    }
+
+    /// The dates that began before the space got another time zone, in which the rule no longer
+    /// gives their starts. Outlook takes an excluded date with an added one as a move.
+    fn displaced(&self, view: &ReadView<'_>) -> Vec<(LocalDate, Instant)> {
+        let mut displaced = Vec::new();
+        for (date, booking) in &self.booked {
+            let starts = booking.interval.starts();
+            let is_displaced = starts <= view.now
+                && interval_on(view, &self.part.template, *date)
+                    .is_ok_and(|by_rule| by_rule.starts() != starts);
+            if is_displaced {
+                displaced.push((*date, starts));
+            }
+        }
+        displaced
     }
 
     /// The days from `first` to `last` on which a calendar would show `rule`, but the person has no

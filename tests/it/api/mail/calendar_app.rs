@@ -70,7 +70,12 @@ fn expand(text: &str, events: &[&Component<'_>]) -> BTreeSet<Occurrence> {
         .into_iter()
         .map(|it| Timestamp::from_second(it.timestamp()).expect("a time"));
     let mut all = BTreeMap::from_iter(starts.map(|it| (it, at(it))));
-    assert!(all.contains_key(&first.starts), "the start is not on the rule: {text}");
+
+    // An excluded first date that comes back at another time has been moved.
+    let excluded = format!(":{}", field(events[0], "DTSTART"));
+    let is_moved = lines.iter().any(|line| line.starts_with("EXDATE") && line.ends_with(&excluded))
+        && lines.iter().any(|line| line.starts_with("RDATE"));
+    assert!(is_moved || all.contains_key(&first.starts), "the start is not on the rule: {text}");
     for exception in &events[1..] {
         let replaced = all.insert(time(exception, "RECURRENCE-ID"), occurrence(exception));
         assert!(replaced.is_some(), "an exception replaces no date: {text}");

@@ -113,10 +113,13 @@ async fn a_calendar_keeps_the_times_of_a_series_whose_space_gets_another_time_zo
         let series = club.weekly("2026-04-07", json!({"attendees": people(&["out1"])})).await;
         club.deliver(&mut inbox).await;
 
+        club.go_to("03-04", 9).await;
         club.edit_space(|space| space["time_zone"] = zone.into()).await;
-        succeeded(club.call("anna", post(&path(&series["bookings"][0], "/cancel"))).await);
+        succeeded(club.call("anna", post(&path(&series["bookings"][5], "/cancel"))).await);
         club.deliver(&mut inbox).await;
-        assert_eq!(calendar_of(&inbox, "out1"), starts(&series)[1..], "{zone}");
+        for name in ["anna", "out1"] {
+            assert_eq!(calendar_of(&inbox, name), starts(&series)[..5], "{name} {zone}");
+        }
     }
 }
 
