@@ -269,6 +269,7 @@ fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
             };
             !booking.is_active()
                 && is_later
+                && it.id != booking.id
                 && it.charged().overlaps(booking.charged())
                 && (it.kind(), it.is_guest()) == (booking.kind(), booking.is_guest())
         };

@@ -13,6 +13,7 @@ use mesto_booking::{
     accounts::account::UserStatus,
     bookings::{booking::Booking, group_and_series::Series},
     ids::SeriesId,
+    instant::MINUTE_MS,
     meetings::attendee::Attendee,
     query,
     spaces::calendar::LocalDate,
@@ -51,15 +52,30 @@ fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
     calendar.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))
 }
 
-/// Runs the mailer, which is off between these steps, so that emails are also written late.
-pub(super) async fn read_mail(world: &mut World) -> Checked {
+async fn run_mailer(world: &World) -> Vec<Email> {
     world.app.service.review_bookings().await;
     while world.app.service.roll_series().await {}
+
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&world.app, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(5)).await;
     leader.end().await;
-    let sent = std::mem::take(&mut *transport.taken.lock());
+    std::mem::take(&mut *transport.taken.lock())
+}
+
+/// Runs the mailer, which is off between these steps, so that emails are also written late.
+pub(super) async fn read_mail(world: &mut World) -> Checked {
+    let mut sent = run_mailer(world).await;
+
+    // The fourth email about a booking within a minute waits for further changes.
+    let waiting = world.app.look(|store| query::failed_emails(store, None, 100)).items;
+    let soon = world.now().plus_ms(MINUTE_MS);
+    let retries = waiting.iter().filter_map(|email| email.retry_at);
+    if let Some(due) = retries.filter(|due| *due <= soon).max() {
+        world.wait_until(due).await;
+        sent.extend(run_mailer(world).await);
+    }
+
     world.log.push(format!("{} emails are sent", sent.len()));
     for sent in sent {
         let holds = !sent.text.contains("Reason: ")
