@@ -12,12 +12,16 @@ import { enhance, focusReason, pageOf, sheetIn } from "./sheet.js";
 
 const SHEET_PATH = /^\/((admin\/)?spaces\/[^/]+\/(book|again|guest|for-team)|bookings\/[^/]+\/edit)$/;
 const LOAD_MS = 20000;
+/** The longest that a new sheet waits for the history to leave the entry of the last one. */
+const BACK_MS = 2000;
 const hasDialogs = typeof HTMLDialogElement === "function";
 
 /** @type {HTMLDialogElement | null} */
 let dialog = null;
 /** Counts the attempts to open a sheet. Only the newest one opens. */
 let opening = 0;
+/** @type {Promise<unknown>} */
+let wentBack = Promise.resolve();
 
 /** @returns {string | undefined} */
 const currentDraftId = () => history.state?.sheet;
@@ -63,6 +67,15 @@ async function load({ action, body }) {
   const { response } = await answer(form, new URLSearchParams(`${body}&apply=yes`));
   say("");
   return sheetIn(await pageOf(response));
+}
+
+/** Leaves the history entry of a closed sheet. That takes a moment, and would cancel a sheet that is opened meanwhile. */
+function goBack() {
+  wentBack = new Promise((resolve) => {
+    addEventListener("popstate", resolve, { once: true });
+    setTimeout(resolve, BACK_MS);
+  });
+  history.back();
 }
 
 /** Offers a sheet again that was closed with input in it. */
@@ -117,7 +130,7 @@ function showDialog(form, draft) {
     if (dialog !== own) return;
     dialog = null;
     announce(null);
-    if (currentDraftId() === draft.id) history.back();
+    if (currentDraftId() === draft.id) goBack();
     if (findDraft(draft.id)?.isEdited) offerToReopen();
   });
   own.showModal();
@@ -147,6 +160,7 @@ export async function openSheet(url) {
   for (const name of ["done", "waited"]) back.searchParams.delete(name);
   if (!url.searchParams.has("back")) url.searchParams.set("back", back.pathname + back.search);
 
+  await wentBack;
   const own = ++opening;
   const response = await fetchWithin(url, { headers: { Accept: "text/html" } }, LOAD_MS).catch(() => null);
   const page = await pageOf(response);
