@@ -94,6 +94,16 @@ const offline = {
     const page = await person();
     await page.addInitScript(() => (navigator.serviceWorker.register = async () => {}));
     const body = await (await fetch(`${node(1)}/offline`)).text();
+    // The time between two loads includes the loading itself, so it is the page's timers that are compared.
+    const timers = [];
+    await page.exposeFunction("noteTimer", (delay) => timers.push(delay));
+    await page.addInitScript(() => {
+      const start = setTimeout;
+      window.setTimeout = (handler, delay, ...rest) => {
+        if (delay >= 1000) window.noteTimer(delay);
+        return start(handler, delay, ...rest);
+      };
+    });
     const loads = [];
     // Somebody answers, and the page cannot be had all the same.
     await page.route(/\/bookings/, async (route) => {
@@ -102,8 +112,8 @@ const offline = {
     });
     await page.goto("/bookings");
     await until(async () => loads.length >= 4, "it has looked three times");
-    const pauses = loads.slice(1).map((at, number) => at - loads[number]);
-    assert.ok(pauses[2] > 3900 && pauses[2] > pauses[0] * 1.5, `pauses of ${pauses} ms`);
+    assert.deepEqual(timers.slice(0, 3), [1000, 2000, 4000]);
+    assert.ok(loads[3] - loads[2] > 3900, `the third pause was ${loads[3] - loads[2]} ms`);
   },
 
   async "the offline page speaks the language that its reader has chosen since"() {
