@@ -30,12 +30,14 @@ pub(crate) const FORMAT_7: Release = Release { format: 7 };
 pub(crate) const FORMAT_8: Release = Release { format: 8 };
 /// 0.4.0, commit 031a635.
 pub(crate) const FORMAT_9: Release = Release { format: 9 };
+/// 0.5.0, commit 6bd8d64.
+pub(crate) const FORMAT_10: Release = Release { format: 10 };
 
 /// Every release. Each is printed when its turn comes, so that the output of a failed test names
 /// it.
 fn releases() -> impl Iterator<Item = Release> {
     let announce = |release: &Release| eprintln!("the release of format {}", release.format);
-    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9].into_iter().inspect(announce)
+    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9, FORMAT_10].into_iter().inspect(announce)
 }
 
 /// A file of the first release.

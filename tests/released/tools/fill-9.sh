@@ -45,8 +45,8 @@ prepare_format_9() {
   submit /sign-in /sign-in "email=anna@example.com&password=$password"
   call "$vera" PUT /admin/password-sign-in '{"enabled": false}'
 
-  wait_until emailed_token attendance client@example.org
-  attendance=$(emailed_token attendance client@example.org | sed -n 1p)
+  wait_until emailed_token attendance/unsubscribe client@example.org
+  attendance=$(emailed_token attendance/unsubscribe client@example.org | sed -n 1p)
   renamed=$(call "$vera" GET /admin/spaces/attic/halls/Main | jq '{
     name, plan, zones: [.zones[] | {id, name, kind, rules: {approval: true}}], desks: [.desks[0] | {id, x, y, label: "Window"}]}')
 

@@ -40,6 +40,7 @@ ask_all() {
   keep='del(.index)' ask "$vera" GET '/admin/spaces/nevsky/analytics?from=2090-03&to=2090-03'
   ask_about_format_8
   ask_about_format_9
+  ask_about_format_10
 
   # Writes that depend on old records. New ids depend on the log index, which differs from run to run.
   ask "$anna" POST /bookings "$first_booking" first-booking
@@ -60,6 +61,7 @@ ask_all() {
   keep='{email, role}' ask "" POST /users "{$(credentials dina), \"invite\": \"$invite\"}"
   use_format_8
   use_format_9
+  use_format_10
 }
 
 ask_about_format_8() {
@@ -111,5 +113,29 @@ ask_about_format_9() {
 use_format_9() {
   ask "$vera" POST /bookings "{$(slot "$studio_1" 16 10)}"
   keep='{desk, starts_at, approval, answers}' ask "$vera" POST "/bookings/$waiting_change/decline" '{"reason": "Painting"}'
-  ask "$vera" POST /admin/statements/2089-04/close
+  ask "$vera" POST /admin/statements/2090-02/close
+}
+
+ask_about_format_10() {
+  local path
+  for path in users/{ida,jan,kira}@example.com users/jan@example.com/passes 'users/kira@example.com/membership/end?until=2090-04-30' \
+    statements/{2090-01,2090-02,2090-04} "desks/$leased_desk" spaces/garden/{export,blocks,archived} 'bookings?space=garden&limit=100'; do
+    ask "$vera" GET "/admin/$path"
+  done
+  for path in "$corrected" "$ended" "series/$rolling" "series/$cancelled_series"; do ask "$vera" GET "/bookings/$path"; done
+}
+
+# Writes that depend on the records of format 10.
+use_format_10() {
+  local dates='{skipped, bookings: [.bookings[] | {id, starts_at, status}]}'
+  ask "$vera" PATCH /admin/users/olga@example.com '{"plan": "Resident", "plan_from": "2089-02-01"}'
+  ask "$vera" POST /admin/users/jan@example.com/membership/undo
+  ask "$vera" GET /admin/users/jan@example.com/passes
+
+  keep='{id, starts_at}' ask "$vera" POST "/bookings/$moved_date/undo"
+  keep=$dates ask "$vera" GET "/bookings/series/$rolling"
+  keep=$dates ask "$vera" POST "/bookings/series/$cancelled_series/restore" '{}'
+
+  keep='{status}' ask "$vera" POST "/bookings/$wanted/cancel"
+  keep='{items: [.items[] | {starts_at, status, title}]}' ask "$vera" GET "/admin/bookings?space=garden&desk=$gazebo"
 }

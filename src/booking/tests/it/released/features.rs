@@ -39,7 +39,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 15] {
+pub(super) fn worlds() -> [(String, World); 16] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -56,6 +56,7 @@ pub(super) fn worlds() -> [(String, World); 15] {
         ("a review and the index of history", review()),
         ("statements", super::statements::world(mesto_booking::format::NEWEST)),
         ("membership dates", super::dates::world()),
+        ("changes of a rolling series", super::series::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

@@ -14,6 +14,7 @@ mod edge_cases;
 mod features;
 mod meetings;
 mod record;
+mod series;
 pub(crate) mod statements;
 mod trace;
 mod variants;
@@ -30,7 +31,7 @@ struct Release {
     variants: Variants,
 }
 
-fn releases() -> [Release; 4] {
+fn releases() -> [Release; 5] {
     [
         Release {
             format: 6,
@@ -100,6 +101,28 @@ fn releases() -> [Release; 4] {
                     (68, 6),
                 ],
                 refusals: 79,
+            },
+        },
+        Release {
+            format: 10,
+            trace: include_bytes!("../../released/format-10.trace.gz"),
+            hash: "6c2fe938467b4966ed9fd48827882dad37ee1899fd0ce9c8529135db0a3dd030",
+            variants: Variants {
+                commands: 74,
+                nested: vec![
+                    (28, 13),
+                    (39, 6),
+                    (40, 8),
+                    (41, 4),
+                    (47, 5),
+                    (52, 16),
+                    (53, 2),
+                    (58, 5),
+                    (65, 21),
+                    (68, 7),
+                    (72, 2),
+                ],
+                refusals: 81,
             },
         },
     ]

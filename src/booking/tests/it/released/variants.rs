@@ -3,6 +3,7 @@
 use mesto_booking::{
     accounts::{access::AccessCommand, sso::SsoCommand},
     acme::AcmeRecord,
+    bookings::series::SeriesCommand,
     codec,
     format::OLDEST,
     imports::Batch,
@@ -20,7 +21,7 @@ use serde::{
 
 /// The tag of each command that starts with an enum of its own, and the names of that enum's
 /// variants.
-pub(crate) fn nested() -> [(u8, &'static [&'static str]); 10] {
+pub(crate) fn nested() -> [(u8, &'static [&'static str]); 11] {
     [
         (28, names::<AccessCommand>()),
         (39, names::<MailCommand>()),
@@ -32,6 +33,7 @@ pub(crate) fn nested() -> [(u8, &'static [&'static str]); 10] {
         (58, names::<SsoCommand>()),
         (65, names::<MeetingCommand>()),
         (68, names::<StatementCommand>()),
+        (72, names::<SeriesCommand>()),
     ]
 }
 
