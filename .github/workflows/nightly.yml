@@ -10,8 +10,32 @@ permissions:
 
 jobs:
   long:
+    strategy:
+      fail-fast: false
+      matrix:
+        # As `scripts/verify --groups` lists them.
+        group:
+          - browser
+          - clients
+          - debug
+          - faults
+          - fuzz
+          - laws
+          - lints
+          - liveness
+          - packages
+          - release
+          - servers
+          - simulation
+          - slips
+          - tests
+          - upgrade-0.1.0
+          - upgrade-0.2.0
+          - upgrade-0.3.0
+          - upgrade-0.4.0
+          - upgrade-0.5.0
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 60
     container:
       image: rust:1.95-bookworm
       options: --privileged --init --volume /dev:/dev
@@ -28,7 +52,7 @@ jobs:
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
-      - run: .ci/run --long
+      - run: .ci/run --long --group ${{ matrix.group }}
 
   # As a release builds it.
   arm:

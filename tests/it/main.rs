@@ -16,5 +16,6 @@ mod pages;
 mod released;
 mod slips;
 mod text;
+mod verify_script;
 
 use mesto_testing::{checker, rng};
