@@ -151,3 +151,6 @@ async fn receive_answers(
         let _ = caller.answer.send(Ok(answer));
     }
 }
+
+#[cfg(test)]
+mod tests;
