@@ -45,6 +45,7 @@ mod log_store;
 mod log_throttle;
 mod network;
 mod node;
+mod patience;
 mod peer;
 mod read_barrier;
 mod replacements;

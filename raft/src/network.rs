@@ -101,6 +101,14 @@ impl RaftNetworkFactory<Types> for Network {
 }
 
 impl PeerConnection {
+    fn scale(&self, timeout: Duration) -> Duration {
+        self.network.peers.patience.scale(timeout)
+    }
+
+    fn append_timeout(&self) -> Duration {
+        self.scale(self.network.append_timeout)
+    }
+
     /// Calls the member, and converts a failure into openraft's error.
     async fn ask<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
@@ -151,7 +159,8 @@ impl PeerConnection {
         }
 
         let request = RequestVote::from(request);
-        let answer: VoteAnswer = self.ask(Lane::Heartbeat, kind, &request, timeout).await?;
+        let answer: VoteAnswer =
+            self.ask(Lane::Heartbeat, kind, &request, self.scale(timeout)).await?;
         Ok(answer.into())
     }
 }
@@ -164,7 +173,7 @@ impl RaftNetworkV2<Types> for PeerConnection {
         rpc: AppendEntriesRequest<Types>,
         _option: RPCOption,
     ) -> Appended {
-        self.append(rpc, self.network.heartbeat_timeout).await
+        self.append(rpc, self.scale(self.network.heartbeat_timeout)).await
     }
 
     fn stream_append<'s, S>(
@@ -208,7 +217,12 @@ impl RaftNetworkV2<Types> for PeerConnection {
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
         let request = TransferLeader::from(req);
         let answer: TransferAnswer = self
-            .ask(Lane::Heartbeat, MessageKind::TransferLeader, &request, option.hard_ttl())
+            .ask(
+                Lane::Heartbeat,
+                MessageKind::TransferLeader,
+                &request,
+                self.scale(option.hard_ttl()),
+            )
             .await?;
         Ok(answer.map_err(TransferLeaderError::from))
     }

@@ -42,6 +42,7 @@ mod propose;
 mod read;
 mod receiver;
 mod snapshots;
+mod stalls;
 mod start;
 mod status;
 mod steps;
@@ -64,6 +65,7 @@ use crate::gate;
 use crate::group_commit::Queue;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
+use crate::patience::Patience;
 use crate::peer::client::Peers;
 use crate::peer::transport::{Receive, Transport};
 use crate::peer::wire::ClusterKey;
@@ -71,8 +73,6 @@ use crate::read_barrier::Barrier;
 use crate::state_machine::{ApplyProgress, Snapshots, StateMachine};
 use crate::types::{Address, Member, NodeId, StorageId, StoredMembership, Types, Vote};
 
-/// How long a peer may take to answer a small request.
-const SMALL_TIMEOUT: Duration = Duration::from_millis(500);
 /// How long a proposer waits before it tries again, unless a leader turns up earlier.
 const RETRY_PAUSE: Duration = Duration::from_millis(20);
 /// How long a stopping node may take to flush its applied state to disk.
@@ -145,6 +145,8 @@ pub(crate) struct Inner {
     clones: clones::Clones,
     failover: failover::Failover,
     probes: Mutex<probes::Records>,
+    /// The length of this process's repeated [`stalls`], or 0.
+    stall_ms: AtomicU64,
     /// The highest term of a leader that has called this node.
     highest_term: AtomicU64,
     /// One change of the membership at a time; see [`Inner::lock_membership`].
@@ -251,6 +253,15 @@ impl Inner {
         self.peers.identity.node
     }
 
+    fn patience(&self) -> &Patience {
+        &self.peers.patience
+    }
+
+    /// How long a peer may take to answer a small request.
+    fn small_timeout(&self) -> Duration {
+        self.patience().small_timeout()
+    }
+
     /// The membership that is in force here, committed or not.
     fn membership(&self) -> Arc<StoredMembership> {
         Arc::clone(&self.raft.server_metrics().borrow_watched().membership_config)
@@ -291,7 +302,7 @@ impl Inner {
 
         // This node's own distance from a majority stands in for the leader's.
         let to_majority = round_trips.to_majority(self.membership().voter_ids());
-        to_leader.unwrap_or_default() + to_majority
+        self.patience().window_round_trip(to_leader.unwrap_or_default() + to_majority)
     }
 
     fn member(&self, id: NodeId) -> Option<Member> {

@@ -1,5 +1,5 @@
-//! The asynchronous runtime that consensus runs on: tokio, with a source of randomness that a
-//! simulation can seed.
+//! The asynchronous runtime that consensus runs on: tokio, with the node's
+//! [slowed clock](crate::patience) and a source of randomness that a simulation can seed.
 //!
 //! openraft asks its runtime for randomness when it draws an election time-out. In production that
 //! comes from the operating system. A simulation runs every node on one thread and calls
@@ -8,12 +8,21 @@
 
 use std::cell::RefCell;
 use std::future::Future;
+use std::sync::Arc;
 use std::time::Duration;
 
 use openraft::{AsyncRuntime, OptionalSend};
 use openraft_rt_tokio::TokioRuntime;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
+
+use crate::patience::{Patience, SlowInstant};
+
+tokio::task_local! {
+    /// openraft asks for the time without naming a node, and tests run several nodes on one thread.
+    /// So each of its tasks carries its node's clock.
+    static PATIENCE: Option<Arc<Patience>>;
+}
 
 thread_local! {
     static SEEDED: RefCell<Option<StdRng>> = const { RefCell::new(None) };
@@ -37,7 +46,48 @@ pub fn random_u128() -> u128 {
     (u128::from(random_u64()) << 64) | u128::from(random_u64())
 }
 
-/// tokio, with [`random_u64`] as its randomness.
+/// Runs `future`, and every task that openraft spawns from it, on the slowed clock of `patience`.
+pub(crate) fn with_patience<F: Future>(
+    patience: Arc<Patience>,
+    future: F,
+) -> impl Future<Output = F::Output> {
+    PATIENCE.scope(Some(patience), future)
+}
+
+/// `None` in a task that only calls openraft. Such a task has real time, which openraft uses there
+/// only to bound the call's own wait.
+fn patience() -> Option<Arc<Patience>> {
+    PATIENCE.try_with(Clone::clone).ok().flatten()
+}
+
+/// The real time until `deadline`. The clock may slow down meanwhile, which is harmless: openraft
+/// reads it again after every wait for a lease or an election.
+fn time_until(deadline: SlowInstant) -> Duration {
+    match patience() {
+        Some(patience) => patience.time_until(deadline),
+        None => deadline.0.saturating_duration_since(tokio::time::Instant::now()),
+    }
+}
+
+impl openraft::Instant for SlowInstant {
+    fn now() -> Self {
+        match patience() {
+            Some(patience) => patience.now(),
+            None => Self(tokio::time::Instant::now()),
+        }
+    }
+
+    fn checked_add(&self, time: Duration) -> Option<Self> {
+        self.0.checked_add(time).map(Self)
+    }
+
+    fn checked_sub(&self, time: Duration) -> Option<Self> {
+        self.0.checked_sub(time).map(Self)
+    }
+}
+
+/// tokio, with [`random_u64`] as its randomness. Deadlines are on the slowed clock, while plain
+/// pauses, such as those between retries, stay in real time.
 #[derive(Debug)]
 pub(crate) struct Runtime(TokioRuntime);
 
@@ -45,7 +95,7 @@ impl AsyncRuntime for Runtime {
     type JoinError = <TokioRuntime as AsyncRuntime>::JoinError;
     type JoinHandle<T: OptionalSend + 'static> = <TokioRuntime as AsyncRuntime>::JoinHandle<T>;
     type Sleep = <TokioRuntime as AsyncRuntime>::Sleep;
-    type Instant = <TokioRuntime as AsyncRuntime>::Instant;
+    type Instant = SlowInstant;
     type TimeoutError = <TokioRuntime as AsyncRuntime>::TimeoutError;
     type Timeout<R, T: Future<Output = R> + OptionalSend> =
         <TokioRuntime as AsyncRuntime>::Timeout<R, T>;
@@ -60,7 +110,7 @@ impl AsyncRuntime for Runtime {
         T: Future + OptionalSend + 'static,
         T::Output: OptionalSend + 'static,
     {
-        TokioRuntime::spawn(future)
+        TokioRuntime::spawn(PATIENCE.scope(patience(), future))
     }
 
     fn sleep(duration: Duration) -> Self::Sleep {
@@ -68,7 +118,7 @@ impl AsyncRuntime for Runtime {
     }
 
     fn sleep_until(deadline: Self::Instant) -> Self::Sleep {
-        TokioRuntime::sleep_until(deadline)
+        TokioRuntime::sleep(time_until(deadline))
     }
 
     fn timeout<R, F: Future<Output = R> + OptionalSend>(
@@ -82,7 +132,7 @@ impl AsyncRuntime for Runtime {
         deadline: Self::Instant,
         future: F,
     ) -> Self::Timeout<R, F> {
-        TokioRuntime::timeout_at(deadline, future)
+        TokioRuntime::timeout(time_until(deadline), future)
     }
 
     fn is_panic(join_error: &Self::JoinError) -> bool {

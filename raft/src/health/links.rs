@@ -16,7 +16,7 @@ const DOUBTFUL_PROBES: usize = 6;
 const RECOVERY_PROBES: usize = 5;
 
 /// The intervals and limits of probes. They follow the election timeouts, which an operator raises
-/// for a slow network.
+/// for a slow network, and which grow while machines stall.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ProbeTiming {
     /// The time between two small probes. A call that takes longer than this is a reason for a
@@ -27,6 +27,10 @@ pub(crate) struct ProbeTiming {
 }
 
 impl ProbeTiming {
+    pub(crate) fn scaled(self, factor: u32) -> Self {
+        Self { interval: self.interval * factor, late: self.late * factor }
+    }
+
     /// A link or a disk that is silent for this long has failed.
     pub(crate) fn silence(self) -> Duration {
         5 * self.interval

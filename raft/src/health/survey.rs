@@ -47,6 +47,8 @@ pub(crate) struct Survey<'a> {
     pub(crate) timing: ProbeTiming,
     /// The voters; two groups while the membership changes.
     pub(crate) groups: &'a [BTreeSet<NodeId>],
+    /// The voters whose processes stall for longer than the timeouts allow.
+    pub(crate) stalling: &'a BTreeSet<NodeId>,
     /// This node's own condition, and those that it has heard recently.
     pub(crate) conditions: BTreeMap<NodeId, &'a Condition>,
     /// The voters that have recently called or answered, and this node.
@@ -135,6 +137,14 @@ impl Survey<'_> {
         }
     }
 
+    /// The fault of a link, unless it is a delay that the stalls at one of its ends explain.
+    fn network_fault(&self, from: NodeId, to: NodeId) -> Option<LinkFault> {
+        let fault = self.link_fault(from, to)?;
+        let is_delay = !matches!(fault, LinkFault::Silent | LinkFault::Refused);
+        let has_stalls = self.stalling.contains(&from) || self.stalling.contains(&to);
+        if is_delay && has_stalls { None } else { Some(fault) }
+    }
+
     /// The cause of the trouble with a voter that runs. A fault of the machine comes first, because
     /// it can make links fail too.
     pub(crate) fn explain(&self, node: NodeId) -> Option<HealthProblem> {
@@ -155,6 +165,11 @@ impl Survey<'_> {
 
     fn explain_disk(&self, node: NodeId) -> Option<String> {
         let disk = self.conditions.get(&node)?.disk;
+        if self.stalling.contains(&node) && !disk.hangs(self.timing) {
+            // The times of its writes include its stalls.
+            return None;
+        }
+
         let describe = |time: std::time::Duration| {
             describe_ms(u64::try_from(time.as_millis()).unwrap_or(u64::MAX))
         };
@@ -185,10 +200,10 @@ impl Survey<'_> {
         let is_faulty = self.is_faulty(node);
         let mut failures = BTreeMap::<(&str, LinkFault), Vec<String>>::new();
         for other in self.running.iter().filter(|other| !self.is_faulty(**other)) {
-            if is_faulty && let Some(fault) = self.link_fault(*other, node) {
+            if is_faulty && let Some(fault) = self.network_fault(*other, node) {
                 failures.entry(("to", fault)).or_default().push(format!("from node {other}"));
             }
-            if let Some(fault) = self.link_fault(node, *other) {
+            if let Some(fault) = self.network_fault(node, *other) {
                 failures.entry(("from", fault)).or_default().push(format!("to node {other}"));
             }
         }

@@ -79,7 +79,8 @@ impl Replication<'_> {
     fn has_room(&self) -> bool {
         let peers = &self.client.network.peers;
         let slots = if gate::PIPELINES_APPENDS.is_enabled(peers.identity.format()) {
-            window::slots(BASE_SLOTS, peers.round_trips.to(self.client.target))
+            let shortest = peers.round_trips.to(self.client.target);
+            window::slots(BASE_SLOTS, peers.patience.window_round_trip(shortest))
         } else {
             1
         };
@@ -108,7 +109,7 @@ impl Replication<'_> {
             follows_another: !self.in_flight.is_empty(),
         };
 
-        let timeout = bandwidth.time_for(load.bytes, self.client.network.append_timeout);
+        let timeout = bandwidth.time_for(load.bytes, self.client.append_timeout());
         let answer = self.client.append(request, timeout);
         self.used += load;
         self.in_flight.push_back(Box::pin(async { (sent, answer.await) }));
@@ -120,7 +121,7 @@ impl Replication<'_> {
         self.used -= sent.load;
         self.has_ended = !matches!(answer, Ok(Ok(stored)) if stored == sent.range.last);
 
-        let is_quick = sent.sent_at.elapsed() < self.client.network.append_timeout / 4;
+        let is_quick = sent.sent_at.elapsed() < self.client.append_timeout() / 4;
         match answer {
             Ok(_) if is_quick => self.client.bandwidth.grow(sent.load.bytes),
             Err(RPCError::Network(_)) if !is_quick => self.client.bandwidth.shrink(sent.load.bytes),

@@ -49,7 +49,7 @@ impl Inner {
     /// Whether this node has been out of step with a majority for longer than an election takes.
     pub(super) fn is_out_of_step(&self) -> bool {
         let since = self.fresh_at.lock().unwrap_or(*self.member_since.lock());
-        since.elapsed() > self.monitor.grace_period
+        since.elapsed() > self.grace_period()
     }
 
     /// Reports the members whose state differs from this node's. Only the side with a majority
@@ -123,7 +123,7 @@ impl Inner {
         // A node that no peer calls is sent no entries, though it may be up to date until the next
         // write.
         let is_uncalled =
-            !self.is_alone() && self.peers.incoming.since_last() > self.monitor.grace_period;
+            !self.is_alone() && self.peers.incoming.since_last() > self.grace_period();
         (member.peer != own.peer || member.http != own.http).then(|| HealthProblem {
             kind: ProblemKind::AddressChanged,
             severity: if is_uncalled { Severity::NotReady } else { Severity::Warning },
@@ -199,7 +199,7 @@ impl Inner {
     /// Reports that this node is empty, although a cluster knows it with data.
     fn disk_replaced(&self) -> Option<HealthProblem> {
         let mistaken_at = *self.monitor.mistaken_at.lock();
-        let is_mistaken = mistaken_at.is_some_and(|at| at.elapsed() <= self.monitor.grace_period);
+        let is_mistaken = mistaken_at.is_some_and(|at| at.elapsed() <= self.grace_period());
         let is_empty = self.peers.identity.cluster().is_none();
         (is_empty && (is_mistaken || self.is_missed())).then(|| HealthProblem {
             kind: ProblemKind::DiskReplaced,

@@ -21,7 +21,7 @@ use parking_lot::Mutex;
 use tokio::time::{Instant, sleep};
 
 use super::checks::name_nodes;
-use super::{Inner, Node, SMALL_TIMEOUT};
+use super::{Inner, Node};
 use crate::gate;
 use crate::health::{HealthProblem, ProblemKind, Severity};
 use crate::peer::incoming_calls::Reachability;
@@ -125,7 +125,7 @@ impl Inner {
         }
 
         // The member makes a call of its own before it answers.
-        let timeout = 2 * SMALL_TIMEOUT;
+        let timeout = 2 * self.small_timeout();
         let kind = MessageKind::Callback;
         self.peers
             .call_unconfirmed(Lane::Heartbeat, kind, (id, member), request, timeout)
@@ -153,7 +153,7 @@ impl Inner {
         };
 
         let member = Member { peer, http: String::new(), storage: from.storage };
-        self.peers.status((from.node, &member), SMALL_TIMEOUT).await.is_ok()
+        self.peers.status((from.node, &member), self.small_timeout()).await.is_ok()
     }
 
     /// Whether this process is a clone of a member of a larger cluster, and so takes no part in it.

@@ -2,18 +2,22 @@
 //! upgrades.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use tokio::time::Instant;
 
 use super::membership::MEMBERSHIP_TIMEOUT;
-use super::{Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
+use super::{Inner, Node, RETRY_PAUSE};
 use crate::admissions::LearnerRole;
 use crate::peer::client::CallError;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
 use crate::peer::transport::Lane;
 use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{Address, NodeId};
+
+/// How long an operator's request waits for a leader.
+pub(super) const LEADER_TIMEOUT: Duration = Duration::from_secs(3);
 
 impl Node {
     /// Hands leadership to `to`, or to the other voter with the longest log. Works on any node.
@@ -54,7 +58,7 @@ impl Node {
         }
 
         // Only `NoLeader` is tried again, because it means that nothing was done.
-        let end = Instant::now() + SMALL_TIMEOUT * 6;
+        let end = Instant::now() + inner.patience().extend(LEADER_TIMEOUT);
         loop {
             let answer = match inner.leader() {
                 Some(leader) if leader == inner.id() => {

@@ -10,7 +10,7 @@ use mesto_storage::Engine;
 use parking_lot::Mutex;
 
 use super::receiver::Receiver;
-use super::{Inner, Node, SMALL_TIMEOUT};
+use super::{Inner, Node};
 use crate::health::{HealthProblem, ProblemKind, Severity};
 use crate::peer::wire::{MessageKind, PeerRefusal};
 
@@ -80,7 +80,7 @@ impl Inner {
 
         // The process first waits for its clients, and a leader's heartbeats would prevent an
         // election for that long.
-        let _ = tokio::time::timeout(SMALL_TIMEOUT, self.raft.shutdown()).await;
+        let _ = tokio::time::timeout(self.small_timeout(), self.raft.shutdown()).await;
         Some(LOST.to_owned())
     }
 

@@ -3,7 +3,7 @@
 //!
 //! A voter that has missed two heartbeats probes the leader. It takes the leader for dead if the
 //! connection fails, or if neither an answer nor a heartbeat comes for some time more, which
-//! [`Heartbeats`] adapts to the network and the load.
+//! [`Heartbeats`] adapts to the network, and [`Patience`] to machines that stall.
 //!
 //! A leader that still sends heartbeats is left to the [probes](super::probes). Once they find it
 //! faulty, the voters refuse its heartbeats, and take it for dead too.
@@ -22,14 +22,17 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use futures_util::future::{join_all, try_join};
+use openraft::ServerState;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::raft::TransferLeaderRequest;
 use parking_lot::Mutex;
-use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, sleep_until};
+use tokio::time::{Instant, sleep, sleep_until};
 
 use self::heartbeats::Heartbeats;
+use super::status::state_name;
 use super::{Inner, RETRY_PAUSE, Tuning};
 use crate::gate;
+use crate::patience::Patience;
 use crate::peer::client::CallError;
 use crate::peer::consensus::WireVote;
 use crate::peer::messages::Witness;
@@ -37,21 +40,21 @@ use crate::peer::transport::Lane;
 use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{LogId, NodeId, StoredLogId, StoredMembership, Vote, is_quorum};
 
-/// The steps in which a wait for the leader is counted.
-const TICK: Duration = Duration::from_millis(10);
-
+/// All times but `silence` are on the [slowed clock](crate::patience). So a dead process is found as
+/// fast as ever when machines stall, while a silent one gets more time.
 pub(super) struct Failover {
     /// How long a leader must have been silent to be probed.
     silence: Duration,
     /// The least time that it has to answer. Both times together are longer than the shortest
     /// election timeout.
-    least_patience: Duration,
+    least_answer_time: Duration,
     /// How long a call may take. A slower one would not beat the election timeout.
     call_timeout: Duration,
     /// After a silence this long, an ordinary election may begin.
     election_timeout: Duration,
     /// After a silence this long, ordinary elections are under way.
     give_up: Duration,
+    patience: Arc<Patience>,
     heartbeats: Mutex<Heartbeats>,
     /// Whether the health monitor lets this node stand for election.
     pub(super) may_stand: AtomicBool,
@@ -60,18 +63,19 @@ pub(super) struct Failover {
 }
 
 impl Failover {
-    pub(super) fn new(tuning: &Tuning) -> Self {
+    pub(super) fn new(tuning: &Tuning, patience: Arc<Patience>) -> Self {
         let give_up = Duration::from_millis(2 * tuning.election_max_ms);
-        let least_patience_ms = tuning.election_min_ms.saturating_sub(tuning.heartbeat_ms);
+        let least_answer_time_ms = tuning.election_min_ms.saturating_sub(tuning.heartbeat_ms);
         Self {
             silence: Duration::from_millis(2 * tuning.heartbeat_ms),
-            least_patience: Duration::from_millis(least_patience_ms),
+            least_answer_time: Duration::from_millis(least_answer_time_ms),
             call_timeout: Duration::from_millis(tuning.election_min_ms),
             election_timeout: Duration::from_millis(
                 tuning.election_max_ms + tuning.election_min_ms,
             ),
             give_up,
-            heartbeats: Mutex::new(Heartbeats::new(give_up)),
+            heartbeats: Mutex::new(Heartbeats::new(give_up, patience.now())),
+            patience,
             may_stand: AtomicBool::new(false),
             elections: AtomicU64::new(0),
         }
@@ -81,30 +85,25 @@ impl Failover {
         self.heartbeats.lock().last_at()
     }
 
+    /// Whether the leader has missed enough heartbeats to be probed.
+    fn is_probe_due(&self) -> bool {
+        self.heard_at().elapsed() >= self.silence
+    }
+
     fn silent_for(&self) -> Duration {
-        self.heard_at().elapsed()
+        self.heartbeats.lock().silent_for(self.patience.now())
     }
 
     /// How long a silent leader has to answer a probe. `None` while too little is known of its
     /// heartbeats.
-    fn patience(&self) -> Option<Duration> {
+    fn answer_time(&self) -> Option<Duration> {
         let longest_gap = self.heartbeats.lock().longest_gap()?;
-        Some(self.least_patience.max(2 * longest_gap))
+        Some(self.least_answer_time.max(2 * longest_gap))
     }
 
     /// Waits until the leader has been silent for long enough, unless it speaks meanwhile.
     async fn await_silence(&self) {
         sleep_until(self.heard_at() + self.silence).await;
-    }
-}
-
-/// Sleeps for `time`, not counting any time in which this process is starved. A node that cannot
-/// listen must not blame the leader.
-async fn wait_awake(time: Duration) {
-    let mut ticks = interval_at(Instant::now() + TICK, TICK);
-    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    for _ in 0..time.as_millis().div_ceil(TICK.as_millis()) {
-        ticks.tick().await;
     }
 }
 
@@ -120,7 +119,7 @@ pub(super) async fn watch_leader(inner: Arc<Inner>) {
         let is_faulty = inner.leader().is_some_and(|leader| inner.is_faulty(leader));
         if silent_for >= failover.give_up && !is_faulty {
             sleep(failover.silence).await;
-        } else if silent_for >= failover.silence {
+        } else if failover.is_probe_due() {
             inner.replace_dead_leader().await;
             sleep(RETRY_PAUSE).await;
         }
@@ -139,7 +138,7 @@ impl Inner {
         if self.is_faulty(leader) {
             return Err(PeerRefusal::Faulty);
         }
-        self.failover.heartbeats.lock().note(vote);
+        self.failover.heartbeats.lock().note(vote, self.patience().now());
         Ok(())
     }
 
@@ -160,18 +159,19 @@ impl Inner {
         failover.await_silence().await;
         let heard_at = failover.heard_at();
         let is_silent = || self.followed_vote() == Some(vote) && failover.heard_at() == heard_at;
-        let is_due = failover.silent_for() >= failover.silence;
+        let is_due = failover.is_probe_due();
         let leader = self.leader()?;
         if !is_due || !is_silent() {
             return None;
         }
 
         let member = self.member(leader)?;
-        let patience = failover.patience();
+        let answer_time = failover.answer_time();
         // The call's own time limit is the longer one, because the transport reports a connection
         // that timed out as unreachable too.
-        let wait = patience.unwrap_or(failover.call_timeout);
-        let probe = self.peers.status((leader, &member), wait + failover.give_up);
+        let wait = answer_time.unwrap_or(failover.call_timeout);
+        let timeout = self.patience().scale(wait + failover.give_up);
+        let probe = self.peers.status((leader, &member), timeout);
 
         // A leader that answers but cannot call is about to be replaced anyway. An agreed successor
         // avoids a split vote.
@@ -181,8 +181,12 @@ impl Inner {
             || self.is_faulty(leader)
             || tokio::select! {
                 biased;
-                probed = probe => matches!(probed, Err(CallError::Unreachable(_))),
-                () = wait_awake(wait) => patience.is_some(),
+                probed = probe => match probed {
+                    // A process that was restarted at once answers, but no longer leads.
+                    Ok((status, _)) => status.state == state_name(true, ServerState::Follower),
+                    Err(error) => matches!(error, CallError::Unreachable(_)),
+                },
+                () = self.patience().sleep(wait) => answer_time.is_some(),
             };
 
         // A heartbeat or a new vote during the probe clears the suspicion.
@@ -239,7 +243,8 @@ impl Inner {
         others: impl Iterator<Item = NodeId>,
         membership: &StoredMembership,
     ) -> Option<BTreeMap<NodeId, Witness>> {
-        let timeout = self.failover.call_timeout + self.failover.patience().unwrap_or_default();
+        let answer_time = self.failover.answer_time().unwrap_or_default();
+        let timeout = self.patience().scale(self.failover.call_timeout + answer_time);
         let ask = async |id: NodeId| {
             let to = (id, membership.get_node(&id)?);
             let kind = MessageKind::LeaderCheck;
@@ -271,18 +276,6 @@ fn successor(witnesses: &BTreeMap<NodeId, Witness>, groups: &[BTreeSet<NodeId>])
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[tokio::test(start_paused = true)]
-    async fn time_in_which_the_process_is_starved_does_not_count() {
-        let began = Instant::now();
-        let starve = async {
-            sleep(Duration::from_millis(45)).await;
-            tokio::time::advance(Duration::from_secs(1)).await;
-        };
-        tokio::join!(wait_awake(Duration::from_millis(150)), starve);
-        let took = began.elapsed().as_millis();
-        assert!((1_140..1_160).contains(&took), "{took}");
-    }
 
     #[test]
     fn the_fit_witness_with_the_longest_log_succeeds_if_a_majority_agrees() {

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 
-use super::{Node, SMALL_TIMEOUT};
+use super::Node;
 use crate::gate;
 use crate::peer::transport::Lane;
 use crate::peer::wire::MessageKind;
@@ -57,7 +57,13 @@ impl Node {
 
             self.inner
                 .peers
-                .call(Lane::Forward, MessageKind::Message, (to, &member), &message, SMALL_TIMEOUT)
+                .call(
+                    Lane::Forward,
+                    MessageKind::Message,
+                    (to, &member),
+                    &message,
+                    self.inner.small_timeout(),
+                )
                 .await
                 .unwrap_or(false)
         })

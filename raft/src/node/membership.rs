@@ -10,8 +10,8 @@ use openraft::ChangeMembers;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::sync::MutexGuard;
 
+use super::Inner;
 use super::errors::{CHANGE_UNDER_WAY, refused};
-use super::{Inner, SMALL_TIMEOUT};
 use crate::admissions::{AdmissionChange, LearnerRole};
 use crate::codec;
 use crate::gate;
@@ -99,7 +99,7 @@ impl Inner {
         id: NodeId,
         address: &str,
     ) -> Result<(Introduction, Build), ControlError> {
-        let answer = self.peers.identify(id, address, SMALL_TIMEOUT * 4).await;
+        let answer = self.peers.identify(id, address, self.small_timeout() * 4).await;
         let (introduction, report) = answer.map_err(|error| {
             ControlError::Refused(format!("node {id} at {address} does not answer: {error}"))
         })?;

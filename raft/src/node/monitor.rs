@@ -12,17 +12,18 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use super::checks::DAY_MS;
-use super::{Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
+use super::{Inner, Node, RETRY_PAUSE, Tuning};
 use crate::app::Clock;
 use crate::health::clocks::{ClockReading, Clocks, Comparison};
 use crate::health::{HealthProblem, Severity, describe_ms};
+use crate::patience::SlowInstant;
 use crate::types::{Address, NodeId};
 
 /// How often the monitor checks.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
-/// After this many checks without a commit, a leader with uncommitted entries is stalled. Checks
-/// are counted and not time, so that a process that was paused does not blame its followers.
-const STALLED_CHECKS: u32 = 20;
+/// After this long without a commit, on the slowed clock, a leader with uncommitted entries is
+/// stalled.
+const STALLED_TIME: Duration = Duration::from_secs(2);
 /// How long a leader must be unfit before it hands over. When all clocks jump together, each seems
 /// skewed for a moment.
 const HANDOVER_DELAY: Duration = Duration::from_secs(1);
@@ -32,8 +33,7 @@ pub(super) struct Monitor {
     pub(super) clocks: Mutex<Clocks>,
     pub(super) max_skew_ms: u64,
     pub(super) skew_ms: AtomicI64,
-    /// Longer than any election that goes well.
-    pub(super) grace_period: Duration,
+    grace_period: Duration,
     /// The nodes of the configuration.
     pub(super) configured: BTreeMap<NodeId, Address>,
     /// Why continuous backup fails, if it does.
@@ -155,7 +155,7 @@ impl Node {
 
     /// Whether this node is in step with a majority and has no problem that keeps it from serving.
     pub fn is_ready(&self) -> bool {
-        let grace_period = self.inner.monitor.grace_period;
+        let grace_period = self.inner.grace_period();
         self.staleness().is_some_and(|age| age <= grace_period)
             && self.problem(Severity::NotReady).is_none()
     }
@@ -173,6 +173,11 @@ impl Node {
 }
 
 impl Inner {
+    /// Longer than any election that goes well.
+    pub(super) fn grace_period(&self) -> Duration {
+        self.patience().scale(self.monitor.grace_period)
+    }
+
     /// Compares this node's clock with the voters'. `None` while too few of theirs are known.
     fn compare_clocks(&self) -> Option<Comparison> {
         let membership = self.membership();
@@ -185,7 +190,7 @@ impl Inner {
 
     /// Compares the clocks, and waits a moment for a majority's if they are not known.
     pub(super) async fn await_clocks(&self) -> Option<Comparison> {
-        let end = Instant::now() + SMALL_TIMEOUT;
+        let end = Instant::now() + self.small_timeout();
         loop {
             let comparison = self.compare_clocks();
             if comparison.is_some() || Instant::now() >= end {
@@ -227,7 +232,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
             *inner.member_since.lock() = Instant::now();
         }
 
-        let is_stalled = stall.check(inner.uncommitted_after());
+        let is_stalled = stall.check(inner.uncommitted_after(), inner.patience().now());
         inner.monitor.stalled.store(is_stalled, Ordering::Relaxed);
 
         let clocks = inner.compare_clocks();
@@ -248,7 +253,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
 
         // An unfit node may have the longest log, and then no other can be elected until it has led
         // for a moment.
-        let is_needed = unfit_for > Some(inner.monitor.grace_period) && inner.is_out_of_step();
+        let is_needed = unfit_for > Some(inner.grace_period()) && inner.is_out_of_step();
         let may_stand = clocks.is_some() && (!is_unfit || is_needed);
         inner.raft.runtime_config().elect(may_stand);
         inner.failover.may_stand.store(may_stand, Ordering::Relaxed);
@@ -275,20 +280,20 @@ fn warn_of_time_passed(inner: &Inner) {
     }
 }
 
-/// Counts the checks during which a leader's commit index stands still below the end of its log.
+/// A leader's commit index while it stands still below the end of its log, and since when it has.
 #[derive(Default)]
-struct Stall {
-    commit: Option<u64>,
-    checks: u32,
-}
+struct Stall(Option<(u64, SlowInstant)>);
 
 impl Stall {
-    /// Counts one check, and returns whether the leader is stalled. `commit` is its commit index,
-    /// if it has entries after that.
-    fn check(&mut self, commit: Option<u64>) -> bool {
-        let stands_still = commit.is_some() && commit == self.commit;
-        self.checks = if stands_still { self.checks.saturating_add(1) } else { 0 };
-        self.commit = commit;
-        self.checks >= STALLED_CHECKS
+    /// Returns whether the leader is stalled. `commit` is its commit index, if it has entries after
+    /// that.
+    fn check(&mut self, commit: Option<u64>, now: SlowInstant) -> bool {
+        match self.0 {
+            Some((known, since)) if commit == Some(known) => now - since >= STALLED_TIME,
+            _ => {
+                self.0 = commit.map(|commit| (commit, now));
+                false
+            }
+        }
     }
 }

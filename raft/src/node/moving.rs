@@ -10,9 +10,10 @@ use std::sync::Arc;
 use futures_util::future::{BoxFuture, join_all};
 use openraft::ChangeMembers;
 
+use super::control::LEADER_TIMEOUT;
 use super::errors::refused;
 use super::membership::MEMBERSHIP_TIMEOUT;
-use super::{Inner, Node, SMALL_TIMEOUT};
+use super::{Inner, Node};
 use crate::gate;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
 use crate::types::{Member, NodeId};
@@ -48,9 +49,12 @@ impl Inner {
                 return self.control_as_leader(request.clone()).await;
             }
             // A member that is silent must not hold the others up.
-            tokio::time::timeout(6 * SMALL_TIMEOUT, self.control_through(member, request))
-                .await
-                .unwrap_or(Err(ControlError::Unknown))
+            tokio::time::timeout(
+                self.patience().extend(LEADER_TIMEOUT),
+                self.control_through(member, request),
+            )
+            .await
+            .unwrap_or(Err(ControlError::Unknown))
         };
 
         let answers = join_all(self.membership().nodes().map(|(id, _)| tell(*id))).await;
@@ -90,7 +94,8 @@ impl Inner {
         // `Some` if the member's disk answers at the address, with the incarnation of the process
         // there if its build reports one.
         let process_at = async |address: &str| {
-            let (found, report) = self.peers.identify(id, address, SMALL_TIMEOUT).await.ok()?;
+            let (found, report) =
+                self.peers.identify(id, address, self.small_timeout()).await.ok()?;
             if found.storage != old.storage {
                 return None;
             }

@@ -22,7 +22,7 @@ use futures_util::{FutureExt as _, StreamExt as _};
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 
 pub(super) use self::records::Records;
-use super::{Inner, Node, SMALL_TIMEOUT};
+use super::{Inner, Node};
 use crate::gate;
 use crate::health::links::LinkFault;
 use crate::health::survey::Exit;
@@ -34,6 +34,10 @@ use crate::types::NodeId;
 
 /// How many times the results are judged between two small probes.
 const STEPS_PER_PROBE: u32 = 4;
+/// How often a node with a hung disk tells the others.
+const HUNG_DISK_INTERVAL: Duration = Duration::from_millis(500);
+/// How long such news may take. It does not grow, because a process that is ending waits for it.
+const NEWS_TIMEOUT: Duration = Duration::from_millis(500);
 /// An exit reason is cut to this length, so that its probe stays small.
 const MAX_REASON_CHARS: usize = 400;
 
@@ -62,12 +66,13 @@ impl Node {
 
 /// Sends the probes that are due and judges their results, step after step.
 pub(super) async fn run(inner: Arc<Inner>) {
-    let step = inner.probes.lock().timing.interval / STEPS_PER_PROBE;
+    let timing = inner.probes.lock().timing;
+    let step = timing.interval / STEPS_PER_PROBE;
     let mut steps = interval(step.max(Duration::from_millis(1)));
     steps.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut pending = FuturesUnordered::new();
 
-    for number in (0..STEPS_PER_PROBE).cycle() {
+    for number in 0_u64.. {
         // Drive the probes that are under way until the next step is due.
         loop {
             tokio::select! {
@@ -80,20 +85,23 @@ pub(super) async fn run(inner: Arc<Inner>) {
         let voters = inner.probed_voters();
         let membership = inner.membership();
         let leader = inner.leader();
+        let factor = inner.patience().factor();
+        let stalling = inner.stalling_voters();
         let mut records = inner.probes.lock();
+        records.timing = timing.scaled(factor);
         records.pass_time(&voters, step);
 
         for (voter, bytes) in records.begin_large_probes(&inner.peers.take_delayed_calls()) {
             pending.push(inner.send_large_probe(voter, bytes).boxed());
         }
 
-        // Small probes go once in each cycle, and at once if there is news for the others.
+        // Small probes go once in each interval, and at once if there is news for the others.
         let has_news = records.update_own_condition();
-        if has_news || number == 0 {
+        if has_news || number.is_multiple_of(u64::from(STEPS_PER_PROBE * factor)) {
             pending.extend(voters.iter().map(|voter| inner.send_small_probe(*voter).boxed()));
         }
 
-        records.judge(membership.membership().get_joint_config(), leader);
+        records.judge(membership.membership().get_joint_config(), leader, &stalling);
     }
 }
 
@@ -177,7 +185,7 @@ impl Inner {
     /// Sends this node's condition over new connections, which work even while the consensus thread
     /// is blocked.
     async fn announce_condition(&self) {
-        let send = |voter| self.send_probe(voter, Lane::Unpooled, 0, SMALL_TIMEOUT);
+        let send = |voter| self.send_probe(voter, Lane::Unpooled, 0, NEWS_TIMEOUT);
         join_all(self.probed_voters().into_iter().map(send)).await;
     }
 
@@ -185,7 +193,7 @@ impl Inner {
     /// consensus thread, so a hung disk can silence it. This runs on another thread.
     pub(super) async fn announce_hung_disk(&self) -> std::convert::Infallible {
         loop {
-            sleep(SMALL_TIMEOUT).await;
+            sleep(HUNG_DISK_INTERVAL).await;
             if self.probes.lock().has_hung_disk() {
                 self.announce_condition().await;
             }

@@ -70,7 +70,7 @@ impl Node {
         }
 
         let command = TracedCommand { request_id: Arc::from(request_id), bytes: command };
-        let end = Instant::now() + deadline;
+        let end = Instant::now() + self.inner.patience().extend(deadline);
         let mut may_be_applied = false;
 
         let last_error = loop {
@@ -190,7 +190,7 @@ impl Inner {
             MessageKind::Propose,
             (leader, member),
             &message,
-            FORWARD_TIMEOUT,
+            self.patience().extend(FORWARD_TIMEOUT),
         );
 
         let Some(answer) = self.while_leading(leader, call).await else {
@@ -216,7 +216,7 @@ impl Inner {
         commands: Vec<TracedCommand>,
     ) -> Vec<ForwardOutcome> {
         // Stop a little before the peer's call times out, so that the outcomes still reach it.
-        let end = Instant::now() + FORWARD_TIMEOUT.mul_f32(0.9);
+        let end = Instant::now() + self.patience().extend(FORWARD_TIMEOUT).mul_f32(0.9);
 
         let attempts = commands.iter().map(|command| async move {
             let outcome = self.submit(command, end, Forwarding::Forbidden).await;

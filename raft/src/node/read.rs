@@ -20,7 +20,7 @@ use openraft::raft::linearizable_read::LinearizerOption;
 use tokio::time::Instant;
 
 use super::errors::ReadError;
-use super::{Destination, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
+use super::{Destination, Inner, Node, RETRY_PAUSE};
 use crate::peer::consensus::{Append, AppendAnswer};
 use crate::peer::transport::Lane;
 use crate::peer::wire::MessageKind;
@@ -36,7 +36,7 @@ impl Node {
         }
 
         let began = Instant::now();
-        let end = began + deadline;
+        let end = began + self.inner.patience().extend(deadline);
 
         // A round fails during an election, for example. A read has no effect, so it is safe to
         // repeat until the deadline.
@@ -50,7 +50,7 @@ impl Node {
             tokio::time::sleep(RETRY_PAUSE).await;
         };
 
-        self.wait_applied(index, end.saturating_duration_since(Instant::now())).await?;
+        self.wait_applied_until(index, end).await?;
         self.inner.note_fresh(began);
 
         // A read also needs the right time. A node that has just started or reconnected can reach
@@ -61,11 +61,17 @@ impl Node {
         Ok(index)
     }
 
-    /// Waits until this node has applied the log up to `index`, for at most `deadline`.
+    /// Waits until this node has applied the log up to `index`, for at most `deadline`. Like
+    /// every deadline of a node, that is extended while machines stall.
     pub async fn wait_applied(&self, index: u64, deadline: Duration) -> Result<(), ReadError> {
+        let end = Instant::now() + self.inner.patience().extend(deadline);
+        self.wait_applied_until(index, end).await
+    }
+
+    async fn wait_applied_until(&self, index: u64, end: Instant) -> Result<(), ReadError> {
         let mut applied = self.inner.progress.applied.subscribe();
         let reached = applied.wait_for(|applied| *applied >= index);
-        match tokio::time::timeout(deadline, reached).await {
+        match tokio::time::timeout_at(end, reached).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) | Err(_) => Err(ReadError::NotApplied),
         }
@@ -111,7 +117,7 @@ impl Inner {
             MessageKind::ReadIndex,
             (leader, &member),
             &(),
-            SMALL_TIMEOUT,
+            self.small_timeout(),
         );
 
         match self.while_leading(leader, call).await {
@@ -155,7 +161,7 @@ impl Inner {
         // Confirm that this node still leads in that term. A later leader could have acknowledged
         // writes that the index does not cover.
         let confirming = self.while_leading(self.id(), self.is_confirmed_by_quorum(vote));
-        match tokio::time::timeout(SMALL_TIMEOUT, confirming).await {
+        match tokio::time::timeout(self.small_timeout(), confirming).await {
             Ok(Some(true)) => Ok(read_log_id.index()),
             Ok(None) => Err(NoIndex::NotLeader),
             Ok(Some(false)) | Err(_) => Err(NoIndex::NoQuorum),
@@ -174,7 +180,8 @@ impl Inner {
         let ask = async |voter: NodeId| {
             let to = (voter, membership.get_node(&voter)?);
             let kind = MessageKind::AppendEntries;
-            let call = self.peers.call(Lane::Confirmation, kind, to, &heartbeat, SMALL_TIMEOUT);
+            let call =
+                self.peers.call(Lane::Confirmation, kind, to, &heartbeat, self.small_timeout());
             matches!(call.await, Ok(AppendAnswer::Success)).then_some(voter)
         };
         let others = membership.voter_ids().filter(|voter| *voter != self.id());

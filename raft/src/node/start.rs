@@ -20,6 +20,7 @@ use super::other_clusters::{OtherClusters, load_overruled, load_superseded};
 use super::probes;
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
+use super::stalls::watch_stalls;
 use super::tasks::{
     compact_log, flush_periodically, keep_pipelines_open, log_leader_changes, poll_status,
     track_staleness, watch_addresses,
@@ -36,6 +37,7 @@ use crate::network::Network;
 use crate::peer::client::Peers;
 use crate::peer::messages::ForwardOutcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
+use crate::runtime::with_patience;
 use crate::state_machine::StateMachine;
 use crate::window;
 use crate::writers::run_writer;
@@ -63,10 +65,12 @@ impl Node {
         let identity = Arc::new(open_identity(&parts, &log, &state).await?);
 
         let timing = parts.tuning.probe_timing();
+        let patience = Arc::new(parts.tuning.patience());
         let peers = Peers::new(
             Arc::clone(&identity),
             &parts.key,
             Arc::clone(&parts.transport),
+            Arc::clone(&patience),
             timing.interval,
         );
 
@@ -102,7 +106,8 @@ impl Node {
         let log_store =
             LogStore::new(log.clone(), state.clone(), parts.tuning.max_append_bytes, parts.id);
         let disk_timer = Arc::clone(&log_store.disk_timer);
-        let raft = Raft::new(parts.id, Arc::new(config), network, log_store, machine)
+        let starting = Raft::new(parts.id, Arc::new(config), network, log_store, machine);
+        let raft = with_patience(Arc::clone(&patience), starting)
             .await
             .map_err(|error| StartError::Consensus(error.to_string()))?;
         // Once consensus answers, its metrics show the membership.
@@ -145,7 +150,8 @@ impl Node {
             others: Mutex::new(OtherClusters::new(history, overruled, superseded)),
             clones,
             probes: Mutex::new(records),
-            failover: Failover::new(&parts.tuning),
+            failover: Failover::new(&parts.tuning, patience),
+            stall_ms: AtomicU64::new(0),
             highest_term: AtomicU64::new(highest_term),
             membership_lock: tokio::sync::Mutex::default(),
             steps: super::steps::Steps::default(),
@@ -209,6 +215,7 @@ fn spawn_background_tasks(inner: &Arc<Inner>, tuning: &Tuning) -> Vec<JoinHandle
         tokio::spawn(flush_periodically(Arc::clone(inner))),
         tokio::spawn(monitor::run(Arc::clone(inner))),
         tokio::spawn(probes::run(Arc::clone(inner))),
+        tokio::spawn(watch_stalls(Arc::clone(inner))),
         tokio::spawn(watch_leader(Arc::clone(inner))),
         tokio::spawn(watch_addresses(Arc::clone(inner))),
         tokio::spawn(watch_own_address(Arc::clone(inner))),

@@ -9,7 +9,7 @@ use openraft::ServerState;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
-use super::{Inner, Node, SMALL_TIMEOUT};
+use super::{Inner, Node};
 use crate::admissions::LearnerRole;
 use crate::health::clocks::ClockReading;
 use crate::health::{MemberFault, Severity};
@@ -64,6 +64,8 @@ pub struct ObservedStatus {
     pub problem: Option<String>,
     /// See [`Node::set_notes`].
     pub notes: String,
+    /// For how long its process has repeatedly been kept from running in the last minutes, or 0.
+    pub stall_ms: u64,
     pub(super) is_refusing: bool,
     pub(super) stalled: bool,
     pub(super) standing: Standing,
@@ -87,6 +89,7 @@ impl ObservedStatus {
             is_refusing: report.as_ref().is_some_and(|report| report.refusing),
             has_data: report.as_ref().is_some_and(|report| report.has_data),
             stalled: report.as_ref().is_some_and(|report| report.stalled),
+            stall_ms: report.as_ref().map_or(0, |report| report.stall_ms),
             notes: report.as_ref().map(|report| report.notes.clone()).unwrap_or_default(),
             problem: report.and_then(|report| report.problem),
         }
@@ -99,24 +102,32 @@ pub(super) struct Answers {
     last: Option<(Instant, ObservedStatus)>,
     /// The error of the last poll, if it got no response.
     error: Option<CallError>,
+    /// The timeout of polls at the time of the last answer.
+    poll_timeout: Duration,
 }
 
 impl Answers {
-    fn recent(&self) -> Option<&ObservedStatus> {
+    pub(super) fn recent(&self) -> Option<&ObservedStatus> {
         let (at, seen) = self.last.as_ref()?;
-        (at.elapsed() <= SEEN_FOR).then_some(seen)
+
+        // The next answer may take the rest of this round of polls, a pause, and its own time.
+        let life = if self.error.is_none() { 3 * self.poll_timeout } else { SEEN_FOR };
+        (at.elapsed() <= life).then_some(seen)
     }
 }
 
 /// The state of a member that runs, but takes no part any more.
 const STOPPED: &str = "stopped";
 
-/// How long a member's reported status counts as recent.
+/// The longest that a poll may take, however far timeouts have grown. A silent member holds up the
+/// next round, and the readings of the other clocks must not expire meanwhile.
+const MAX_POLL_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long a member's reported status counts as recent once a later poll has failed.
 const SEEN_FOR: Duration = Duration::from_millis(1_500);
 
 impl Node {
     /// The cluster as this node sees it. The other members' reports are at most a second and a half
-    /// old.
+    /// old, or six seconds with raised timeouts.
     pub fn status(&self) -> Status {
         self.inner.status()
     }
@@ -230,6 +241,7 @@ impl Inner {
             overruled: self.overruled(),
             superseded: self.superseded(),
             notes: self.gossip.notes(),
+            stall_ms: self.stall_ms.load(Ordering::Relaxed),
         }
     }
 
@@ -273,6 +285,10 @@ impl Inner {
         seen.state != STOPPED && self.peers.divergence.index_of(id).is_none()
     }
 
+    fn poll_timeout(&self) -> Duration {
+        self.small_timeout().min(MAX_POLL_TIMEOUT)
+    }
+
     /// Polls all other members at once, and returns the result for each.
     pub(super) async fn ask_members(&self) -> BTreeMap<NodeId, Result<ObservedStatus, CallError>> {
         let membership = self.membership();
@@ -290,7 +306,7 @@ impl Inner {
     ) -> Result<ObservedStatus, CallError> {
         let position = self.position();
         let began = Instant::now();
-        let answer = self.peers.status((id, member), SMALL_TIMEOUT).await;
+        let answer = self.peers.status((id, member), self.poll_timeout()).await;
 
         let answer = match answer {
             Ok((status, report)) => {
@@ -327,7 +343,9 @@ impl Inner {
     /// Records a member's clock, from its answer to a call that began at `began`.
     fn record_clock(&self, id: NodeId, began: Instant, report: Option<&NodeReport>) {
         // A process that was paused meanwhile cannot tell when the clock was read.
-        if began.elapsed() > SMALL_TIMEOUT {
+        // And the error of half a round trip must not make a right clock look wrong.
+        let max_skew = Duration::from_millis(self.monitor.max_skew_ms);
+        if began.elapsed() > self.poll_timeout().min(2 * max_skew) {
             return;
         }
 
@@ -356,6 +374,7 @@ impl Inner {
                 }
                 known.last = Some((Instant::now(), seen));
                 known.error = None;
+                known.poll_timeout = self.poll_timeout();
             }
             Err(error) => {
                 // Taking the last answer makes this log once, and not again at every poll.
@@ -368,7 +387,7 @@ impl Inner {
     }
 }
 
-fn state_name(running: bool, state: ServerState) -> &'static str {
+pub(super) fn state_name(running: bool, state: ServerState) -> &'static str {
     match state {
         _ if !running => STOPPED,
         ServerState::Learner => "learner",

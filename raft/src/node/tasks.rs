@@ -7,8 +7,8 @@ use futures_util::future::join_all;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
+use super::Inner;
 use super::other_clusters::ROUND_INTERVAL;
-use super::{Inner, SMALL_TIMEOUT};
 use crate::log_compaction::compaction_limit;
 use crate::log_store::completed;
 use crate::peer::messages::PeerStatus;
@@ -86,14 +86,18 @@ pub(super) async fn track_staleness(inner: Arc<Inner>) {
             // The node is stopping.
             return;
         };
-        let Ok(Some(Ok(index))) = tokio::time::timeout(SMALL_TIMEOUT, barrier.index()).await else {
+        let Ok(Some(Ok(index))) =
+            tokio::time::timeout(inner.small_timeout(), barrier.index()).await
+        else {
             continue;
         };
         drop(barrier);
 
-        let reached =
-            tokio::time::timeout(SMALL_TIMEOUT, applied.wait_for(|applied| *applied >= index))
-                .await;
+        let reached = tokio::time::timeout(
+            inner.small_timeout(),
+            applied.wait_for(|applied| *applied >= index),
+        )
+        .await;
         if matches!(reached, Ok(Ok(_))) {
             inner.note_fresh(began);
         }
@@ -138,7 +142,7 @@ pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
                     MessageKind::Status,
                     to,
                     &(),
-                    SMALL_TIMEOUT,
+                    inner.small_timeout(),
                 ));
             }
         }

@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use super::errors::broken;
 use super::status::ObservedStatus;
-use super::{Inner, RETRY_PAUSE, SMALL_TIMEOUT};
+use super::{Inner, RETRY_PAUSE};
 use crate::peer::messages::{ControlAnswer, ControlError};
 use crate::types::NodeId;
 
@@ -36,7 +36,7 @@ impl Inner {
             }
         };
 
-        match tokio::time::timeout(HANDOVER_TIMEOUT, handed).await {
+        match tokio::time::timeout(self.patience().extend(HANDOVER_TIMEOUT), handed).await {
             Ok(Some(leader)) if to.is_some_and(|to| to != leader) => Err(ControlError::Refused(
                 format!("node {target} did not take over in time; node {leader} leads"),
             )),
@@ -55,7 +55,7 @@ impl Inner {
         };
 
         // The probes take a moment to find that a voter is back.
-        let end = Instant::now() + SMALL_TIMEOUT;
+        let end = Instant::now() + self.small_timeout();
         while self.is_faulty(id) && Instant::now() < end {
             tokio::time::sleep(RETRY_PAUSE).await;
         }

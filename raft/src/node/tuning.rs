@@ -9,8 +9,10 @@ use openraft::{Config, SnapshotPolicy};
 
 use super::StartError;
 use crate::health::links::ProbeTiming;
+use crate::patience::Patience;
 
-/// Timing and bounds of consensus. All durations are in milliseconds.
+/// Timing and bounds of consensus. All durations are in milliseconds. The timeouts of elections and
+/// calls grow while machines stall.
 #[derive(Clone, Debug)]
 pub struct Tuning {
     /// The cluster's name, for logs.
@@ -77,6 +79,11 @@ impl Default for Tuning {
 }
 
 impl Tuning {
+    pub(super) fn patience(&self) -> Patience {
+        let heartbeat = Duration::from_millis(self.heartbeat_ms);
+        Patience::new(heartbeat, Duration::from_millis(self.election_min_ms))
+    }
+
     pub(super) fn heartbeat_timeout(&self) -> Duration {
         Duration::from_millis(self.heartbeat_ms.max(self.election_min_ms * 3 / 4))
     }

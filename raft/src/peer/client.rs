@@ -17,6 +17,7 @@ use crate::codec;
 use crate::gate;
 use crate::health::divergence::Divergence;
 use crate::identity::Identity;
+use crate::patience::Patience;
 use crate::peer::incoming_calls::{IncomingCalls, Reachability};
 use crate::peer::messages::{Introduction, PeerStatus};
 use crate::peer::report::{self, NodeReport};
@@ -53,6 +54,7 @@ pub(crate) struct Peers {
     pub(crate) divergence: Arc<Divergence>,
     pub(crate) incoming: Arc<IncomingCalls>,
     pub(crate) round_trips: Arc<RoundTrips>,
+    pub(crate) patience: Arc<Patience>,
     /// Addresses at which members are called in place of their recorded ones, each with the time at
     /// which it expires.
     redirects: Arc<Mutex<BTreeMap<NodeId, (String, Instant)>>>,
@@ -68,6 +70,7 @@ impl Peers {
         identity: Arc<Identity>,
         key: &ClusterKey,
         transport: Arc<dyn Transport>,
+        patience: Arc<Patience>,
         delay_limit: Duration,
     ) -> Self {
         Self {
@@ -77,6 +80,7 @@ impl Peers {
             divergence: Arc::default(),
             incoming: Arc::default(),
             round_trips: Arc::default(),
+            patience,
             redirects: Arc::default(),
             removed_at: Arc::default(),
             delay_limit,
@@ -205,7 +209,7 @@ impl Peers {
         to: NodeId,
         bytes: usize,
     ) -> Result<Bytes, TransportError> {
-        let early = tokio::time::timeout(self.delay_limit, &mut call).await;
+        let early = tokio::time::timeout(self.patience.scale(self.delay_limit), &mut call).await;
         if !matches!(early, Ok(Ok(_))) {
             let mut delayed = self.delayed_calls.lock();
             let longest = delayed.entry(to).or_default();

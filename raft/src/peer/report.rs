@@ -79,6 +79,9 @@ pub(crate) struct NodeReport {
     /// See [`Node::set_notes`](crate::Node::set_notes).
     #[serde(default)]
     pub(crate) notes: String,
+    /// See [`ObservedStatus::stall_ms`](crate::ObservedStatus::stall_ms).
+    #[serde(default)]
+    pub(crate) stall_ms: u64,
 }
 
 /// The body of a request that asks for a report.

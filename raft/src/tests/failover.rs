@@ -16,7 +16,7 @@ pub(super) async fn settled(size: u64, seed: u64) -> (Cluster, NodeId) {
     settled_with(size, seed, Tuning::default()).await
 }
 
-async fn settled_with(size: u64, seed: u64, tuning: Tuning) -> (Cluster, NodeId) {
+pub(super) async fn settled_with(size: u64, seed: u64, tuning: Tuning) -> (Cluster, NodeId) {
     seed_this_thread(seed);
     settle(Cluster::empty(tuning), size, seed).await
 }
@@ -146,7 +146,7 @@ async fn replaced_leaders_that_return_do_not_slow_the_next_failover() {
 }
 
 /// Cuts the leader off for `ms`, and returns whether that has cost an election.
-async fn is_unseated_by(cluster: &Cluster, leader: NodeId, ms: u64) -> bool {
+pub(super) async fn is_unseated_by(cluster: &Cluster, leader: NodeId, ms: u64) -> bool {
     let term = cluster.nodes[&leader].vitals().term;
     cluster.cut(leader, true);
     sleep(Duration::from_millis(ms)).await;

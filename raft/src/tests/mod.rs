@@ -17,6 +17,7 @@ mod probes;
 mod read_only;
 mod restore;
 mod snapshots;
+mod stalls;
 mod steps;
 mod upgrade;
 mod write_behind;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::patience::SlowInstant;
 use crate::types::Vote;
 
 /// A gap is remembered for between one and two of these.
@@ -17,17 +18,20 @@ pub(super) struct Heartbeats {
     /// The leader's vote, and since when it has been heard without an outage.
     leader: Option<(Vote, Instant)>,
     last_at: Instant,
+    /// The same moment on the slowed clock, on which gaps are measured.
+    last_reading: SlowInstant,
     window_began_at: Instant,
     longest_in_previous_window: Duration,
     longest_in_window: Duration,
 }
 
 impl Heartbeats {
-    pub(super) fn new(outage: Duration) -> Self {
+    pub(super) fn new(outage: Duration, reading: SlowInstant) -> Self {
         Self {
             outage,
             leader: None,
             last_at: Instant::now(),
+            last_reading: reading,
             window_began_at: Instant::now(),
             longest_in_previous_window: Duration::ZERO,
             longest_in_window: Duration::ZERO,
@@ -35,9 +39,11 @@ impl Heartbeats {
     }
 
     /// Records a heartbeat of the leader that has this vote.
-    pub(super) fn note(&mut self, vote: Vote) {
+    pub(super) fn note(&mut self, vote: Vote, reading: SlowInstant) {
         let now = Instant::now();
-        let gap = now - std::mem::replace(&mut self.last_at, now);
+        let gap = self.silent_for(reading);
+        self.last_at = now;
+        self.last_reading = reading;
 
         if now - self.window_began_at >= WINDOW {
             self.window_began_at = now;
@@ -55,6 +61,10 @@ impl Heartbeats {
 
     pub(super) fn last_at(&self) -> Instant {
         self.last_at
+    }
+
+    pub(super) fn silent_for(&self, reading: SlowInstant) -> Duration {
+        reading - self.last_reading
     }
 
     /// The longest recent gap between two heartbeats. `None` until the leader has been heard for as

@@ -8,7 +8,7 @@ use futures_util::future::join_all;
 use tokio::time::{Instant, timeout_at};
 
 use super::addresses::{AddressToAsk, Claim};
-use crate::node::{Inner, SMALL_TIMEOUT};
+use crate::node::Inner;
 use crate::peer::announcement::{self, Announcement, AskingNode, Standing, fingerprint};
 use crate::peer::dns;
 use crate::peer::transport::NoAnnouncement;
@@ -126,10 +126,11 @@ impl Inner {
     /// Asks a node of version 0.1 or 0.2, which makes no announcement. It tells its cluster to a
     /// node with its secret, and tells anybody whether it is ready.
     async fn ask_older_build(&self, target: &AddressToAsk) -> Option<Heard> {
-        let cluster = match self.peers.identify(target.node, &target.peer, SMALL_TIMEOUT).await {
-            Ok((introduction, _)) => Some(introduction.cluster?),
-            Err(_) => None,
-        };
+        let cluster =
+            match self.peers.identify(target.node, &target.peer, ADDRESS_TIMEOUT / 3).await {
+                Ok((introduction, _)) => Some(introduction.cluster?),
+                Err(_) => None,
+            };
         let ours = self.peers.identity.cluster();
         if cluster.is_some() && cluster == ours {
             return None;

@@ -145,6 +145,7 @@ impl Records {
         self.voters.retain(|id, _| voters.contains(id));
         for id in voters {
             let voter = self.voters.entry(*id).or_insert_with(|| Voter::new(self.timing));
+            voter.link.timing = self.timing;
             voter.link.pass_time(time);
         }
     }
@@ -296,10 +297,16 @@ impl Records {
     }
 
     /// Brings the verdicts up to date. `groups` are the voters.
-    pub(super) fn judge(&mut self, groups: &[BTreeSet<NodeId>], leader: Option<NodeId>) {
+    pub(super) fn judge(
+        &mut self,
+        groups: &[BTreeSet<NodeId>],
+        leader: Option<NodeId>,
+        stalling: &BTreeSet<NodeId>,
+    ) {
         let mut survey = Survey {
             timing: self.timing,
             groups,
+            stalling,
             conditions: BTreeMap::from([(self.id, &self.own)]),
             running: BTreeSet::from([self.id]),
         };
