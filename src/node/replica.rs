@@ -304,6 +304,7 @@ fn node_view(member: MemberStatus, commit: u64) -> NodeView {
         version: build.map(|build| build.version.clone()),
         formats: build.map(|build| [*build.formats.start(), *build.formats.end()]),
         problem: seen.as_ref().and_then(|seen| seen.problem.clone()),
+        stall_ms: seen.as_ref().map_or(0, |seen| seen.stall_ms),
         digest: seen.map(|seen| seen.digest),
         fault: member.fault.map(|fault| match fault {
             MemberFault::Problem(problem) => (problem.kind.name(), problem.message),

@@ -389,6 +389,7 @@ mod tests {
             formats: up.then_some([6, 7]),
             problem: None,
             fault: None,
+            stall_ms: 0,
         }
     }
 

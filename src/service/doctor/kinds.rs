@@ -3,7 +3,7 @@
 use super::{MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 36] = {
+pub const KINDS: [(&str, Severity, &str); 37] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -55,7 +55,7 @@ pub const KINDS: [(&str, Severity, &str); 36] = {
         (
             "network",
             Problem,
-            "Every node must reach every other at its peer address. Check the firewalls in both directions, and that the node's name and address still lead to it; after a move, run `mesto cluster update-node`. If only large messages fail, check the MTU and the bandwidth. If calls are slow, check the machine's load, or raise the election timeouts for a distant node.",
+            "Every node must reach every other at its peer address. Check the firewalls in both directions, and that the node's name and address still lead to it; after a move, run `mesto cluster update-node`. If only large messages fail, check the MTU and the bandwidth. If calls are slow, check the link's load, or raise the election timeouts for a distant node.",
         ),
         (
             "restarting",
@@ -154,6 +154,11 @@ pub const KINDS: [(&str, Severity, &str); 36] = {
             "no_fault_tolerance",
             Advice,
             "Run three or five voters, and keep them up. `mesto cluster token` and `mesto join` add one.",
+        ),
+        (
+            "stalling",
+            Advice,
+            "Give the machine more processor time: check its load, its CPU limit or credits, and whether it swaps. No setting needs to change, because timeouts adapt by themselves.",
         ),
         (
             "metrics_open",

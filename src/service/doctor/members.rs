@@ -1,4 +1,4 @@
-//! The findings about a member that it does not report itself.
+//! The findings about a member that its own list of problems does not have.
 
 use super::{Finding, NodeReport};
 use crate::replica::NodeView;
@@ -15,6 +15,20 @@ fn is_down(node: &NodeView) -> bool {
 #[must_use]
 pub fn is_sound(node: &NodeView) -> bool {
     !is_down(node) && node.problem.is_none() && node.fault.is_none()
+}
+
+/// This is only advice, because the cluster adapts its timeouts and serves on.
+pub(super) fn stalling(node: &NodeView) -> Option<Finding> {
+    let NodeView { id, stall_ms, .. } = *node;
+    if stall_ms == 0 {
+        return None;
+    }
+
+    let detail = format!(
+        "node {id} has repeatedly waited {stall_ms} ms or more for the processor in the last two \
+         minutes, which delays its requests"
+    );
+    Some(Finding::new("stalling", Some(id), detail))
 }
 
 pub(super) fn finding(node: &NodeView, report: Option<&NodeReport>) -> Option<Finding> {

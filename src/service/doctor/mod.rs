@@ -177,6 +177,7 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         findings.extend(
             view.nodes.iter().filter_map(|node| members::finding(node, reports.get(&node.id))),
         );
+        findings.extend(view.nodes.iter().filter_map(members::stalling));
         findings.extend(differences(view, reports));
         findings.extend(advice(reports, spare_voters == Some(0), backup.is_some()));
     }

@@ -24,6 +24,7 @@ fn view(down: &[u64]) -> ClusterView {
         formats: None,
         problem: None,
         fault: None,
+        stall_ms: 0,
     };
     let cut_off = (down.len() > 1).then(|| NodeProblem {
         kind: "no_majority",

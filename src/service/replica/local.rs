@@ -265,6 +265,7 @@ impl Replica for LocalReplica {
                 formats: Some(FORMATS),
                 problem: None,
                 fault: None,
+                stall_ms: 0,
             }],
         }
     }

@@ -368,4 +368,7 @@ pub struct NodeView {
     /// The kind and the detail of a fault that the responding node observes in it, for the doctor.
     #[serde(skip)]
     pub fault: Option<(&'static str, String)>,
+    /// For how long its process has repeatedly been kept from running, or 0. For the doctor.
+    #[serde(skip)]
+    pub stall_ms: u64,
 }

@@ -9,9 +9,13 @@ use super::{Cluster, MockServer, count, mail_to};
 const BEGAN: &str = "Subject: Your booking system needs attention";
 const ENDED: &str = "Subject: Resolved";
 
+/// Leaves out `stalling`, which depends on the machine that runs the test.
 fn kinds(diagnosis: &Value) -> Vec<&str> {
     let findings = diagnosis["findings"].as_array().expect("findings").iter();
-    findings.map(|it| it["kind"].as_str().expect("a kind")).collect()
+    findings
+        .map(|it| it["kind"].as_str().expect("a kind"))
+        .filter(|kind| *kind != "stalling")
+        .collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]

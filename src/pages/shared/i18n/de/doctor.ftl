@@ -26,6 +26,7 @@ finding-directory-lost = Ein Knoten hat sein Datenverzeichnis verloren
 finding-directory-unwritable = Ein Knoten kann nicht in sein Datenverzeichnis schreiben
 finding-network = Ein Knoten hat ein Netzwerkproblem
 finding-restarting = Ein Knoten startet immer wieder neu
+finding-stalling = Einem Server fehlt Prozessorzeit
 finding-disk-slow = Ein Datenträger ist langsam oder hängt
 finding-open-files = Ein Knoten kann keine weiteren Dateien öffnen
 finding-disk-low = Ein Datenträger ist fast voll

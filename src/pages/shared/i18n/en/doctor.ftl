@@ -26,6 +26,7 @@ finding-directory-lost = A node has lost its data directory
 finding-directory-unwritable = A node cannot write to its data directory
 finding-network = A node has a network problem
 finding-restarting = A node keeps restarting
+finding-stalling = A server is short of processor time
 finding-disk-slow = A disk is slow or hangs
 finding-open-files = A node cannot open more files
 finding-disk-low = A disk is nearly full

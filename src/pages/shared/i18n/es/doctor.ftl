@@ -26,6 +26,7 @@ finding-directory-lost = Un nodo ha perdido su directorio de datos
 finding-directory-unwritable = Un nodo no puede escribir en su directorio de datos
 finding-network = Un nodo tiene un problema de red
 finding-restarting = Un nodo se reinicia una y otra vez
+finding-stalling = A un servidor le falta tiempo de procesador
 finding-disk-slow = Un disco va lento o no responde
 finding-open-files = Un nodo no puede abrir más archivos
 finding-disk-low = Un disco está casi lleno

@@ -26,6 +26,7 @@ finding-directory-lost = Un nœud a perdu son répertoire de données
 finding-directory-unwritable = Un nœud ne peut pas écrire dans son répertoire de données
 finding-network = Un nœud a un problème de réseau
 finding-restarting = Un nœud redémarre sans cesse
+finding-stalling = Un serveur manque de temps processeur
 finding-disk-slow = Un disque est lent ou ne répond plus
 finding-open-files = Un nœud ne peut plus ouvrir de fichiers
 finding-disk-low = Un disque est presque plein

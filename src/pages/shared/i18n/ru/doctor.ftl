@@ -26,6 +26,7 @@ finding-directory-lost = Узел потерял каталог данных
 finding-directory-unwritable = Узел не может писать в каталог данных
 finding-network = У узла проблема с сетью
 finding-restarting = Узел постоянно перезапускается
+finding-stalling = Серверу не хватает процессорного времени
 finding-disk-slow = Диск работает медленно или завис
 finding-open-files = Узел больше не может открывать файлы
 finding-disk-low = Диск почти заполнен
