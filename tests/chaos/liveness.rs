@@ -3,6 +3,7 @@
 
 mod faults;
 mod load;
+mod stalling;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -68,8 +69,12 @@ struct Trial {
 /// Returns the longest wait of a request.
 async fn run_cell(cell: Cell, folder: &Path, tools: Tools) -> Result<u64> {
     let mut cluster = Cluster::start_with(folder, 3, SETTINGS, None, tools).await?;
+    if let Some(pattern) = cell.fault.stalls() {
+        return stalling::run(&cluster, cell, pattern).await;
+    }
+
     let leader = cluster.try_leader().await?;
-    let faulty = if cell.hits_leader { leader } else { leader % 3 + 1 };
+    let faulty = cell.faulty_nodes(leader)[0];
     let healthy: Vec<u64> = (1..=3).filter(|id| *id != faulty).collect();
 
     let load = Load::start(&cluster, &healthy).await?;
@@ -119,10 +124,7 @@ impl Trial {
         let leader = self.view().await?["leader"].as_u64();
         ensure!(leader.is_some_and(|id| id != self.faulty), "no healthy node leads");
 
-        let mut doctor = self.cluster.mesto(&["doctor", "--json"]);
-        let output = block_in_place(|| doctor.output())?;
-        let diagnosis = serde_json::from_slice(&output.stdout)?;
-        self.cell.fault.check_diagnosis(self.faulty, &diagnosis)?;
+        self.cell.fault.check_diagnosis(self.faulty, &diagnose(&self.cluster)?)?;
         Ok(pause_ms)
     }
 
@@ -148,6 +150,12 @@ impl Trial {
             self.pass_time().await?;
         }
     }
+}
+
+fn diagnose(cluster: &Cluster) -> Result<Value> {
+    let mut doctor = cluster.mesto(&["doctor", "--json"]);
+    let output = block_in_place(|| doctor.output())?;
+    Ok(serde_json::from_slice(&output.stdout)?)
 }
 
 /// The last log index of an archive's segment.

@@ -2,6 +2,7 @@
 //! [`mesto_testing::liveness`].
 
 mod load;
+mod stalling;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -33,8 +34,12 @@ impl World {
     fn serve_through(&mut self, cell: Cell) -> Result<u64> {
         self.shared.mail_server.calm.store(true, Ordering::Relaxed);
         self.shared.receiver.calm.store(true, Ordering::Relaxed);
+        if let Some(pattern) = cell.fault.stalls() {
+            return self.serve_through_stalls(cell, pattern);
+        }
+
         let leader = self.leader().context("nobody leads")?;
-        let faulty = if cell.hits_leader { leader } else { leader % 3 + 1 };
+        let faulty = cell.faulty_nodes(leader)[0];
         let healthy: Vec<NodeId> = (1..=3).filter(|id| *id != faulty).collect();
 
         let load = Arc::new(Load::new(&self.clients));

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 use mesto_testing::api::{Endpoint, Person};
-use mesto_testing::liveness::{Waits, booking, large_space};
+use mesto_testing::liveness::{Waits, booking, large_space, stalling};
 use mesto_testing::processes::OPERATOR;
 use parking_lot::Mutex;
 use reqwest::{Method, RequestBuilder};
@@ -76,6 +76,11 @@ impl Load {
 
     pub(super) fn check_speed(&self, since_ms: u64) -> Result<()> {
         self.timer.waits.lock().check_speed(since_ms, self.now_ms())
+    }
+
+    /// See [`stalling::check_service`].
+    pub(super) fn check_service(&self, since_ms: u64) -> Result<u64> {
+        stalling::check_service(&self.timer.waits.lock(), since_ms, self.now_ms())
     }
 
     /// Returns the member's email address.
@@ -152,6 +157,7 @@ impl Timer {
                 self.waits.lock().end(number, self.now_ms());
                 return body;
             }
+            self.waits.lock().note_failure(self.now_ms());
             sleep(RETRY_PAUSE).await;
         }
     }

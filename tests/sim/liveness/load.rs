@@ -100,6 +100,7 @@ impl Load {
                     shared.fail("liveness", format!("{request}: {}", response.body));
                 }
             }
+            self.waits.lock().note_failure(shared.now_ms());
             sleep(RETRY_PAUSE).await;
         }
     }

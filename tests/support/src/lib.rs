@@ -19,4 +19,6 @@ pub mod liveness;
 pub mod processes;
 pub mod rng;
 #[cfg(feature = "nodes")]
+pub mod stalls;
+#[cfg(feature = "nodes")]
 pub mod waits;

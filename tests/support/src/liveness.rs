@@ -1,7 +1,9 @@
 //! The table of the liveness test, which the simulator and the chaos test both go through.
 //!
 //! In each cell one node of three gets a fault that never heals, and clients reach only the other
-//! two.
+//! two. The rows in which machines stall have [checks of their own](stalling).
+
+pub mod stalling;
 
 use std::fmt;
 
@@ -9,6 +11,9 @@ use anyhow::{Result, ensure};
 use clap::ValueEnum;
 use serde_json::{Value, json};
 
+use crate::stalls::{OCCASIONAL, Pattern, THROTTLED};
+
+pub const NODES: [u64; 3] = [1, 2, 3];
 /// A message above this size does not fit into one Ethernet packet.
 pub const LARGE_BYTES: usize = 1_400;
 /// The delay of a slow message or a slow sync.
@@ -42,6 +47,12 @@ pub enum LastingFault {
     NoDescriptors,
     Paused,
     Restarting,
+    /// It stops for 0.3 s of every 0.45 s
+    Throttled,
+    /// Every node stops for 0.3 s of every 0.45 s
+    AllThrottled,
+    /// Every node stops for 0.4 s of every 4 s
+    AllStalling,
 }
 
 /// A message between the faulty node and another.
@@ -81,6 +92,18 @@ impl LastingFault {
         }
     }
 
+    pub fn stalls(self) -> Option<Pattern> {
+        match self {
+            Self::Throttled | Self::AllThrottled => Some(THROTTLED),
+            Self::AllStalling => Some(OCCASIONAL),
+            _ => None,
+        }
+    }
+
+    fn hits_all(self) -> bool {
+        matches!(self, Self::AllThrottled | Self::AllStalling)
+    }
+
     fn is_slowness(self) -> bool {
         matches!(
             self,
@@ -112,6 +135,7 @@ impl LastingFault {
             Self::NoDescriptors => ("open_files", "file descriptors"),
             Self::Paused => ("member_down", "paused"),
             Self::Restarting => ("restarting", "restarted"),
+            Self::Throttled | Self::AllThrottled | Self::AllStalling => ("stalling", "processor"),
         }
     }
 
@@ -156,7 +180,20 @@ impl Cell {
     pub fn table(faults: &[LastingFault]) -> Vec<Self> {
         let faults = if faults.is_empty() { LastingFault::value_variants() } else { faults };
         let row = |&fault| [true, false].map(|hits_leader| Self { fault, hits_leader });
-        faults.iter().flat_map(row).collect()
+
+        // A leader that stalls alone soon follows, so one cell covers both roles.
+        let cells = faults.iter().flat_map(row);
+        cells.filter(|cell| cell.hits_leader || cell.fault.stalls().is_none()).collect()
+    }
+
+    pub fn faulty_nodes(self, leader: u64) -> Vec<u64> {
+        if self.fault.hits_all() {
+            NODES.to_vec()
+        } else if self.hits_leader {
+            vec![leader]
+        } else {
+            vec![leader % 3 + 1]
+        }
     }
 
     /// Checks the longest time that any request took, retries included.
@@ -173,6 +210,10 @@ impl Cell {
 
 impl fmt::Display for Cell {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.fault.hits_all() {
+            return f.pad(&self.fault.to_string());
+        }
+
         let role = if self.hits_leader { "leader" } else { "follower" };
         f.pad(&format!("{}-{role}", self.fault))
     }
@@ -206,6 +247,8 @@ pub fn booking(desk: &Value, now_ms: u64, number: u64) -> Value {
 pub struct Waits {
     /// When each request began, and when it succeeded, if it has.
     requests: Vec<(u64, Option<u64>)>,
+    /// When an attempt last failed.
+    failed_at_ms: Option<u64>,
 }
 
 impl Waits {
@@ -217,6 +260,10 @@ impl Waits {
 
     pub fn end(&mut self, request: usize, now_ms: u64) {
         self.requests[request].1 = Some(now_ms);
+    }
+
+    pub fn note_failure(&mut self, now_ms: u64) {
+        self.failed_at_ms = Some(now_ms);
     }
 
     /// The waits that have lasted beyond `since_ms`, shortest first.
