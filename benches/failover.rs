@@ -17,6 +17,7 @@
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
 #[path = "support/etcd.rs"]
+#[expect(dead_code, reason = "the stall benchmark uses the rest")]
 mod etcd;
 
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
-//! The failover of etcd with its default settings, measured as Mesto's is: three members, three
-//! clients that write one key after another, and a leader that is killed.
+//! Three members of etcd with its default timeouts, and their failover, measured as Mesto's is:
+//! three clients write one key after another, and the leader is killed.
 
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -15,7 +15,7 @@ const MEMBERS: usize = 3;
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(100);
 const PATIENCE: Duration = Duration::from_secs(30);
 
-struct Etcd {
+pub(crate) struct Etcd {
     folder: TempDir,
     /// For each member, that of its clients and that of its peers.
     ports: Vec<u16>,
@@ -24,6 +24,27 @@ struct Etcd {
 }
 
 impl Etcd {
+    pub(crate) fn start(request_timeout: Duration) -> Self {
+        let http = mesto_raft::http_client_builder().timeout(request_timeout);
+        let mut etcd = Self {
+            folder: TempDir::new().expect("a temporary folder"),
+            ports: free_ports(2 * MEMBERS),
+            children: Vec::new(),
+            http: http.build().expect("an HTTP client"),
+        };
+        etcd.children = (0..MEMBERS).map(|member| etcd.spawn(member)).collect();
+        etcd
+    }
+
+    pub(crate) fn pids(&self) -> Vec<u32> {
+        self.children.iter().map(Child::id).collect()
+    }
+
+    pub(crate) async fn term(&self) -> u64 {
+        let status = self.post(0, "maintenance/status", &json!({})).await.expect("etcd responds");
+        status["raftTerm"].as_str().and_then(|term| term.parse().ok()).expect("a term")
+    }
+
     fn url(&self, port: usize) -> String {
         format!("http://127.0.0.1:{}", self.ports[port])
     }
@@ -40,6 +61,7 @@ impl Etcd {
             .args(["--listen-peer-urls", &peer])
             .args(["--initial-advertise-peer-urls", &peer])
             .args(["--initial-cluster", &all.collect::<Vec<_>>().join(",")])
+            .args(["--logger", "zap", "--log-level", "error"])
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()
@@ -52,13 +74,13 @@ impl Etcd {
         response.error_for_status().ok()?.json().await.ok()
     }
 
-    async fn put(&self, member: usize) -> bool {
+    pub(crate) async fn put(&self, member: usize) -> bool {
         let entry = json!({"key": "ZGVzaw==", "value": "dGFrZW4="});
         self.post(member, "kv/put", &entry).await.is_some()
     }
 
     /// The leader, once every member takes writes.
-    async fn leader(&self) -> usize {
+    pub(crate) async fn leader(&self) -> usize {
         let began = Instant::now();
         loop {
             assert!(began.elapsed() < PATIENCE, "etcd does not serve");
@@ -116,14 +138,7 @@ pub(crate) fn version() -> Option<String> {
 
 /// Kills the leader `events` times, and returns the time without service for each kill.
 pub(crate) async fn kill_leaders(events: usize) -> Vec<Duration> {
-    let http = mesto_raft::http_client_builder().timeout(REQUEST_TIMEOUT);
-    let mut etcd = Etcd {
-        folder: TempDir::new().expect("a temporary folder"),
-        ports: free_ports(2 * MEMBERS),
-        children: Vec::new(),
-        http: http.build().expect("an HTTP client"),
-    };
-    etcd.children = (0..MEMBERS).map(|member| etcd.spawn(member)).collect();
+    let mut etcd = Etcd::start(REQUEST_TIMEOUT);
     let mut gaps = Vec::new();
     for _ in 0..events {
         let leader = etcd.leader().await;
