@@ -140,7 +140,9 @@ impl Inner {
             Destination::To(_) | Destination::Nowhere => return ForwardOutcome::NotLeader,
         };
         let Some(mut ticket) = queue.put(command.clone()) else {
-            return ForwardOutcome::Overloaded;
+            // Without a majority no batch ends, so the queue fills up at any load.
+            let is_cut_off = self.is_out_of_step() && !self.is_alone();
+            return if is_cut_off { ForwardOutcome::NotLeader } else { ForwardOutcome::Overloaded };
         };
 
         if let Ok(Ok(outcome)) = tokio::time::timeout_at(end, &mut ticket.answer).await {

@@ -7,9 +7,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 use super::harness::{Cluster, PROBES, address, place};
-use crate::Tuning;
 use crate::runtime::seed_this_thread;
 use crate::types::NodeId;
+use crate::{ProposeError, Tuning};
 
 /// A cluster in the newest format whose members know each other's clocks, and its leader.
 pub(super) async fn settled(size: u64, seed: u64) -> (Cluster, NodeId) {
@@ -202,4 +202,22 @@ async fn a_follower_that_cannot_forward_pauses_between_tries_although_it_hears_t
     // Fifty tries at the most, and the probes of three nodes.
     let frames = cluster.network.forward_frames.load(Ordering::SeqCst);
     assert!(frames < 100, "{frames}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leader_that_is_cut_off_does_not_call_itself_overloaded() {
+    let tuning = Tuning { max_waiting_commands: 2, ..Tuning::default() };
+    let (cluster, leader) = settled_with(3, 15, tuning).await;
+    cluster.cut(leader, true);
+
+    let node = &cluster.nodes[&leader];
+    let write = || node.propose("desk=b".into(), Duration::from_millis(5), "test");
+    // The first writes fill the window, and the next ones the queue.
+    for _ in 0..30 {
+        write().await.expect_err("it has no majority");
+    }
+    assert_eq!(write().await, Err(ProposeError::Overloaded));
+
+    sleep(Duration::from_secs(2)).await;
+    assert_eq!(write().await, Err(ProposeError::NoLeader));
 }
