@@ -7,5 +7,7 @@ mod archive;
 mod build_info;
 pub mod cli;
 pub mod config;
+mod console;
 pub mod node;
 mod tls;
+mod write_queue;

@@ -59,6 +59,7 @@ pub use output::say;
 use mesto_service::replica::{FORMATS, VERSION};
 
 use crate::build_info::COMMIT;
+use crate::console;
 
 /// The default timeout of a client command.
 const DEFAULT_TIMEOUT_S: u64 = 15;
@@ -232,7 +233,9 @@ struct DemoArgs {
 
 /// Parses the process's arguments, runs the command and returns the exit code.
 pub fn run() -> ExitCode {
-    silence_caught_panics();
+    set_panic_hook();
+    let _flush = console::FlushOnDrop;
+
     let line = CommandLine::parse();
     let opens_store = matches!(
         line.command,
@@ -266,11 +269,17 @@ pub fn run() -> ExitCode {
     }
 }
 
-/// A panic over damaged files becomes an error with a message, so its backtrace is suppressed.
-fn silence_caught_panics() {
+fn set_panic_hook() {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
-        if !mesto_storage::panic_is_caught() {
+        // A panic over damaged files becomes an error with a message.
+        if mesto_storage::panic_is_caught() {
+            return;
+        }
+
+        if console::is_unblocked() {
+            console::write_panic(panic);
+        } else {
             usual(panic);
         }
     }));

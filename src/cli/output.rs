@@ -3,16 +3,16 @@
 //! A reader that goes away (`mesto cluster status | head -1`) is not a failure, so a line that
 //! cannot be written is dropped.
 
-use std::io::{self, Write as _};
+use crate::console;
 
 /// Writes a line to standard output.
 pub fn say(line: &str) {
-    drop(writeln!(io::stdout().lock(), "{line}"));
+    console::write_output(format!("{line}\n").as_bytes());
 }
 
 /// Writes a line to standard error.
 pub(crate) fn print_error(line: &str) {
-    drop(writeln!(io::stderr().lock(), "{line}"));
+    console::write_error(format!("{line}\n").as_bytes());
 }
 
 /// Formats an error with its chain of causes. A cause is not repeated if the message already
@@ -60,7 +60,7 @@ mod tests {
         let text = chain(&read.context("cannot start").expect_err("there is no file"));
         assert_eq!(text.matches("os error 2").count(), 1, "{text}");
         assert!(text.starts_with("cannot start: cannot read the configuration"));
-        let plain: anyhow::Result<()> = Err(io::Error::other("inner").into());
+        let plain: anyhow::Result<()> = Err(std::io::Error::other("inner").into());
         let text = chain(&plain.context("outer").expect_err("it failed"));
         assert_eq!(text, "outer: inner");
     }

@@ -23,6 +23,7 @@ use super::output::print_error;
 use super::rejoin::{auto_join, finish_interrupted, self_repair};
 use crate::build_info::unoptimised_warning;
 use crate::config::{Config, LogFormat, LogSettings, NodeSettings};
+use crate::console;
 use crate::node::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 
 /// The exit code of a command line that lacks something.
@@ -49,6 +50,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     let hangups = clients
         .block_on(async { signal(SignalKind::hangup()) })
         .context("cannot listen for SIGHUP")?;
+    console::unblock().context("cannot set up standard output")?;
     if let Some(parent) = args.parent {
         end_with_parent(parent)?;
     }
@@ -62,6 +64,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     let folder = config.data_dir(node);
     super::owner::check_store(&folder)?;
     auto_join::check_list(&config, node)?;
+    console::rely_on_disk_of(&folder);
     let set_log_level = start_log(&config.log)?;
 
     // A node with a damaged or an empty store first gets a new one from its cluster.
@@ -265,7 +268,7 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
         }
     }
 
-    directives += &format!("{level},{RELOAD_LOG_TARGET}=info");
+    directives += &format!("{level},{RELOAD_LOG_TARGET}=info,{}=warn", console::LOG_TARGET);
     // Consensus reports each failed heartbeat to a dead peer; the node itself says once that the
     // peer is down.
     if !level.contains("openraft") {
@@ -284,8 +287,8 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
 fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {
     let (filter, handle) = reload::Layer::new(log_filter(&settings.level)?);
     let filtered = tracing_subscriber::registry().with(filter);
-    // A node outlives its terminal. Reporting a failed write there would panic.
-    let lines = fmt::layer().log_internal_errors(false);
+    // The logger would print its own errors straight to standard error, which can block.
+    let lines = fmt::layer().with_writer(|| console::LogWriter).log_internal_errors(false);
 
     let started = match settings.format {
         LogFormat::Json => filtered.with(lines.json().flatten_event(true)).try_init(),

@@ -4,7 +4,6 @@
 //! The link is an ordinary invitation. It goes to standard error and not to the log, which must
 //! hold no token.
 
-use std::io::Write as _;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -30,8 +29,8 @@ pub(super) async fn print_link(service: Arc<Service>, site: String) {
                 let text = format!(
                     "Register the first administrator at this link, which works once, within a day:\n{link}\n"
                 );
-                // One write, so that no log line gets in between. A node outlives its terminal.
-                let _ = std::io::stderr().write_all(text.as_bytes());
+                // One write, so that no log line gets in between.
+                crate::console::write_error(text.as_bytes());
                 return;
             }
             Err(error) if attempt == ATTEMPTS => {

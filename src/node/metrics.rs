@@ -167,7 +167,7 @@ impl Collector for NodeMetrics {
         )?;
         gauge("mesto_store_disk_bytes", "Bytes of the store on disk", store.bytes_on_disk)?;
 
-        // Counters of the log, the state and the store.
+        // Counters of the log, the state, the store and the process.
         let mut counter = |name: &str, help: &str, value: u64| {
             let metric = ConstCounter::new(value);
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
@@ -195,6 +195,11 @@ impl Collector for NodeMetrics {
             state.flush_us,
         )?;
         counter("mesto_store_flushes", "Times that the store was made durable", store.flushes)?;
+        counter(
+            "mesto_output_dropped_lines",
+            "Log lines that were dropped because standard output or error did not take them",
+            crate::console::dropped_lines(),
+        )?;
 
         let syncs = encoder.encode_descriptor(
             "mesto_log_sync_duration_seconds",

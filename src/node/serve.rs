@@ -274,6 +274,7 @@ async fn shut_down(
     tasks.sealing.abort();
 
     tracing::info!(node = local.settings.id, "stopped");
+    systemd::flush();
     Ok(())
 }
 
@@ -283,6 +284,7 @@ fn exit_after_timeout() {
     let end = || {
         std::thread::sleep(END_TIMEOUT);
         tracing::error!("a task still waits for the disk; exiting without it");
+        crate::console::flush();
         std::process::exit(1);
     };
     // If the thread cannot be spawned, the process still ends unless the disk hangs.

@@ -4,16 +4,53 @@
 //! majority, so `systemctl start` on the first machine would wait for the second, time out and kill
 //! the node. The status line says whether the node can serve.
 
-use std::time::Duration;
+use std::io;
+use std::sync::{Arc, LazyLock};
+use std::time::{Duration, Instant};
 
 use mesto_raft::Node;
 use sd_notify::NotifyState;
 
+use crate::write_queue::{Sink, WriteQueue};
+
 const STATUS_INTERVAL: Duration = Duration::from_secs(1);
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(1);
+const MAX_QUEUED_BYTES: usize = 64 << 10;
+
+/// A send blocks while the socket is full, which takes only a few unread notifications.
+static QUEUE: LazyLock<Option<Arc<WriteQueue<NotifySocket>>>> = LazyLock::new(|| {
+    std::env::var_os("NOTIFY_SOCKET")?;
+    WriteQueue::start("systemd", NotifySocket).inspect_err(warn).ok()
+});
+
+struct NotifySocket;
+
+impl Sink for NotifySocket {
+    fn write(&self, message: &[u8]) -> io::Result<()> {
+        let states = String::from_utf8_lossy(message);
+        sd_notify::notify(&[NotifyState::Custom(&states)]).inspect_err(warn)
+    }
+
+    fn report_dropped(&self, count: u64) {
+        tracing::warn!(count, "dropped notifications that systemd did not take");
+    }
+}
+
+fn warn(error: &io::Error) {
+    tracing::warn!(%error, "cannot notify systemd");
+}
 
 fn notify(states: &[NotifyState<'_>]) {
-    if let Err(error) = sd_notify::notify(states) {
-        tracing::warn!(%error, "cannot notify systemd");
+    if let Some(queue) = &*QUEUE {
+        let lines: Vec<String> = states.iter().map(ToString::to_string).collect();
+        queue.push(lines.join("\n").as_bytes(), MAX_QUEUED_BYTES);
+    }
+}
+
+/// Waits a moment for the last notifications to be sent.
+pub(super) fn flush() {
+    if let Some(queue) = &*QUEUE {
+        queue.flush(Instant::now() + FLUSH_TIMEOUT);
     }
 }
 
@@ -41,7 +78,7 @@ pub(super) fn stopping() {
 
 /// Keeps the line of `systemctl status` up to date.
 pub(super) async fn report_status(node: Node) {
-    if std::env::var_os("NOTIFY_SOCKET").is_none() {
+    if QUEUE.is_none() {
         return;
     }
 

@@ -20,6 +20,7 @@ use super::bootstrap::bootstrap;
 use super::{Client, Method, cluster, demo, output::print_error, say, upgrade};
 use crate::build_info::unoptimised_warning;
 use crate::config::{Address, Config, MAX_NODES};
+use crate::console;
 use crate::node::stop_signal;
 
 const DEFAULT_NODES: u16 = 3;
@@ -48,6 +49,7 @@ pub(super) struct DevArgs {
 }
 
 pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
+    console::unblock().context("cannot set up standard output")?;
     let stop_requested = stop_signal()?;
     let directory = DevDirectory::open(args)?;
     let mut nodes = Nodes::start(&directory)?;

@@ -15,6 +15,7 @@ pub(super) fn restart_with(variable: &str, value: &str) {
     let name = words.next().unwrap_or_default();
     let program = std::env::current_exe().unwrap_or_else(|_| name.clone().into());
 
+    crate::console::flush();
     let refusal = Command::new(program)
         .arg0(name)
         .args(words)

@@ -180,3 +180,19 @@ fn a_refused_run_names_the_cause_and_changes_nothing() {
     assert!(refusal(real.folder(), &[]).contains("not written by `mesto dev`"));
     assert!(!real.data(1).exists());
 }
+
+#[test]
+fn it_starts_and_stops_while_nobody_reads_its_output() {
+    let folder = tempfile::tempdir().expect("a temporary folder");
+    let port = free_ports(3).to_string();
+    let mut command = command(&folder.path().join("dev"), &["--nodes", "1", "--port", &port]);
+    let _reader = super::output::stall_output(&mut command);
+
+    let mut machine = super::machine::Machine::new();
+    machine.http = format!("127.0.0.1:{port}");
+    machine.spawn(command);
+    until(|| machine.is_ready(), || machine.readiness());
+
+    Cluster::signal_pid(machine.pid(), "TERM");
+    assert_eq!(machine.await_exit(), Some(0));
+}

@@ -157,7 +157,20 @@ impl Machine {
         let log = log.expect("the folder is writable");
         let mut command = self.mesto("serve");
         command.stderr(log.try_clone().expect("a second handle")).stdout(log);
+        self.spawn(command);
+    }
+
+    /// Starts `command` as this machine's node.
+    pub(super) fn spawn(&mut self, mut command: Command) {
         self.node = Some(command.spawn().expect("mesto starts"));
+    }
+
+    /// Waits until the process has ended, and returns its exit code.
+    #[track_caller]
+    pub(super) fn await_exit(&mut self) -> Option<i32> {
+        let node = self.node.as_mut().expect("it runs");
+        until("the process ends", || node.try_wait().expect("our own child").is_some());
+        self.node.take()?.wait().expect("our own child").code()
     }
 
     pub(super) fn kill(&mut self) {
@@ -239,7 +252,7 @@ pub(super) fn three_machines() -> [Machine; 3] {
 
 /// Polls `condition` until it holds; fails after a minute.
 #[track_caller]
-pub(super) fn until(what: &str, condition: impl Fn() -> bool) {
+pub(super) fn until(what: &str, mut condition: impl FnMut() -> bool) {
     let deadline = Instant::now() + Duration::from_secs(60);
     while !condition() {
         assert!(Instant::now() < deadline, "waited in vain: {what}");

@@ -20,6 +20,7 @@ mod joining;
 mod machine;
 mod monitoring;
 mod names;
+mod output;
 pub(crate) mod processes;
 mod races;
 mod read_only;
