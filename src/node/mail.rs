@@ -3,20 +3,28 @@
 //! While another member has a mail server, a node without one neither writes emails to files nor
 //! drops them. It forwards those with a token, and as a leader with booking emails to send, it
 //! hands over. Until that succeeds the emails wait, as in any outage.
+//!
+//! A node that has a mail server forwards the emails with a token that it fails to send.
 
-use std::sync::Arc;
+mod forwarding;
+
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use futures_util::{FutureExt as _, future::BoxFuture};
 use mesto_booking::mail::OutageCause;
 use mesto_raft::Node;
+use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_service::doctor::MailRoute;
 use mesto_service::limits::MAIL_QUEUE_EMAILS;
-use mesto_service::mail::{Email, FolderKind, MailQueue, SendError, Transport, mailer::Mailer};
+use mesto_service::mail::{
+    Email, FolderKind, MailQueue, QueueHost, SendError, TokenEmail, Transport, mailer::Mailer,
+};
 use mesto_service::{Service, replica::Replica};
 use tokio::sync::watch;
 
+use self::forwarding::{Forwarder, next_member};
 use super::notes::NotesFile;
 use super::settings::{Effective, LiveSettings, Route};
 use super::supervisor::{CHECK_INTERVAL, supervise};
@@ -32,6 +40,8 @@ pub(super) struct Mail {
     notes: Arc<NotesFile>,
     /// Whether the mailer has had an email that only another member can send.
     is_holding: AtomicBool,
+    /// Set once the node serves.
+    forwarder: OnceLock<Forwarder>,
 }
 
 impl Mail {
@@ -47,19 +57,13 @@ impl Mail {
             replica,
             notes,
             is_holding: AtomicBool::new(false),
+            forwarder: OnceLock::new(),
         });
 
         mail.size_queue();
 
-        // While there is no public URL, new emails stay in the queue.
-        let shared = Arc::clone(&mail);
-        let public_url = move || {
-            let current = shared.settings.current();
-            let waits = matches!(current.route, Route::Paused) || shared.defers(&current);
-            if waits { None } else { Some(current.origin.public_url.clone()) }
-        };
         let transport = mail.transport(FolderKind::Tokens);
-        tokio::spawn(Arc::clone(&mail.queue).run(transport, public_url));
+        tokio::spawn(Arc::clone(&mail.queue).run(transport, Arc::clone(&mail) as _));
         mail
     }
 
@@ -155,16 +159,16 @@ impl Mail {
         supervise(wanted, run, stop).await;
     }
 
-    /// Passes emails on to a member with a mail server while this node has none, and takes those of
-    /// the others.
+    /// Passes emails on while this node cannot attempt them, and takes those of the others.
     pub(super) async fn pass_on(self: Arc<Self>, node: Node, service: Arc<Service>) {
         let receiver = Arc::downgrade(&service);
         let settings = Arc::downgrade(&self.settings);
-        node.handle_messages(move |message| {
+        let forwarder = Forwarder::start(node.clone(), move |message| {
             let current = settings.upgrade().map(|settings| settings.current());
             current.is_some_and(|current| matches!(current.route, Route::Server(_)))
                 && receiver.upgrade().is_some_and(|service| service.queue_forwarded_email(message))
         });
+        let forwarder = self.forwarder.get_or_init(|| forwarder);
 
         loop {
             tokio::time::sleep(CHECK_INTERVAL).await;
@@ -179,19 +183,23 @@ impl Mail {
 
             let sender = self.sender();
             if defers && let Some(sender) = sender {
-                self.forward_queue(&node, sender).await;
+                self.forward_queue(forwarder, sender).await;
                 if is_holding && self.replica.leads() {
                     hand_over(&node, sender).await;
                 }
+            } else if self.queue.status().is_blocked
+                && let Some(member) = next_member(&*self.replica)
+            {
+                self.forward_queue(forwarder, member).await;
             }
         }
     }
 
     /// Sends the queued emails to the member `sender`. The first one that it does not take goes
     /// back into the queue.
-    async fn forward_queue(&self, node: &Node, sender: u64) {
+    async fn forward_queue(&self, forwarder: &Forwarder, sender: u64) {
         while let Some(email) = self.queue.take() {
-            if !node.send_message(sender, email.to_forward().into()).await {
+            if !forwarder.send(sender, &email).await {
                 if self.queue.push(email).is_err() {
                     tracing::warn!("dropped an email: the mail queue is full");
                 }
@@ -208,6 +216,27 @@ impl Mail {
         let found = members
             .find(|member| member.voter && member.problem.is_none() && has_server(member.id));
         found.map(|member| member.id)
+    }
+}
+
+impl QueueHost for Mail {
+    fn public_url(&self) -> Option<String> {
+        let current = self.settings.current();
+        let waits = matches!(current.route, Route::Paused) || self.defers(&current);
+        if waits { None } else { Some(current.origin.public_url.clone()) }
+    }
+
+    fn now_ms(&self) -> u64 {
+        self.replica.corrected_ms(SystemClock.now_ms())
+    }
+
+    fn forward<'a>(&'a self, email: &'a TokenEmail) -> BoxFuture<'a, bool> {
+        Box::pin(async move {
+            match (self.forwarder.get(), next_member(&*self.replica)) {
+                (Some(forwarder), Some(member)) => forwarder.send(member, email).await,
+                _ => false,
+            }
+        })
     }
 }
 
@@ -232,5 +261,19 @@ impl std::fmt::Debug for LiveTransport {
 impl Transport for LiveTransport {
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         self.0.send(email, self.1).boxed()
+    }
+
+    fn send_promptly<'a>(
+        &'a self,
+        email: &'a Email,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<(), SendError>> {
+        Box::pin(async move {
+            let current = self.0.settings.current();
+            match &current.route {
+                Route::Server(server) => server.send_promptly(email, timeout).await,
+                _ => self.send(email).await,
+            }
+        })
     }
 }

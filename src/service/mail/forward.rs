@@ -1,5 +1,4 @@
-//! Forwarding of emails with a token, from a node without a mail server to the queue of one that
-//! has one.
+//! Forwarding of emails with a token, from a node that cannot send them to the queue of another.
 
 use mesto_booking::{format::Added, settings::Language, text};
 

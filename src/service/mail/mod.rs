@@ -42,7 +42,7 @@ mod smtp_report;
 mod smtp_session;
 mod throttle;
 
-use std::fmt;
+use std::{fmt, time::Duration};
 
 use futures_util::future::BoxFuture;
 use mesto_booking::{
@@ -61,7 +61,7 @@ pub use lettre::message::Mailbox as Sender;
 pub use oauth::parse_token_url;
 pub use plan::StatedOrigin;
 pub(crate) use plan::language_of;
-pub use queue::{MailQueue, QueueFull, QueueStatus};
+pub use queue::{MailQueue, QueueFull, QueueHost, QueueStatus};
 pub(crate) use quoting::{host_name, is_proven, reaches_attendee};
 pub(crate) use render::when_in;
 pub use smtp::SmtpTransport;
@@ -143,6 +143,16 @@ impl SendError {
 pub trait Transport: Send + Sync + fmt::Debug + 'static {
     /// Sends one email, within a bounded time.
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>>;
+
+    /// Like [`Self::send`], but fails unless the server is ready for the content within `timeout`.
+    /// Up to that point, giving up cannot lead to a second copy.
+    fn send_promptly<'a>(
+        &'a self,
+        email: &'a Email,
+        _timeout: Duration,
+    ) -> BoxFuture<'a, Result<(), SendError>> {
+        self.send(email)
+    }
 }
 
 #[cfg(test)]

@@ -4,6 +4,10 @@
 //! number waits in the memory of the node that served the request, and no request waits for a
 //! transport. An email is retried until its token expires. Attempts run side by side, so that one
 //! failing or slow email holds up no other.
+//!
+//! The fault may be this node's own firewall or resolver, so a retry is first offered to another
+//! node, which takes the email over. Waits and timeouts grow with the age of the email, so they
+//! keep growing as it moves between nodes.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -14,7 +18,7 @@ use std::{
     time::Duration,
 };
 
-use futures_util::{StreamExt, stream::FuturesUnordered};
+use futures_util::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
 use mesto_booking::mail::{NO_REPLY, Outage};
 use parking_lot::Mutex;
 use thiserror::Error;
@@ -36,6 +40,25 @@ const REQUESTS_MAX: usize = 32;
 const CONNECTIONS_MAX: usize = super::smtp::CONNECTIONS_MAX - 1;
 /// An attempt counts as a sign of an outage after this time.
 const SILENCE: Duration = Duration::from_secs(20);
+/// How long the server may take to get ready for a new email. An older email waits for as long as
+/// it is old, so a slow server gets it in the end.
+const FIRST_TIMEOUT: Duration = Duration::from_secs(10);
+/// The most emails that are on their way to another node at a time.
+const MAX_FORWARDS: usize = 8;
+/// How long an outage is still reported after another node has taken the last email. That keeps
+/// the others from forwarding emails to this node.
+const OUTAGE_MEMORY: Duration = Duration::from_secs(60);
+
+/// What a running queue needs from its node.
+pub trait QueueHost: Send + Sync {
+    /// The base of the links, or `None` while new emails are to stay in the queue.
+    fn public_url(&self) -> Option<String>;
+
+    fn now_ms(&self) -> u64;
+
+    /// Offers an email to another node. Returns whether that is known to have taken it.
+    fn forward<'a>(&'a self, email: &'a TokenEmail) -> BoxFuture<'a, bool>;
+}
 
 #[derive(Debug, Clone, Copy, Default)]
 pub struct QueueStatus {
@@ -44,15 +67,26 @@ pub struct QueueStatus {
     /// Emails that were given up since the node started.
     pub failed: u64,
     pub outage: Option<Outage>,
+    /// Whether new emails get no attempt, because a failing server holds every connection.
+    pub is_blocked: bool,
 }
 
 /// An email that has left the queue, and is not sent yet.
 struct Pending {
+    content: TokenEmail,
     email: Email,
-    is_request: bool,
-    expires_at: Instant,
+    /// When it left the queue, and how old it was then.
+    taken_at: Instant,
+    age_when_taken: Duration,
     retry_at: Instant,
     wait: Duration,
+    next_step: NextStep,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NextStep {
+    Send,
+    Forward,
 }
 
 /// A node drains its queue with [`MailQueue::run`]; tests take the emails out themselves.
@@ -140,44 +174,48 @@ impl MailQueue {
         newest
     }
 
-    /// Sends queued emails until the task is dropped. `public_url` gives the base of their links,
-    /// or `None` while new emails are to stay in the queue.
-    pub async fn run(
-        self: Arc<Self>,
-        transport: Arc<dyn Transport>,
-        public_url: impl Fn() -> Option<String>,
-    ) {
+    /// Sends queued emails until the task is dropped.
+    pub async fn run(self: Arc<Self>, transport: Arc<dyn Transport>, host: Arc<dyn QueueHost>) {
         let mut health = MailHealth::rarely_used();
         let mut retries = VecDeque::<Pending>::new();
         let mut sending = FuturesUnordered::new();
+        let mut forwarding = FuturesUnordered::new();
+        let mut forwarded_at = None::<Instant>;
         // When each attempt in progress began, and when its email was requested.
         let mut began = BTreeMap::<String, (Instant, mesto_booking::Instant)>::new();
 
         loop {
-            // Start attempts until the connections are used up.
+            // Offer the due retries to another node, which takes no connection.
             let now = Instant::now();
+            while forwarding.len() < MAX_FORWARDS
+                && let Some(pending) = take_due(&mut retries, NextStep::Forward, now)
+            {
+                let host = &host;
+                forwarding.push(async move { (host.forward(&pending.content).await, pending) });
+            }
+
+            // Start attempts until the connections are used up.
             while sending.len() < CONNECTIONS_MAX {
                 // In an outage the queue fills and refuses requests, which is better than pushing
                 // out an email.
-                let is_full =
-                    health.outage().is_some() && retries.len() + sending.len() >= RETRIES_MAX;
-                let url = public_url();
+                let waiting = retries.len() + sending.len() + forwarding.len();
+                let is_full = health.outage().is_some() && waiting >= RETRIES_MAX;
+                let url = host.public_url();
 
                 // A new email goes before any retry.
                 let pending = if !is_full
                     && let Some(url) = url
                     && let Some(email) = self.take()
                 {
-                    Pending::new(&email, &url)
-                } else if let Some(retry) = take_due(&mut retries, now) {
+                    Pending::new(email, &url, host.now_ms())
+                } else if let Some(retry) = take_due(&mut retries, NextStep::Send, now) {
                     retry
                 } else {
                     break;
                 };
 
-                let transport = &transport;
                 began.insert(pending.email.id.clone(), (now, pending.email.at));
-                sending.push(async move { (transport.send(&pending.email).await, pending) });
+                sending.push(pending.attempt(&*transport));
             }
 
             // Publish the state of the queue.
@@ -185,21 +223,29 @@ impl MailQueue {
                 health.note_silence(*at);
             }
 
-            let waiting = retries.len() + sending.len();
-            if waiting == 0 {
+            let waiting = retries.len() + sending.len() + forwarding.len();
+            forwarded_at.take_if(|at| at.elapsed() >= OUTAGE_MEMORY);
+            if waiting == 0 && forwarded_at.is_none() {
                 health.end_streak();
             }
 
             let requested = retries.iter().map(|pending| pending.email.at);
             let oldest = requested.chain(began.values().map(|(_, at)| *at)).min();
-            self.publish(waiting, &health, oldest);
+            self.publish(waiting, sending.len(), &health, oldest);
 
             // Wait for an attempt to end, or for a new email. While emails wait, also wake up to
             // look for due retries.
-            let is_idle =
-                waiting == 0 && self.emails.lock().is_empty() && self.requests.lock().is_empty();
+            let is_idle = self.status().waiting == 0 && forwarded_at.is_none();
             let (result, pending) = tokio::select! {
                 Some(ended) = sending.next() => ended,
+                Some((is_taken, pending)) = forwarding.next() => {
+                    if is_taken {
+                        forwarded_at = Some(Instant::now());
+                    } else {
+                        retries.push_back(Pending { next_step: NextStep::Send, ..pending });
+                    }
+                    continue;
+                }
                 () = self.pushed.notified() => continue,
                 () = tokio::time::sleep(FIRST_WAIT / 4), if !is_idle => continue,
             };
@@ -226,14 +272,18 @@ impl MailQueue {
         } else {
             OUTAGE_WAIT_MAX
         };
-        pending.retry_at = Instant::now() + pending.wait;
-        pending.wait = longest_wait.min(pending.wait * 2);
+        let wait = longest_wait.min(pending.wait);
+        pending.retry_at = Instant::now() + wait;
+        pending.wait = wait * 2;
+        // A failure that is the recipient's own would be the same on every node.
+        pending.next_step = if is_conclusive { NextStep::Send } else { NextStep::Forward };
 
+        let purpose = pending.content.purpose;
         if error.trouble().is_final() {
             self.give_up(error, "it was refused");
-        } else if pending.is_request && retries.len() >= REQUESTS_MAX {
+        } else if purpose == EmailKind::RoomRequest && retries.len() >= REQUESTS_MAX {
             self.give_up(error, "too many wait for a retry");
-        } else if pending.retry_at >= pending.expires_at {
+        } else if pending.age() + wait >= Duration::from_millis(purpose.ttl_ms()) {
             self.give_up(error, "its link has expired");
         } else {
             tracing::info!(%error, "cannot send an email with a token");
@@ -246,7 +296,13 @@ impl MailQueue {
     }
 
     /// Updates the status, and logs the start of an outage. A new outage dates from `since`.
-    fn publish(&self, waiting: usize, health: &MailHealth, since: Option<mesto_booking::Instant>) {
+    fn publish(
+        &self,
+        waiting: usize,
+        connections: usize,
+        health: &MailHealth,
+        since: Option<mesto_booking::Instant>,
+    ) {
         let mut status = self.status.lock();
         if let (None, Some(reason)) = (status.outage, health.outage()) {
             let cause = reason.cause.name();
@@ -261,6 +317,7 @@ impl MailQueue {
 
         let since = status.outage.map(|outage| outage.since).or(since);
         status.waiting = waiting;
+        status.is_blocked = health.outage().is_some() && connections >= CONNECTIONS_MAX;
         status.outage = health.outage().zip(since).map(|(reason, since)| Outage { since, reason });
     }
 
@@ -270,22 +327,36 @@ impl MailQueue {
     }
 }
 
-/// Removes the first retry that is due.
-fn take_due(retries: &mut VecDeque<Pending>, now: Instant) -> Option<Pending> {
-    let position = retries.iter().position(|pending| pending.retry_at <= now)?;
+/// Removes the first retry that is due for `step`.
+fn take_due(retries: &mut VecDeque<Pending>, step: NextStep, now: Instant) -> Option<Pending> {
+    let position =
+        retries.iter().position(|pending| pending.next_step == step && pending.retry_at <= now)?;
     retries.remove(position)
 }
 
 impl Pending {
-    fn new(email: &TokenEmail, public_url: &str) -> Self {
+    fn new(content: TokenEmail, public_url: &str, now_ms: u64) -> Self {
         let now = Instant::now();
+        let age = Duration::from_millis(now_ms.saturating_sub(content.at_ms));
         Self {
-            email: email.render(public_url),
-            is_request: email.purpose == EmailKind::RoomRequest,
-            expires_at: now + Duration::from_millis(email.purpose.ttl_ms()),
+            email: content.render(public_url),
+            content,
+            taken_at: now,
+            age_when_taken: age,
             retry_at: now,
-            wait: FIRST_WAIT,
+            wait: FIRST_WAIT.max(age),
+            next_step: NextStep::Send,
         }
+    }
+
+    /// The time since the email was requested, on whichever node.
+    fn age(&self) -> Duration {
+        self.age_when_taken + self.taken_at.elapsed()
+    }
+
+    async fn attempt(self, transport: &dyn Transport) -> (Result<(), SendError>, Self) {
+        let timeout = FIRST_TIMEOUT.max(self.age());
+        (transport.send_promptly(&self.email, timeout).await, self)
     }
 }
 

@@ -6,16 +6,16 @@
 
 use std::{fmt, sync::Arc, time::Duration};
 
-use futures_util::{FutureExt, future::BoxFuture};
+use futures_util::{FutureExt, TryFutureExt, future::BoxFuture};
 use lettre::{
     Address,
     message::Mailbox,
     transport::smtp::client::{AsyncSmtpConnection, TlsParameters},
 };
-use mesto_booking::mail::MailFailure;
+use mesto_booking::mail::{MailFailure, OutageCause};
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
-use tokio::time::{Instant, timeout};
+use tokio::time::{Instant, timeout, timeout_at};
 
 use super::{
     Email, SendError, SmtpLogin, SmtpOptions, SmtpProblem, SmtpReport, SmtpTls, Transport, mime,
@@ -129,11 +129,21 @@ impl SmtpTransport {
         session.open().await
     }
 
-    async fn deliver(&self, email: &Email) -> Result<(), SendError> {
+    /// Sends an email. With `ready_by`, the server must ask for its content by then.
+    async fn deliver(&self, email: &Email, ready_by: Option<Instant>) -> Result<(), SendError> {
         let (to, message) = self.prepare(email)?;
-        let permit = Arc::clone(&self.permits).acquire_owned().await.ok();
 
-        let mut session = SmtpSession::new(&self.server, None);
+        // Other emails may hold every connection to a server that hangs.
+        let acquiring = Arc::clone(&self.permits).acquire_owned();
+        let permit = match ready_by {
+            Some(end) => timeout_at(end, acquiring)
+                .await
+                .map_err(|_| SendError::unavailable(OutageCause::Timeout))?
+                .ok(),
+            None => acquiring.await.ok(),
+        };
+
+        let mut session = SmtpSession::new(&self.server, None).ready_by(ready_by);
         let mut connection =
             Box::pin(self.begin(&mut session)).await.map_err(|report| report.error)?;
 
@@ -181,7 +191,16 @@ impl SmtpTransport {
 
 impl Transport for SmtpTransport {
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
-        async move { self.deliver(email).await.inspect_err(|error| self.advise(error)) }.boxed()
+        self.deliver(email, None).inspect_err(|error| self.advise(error)).boxed()
+    }
+
+    fn send_promptly<'a>(
+        &'a self,
+        email: &'a Email,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<(), SendError>> {
+        let ready_by = Instant::now() + timeout;
+        self.deliver(email, Some(ready_by)).inspect_err(|error| self.advise(error)).boxed()
     }
 }
 

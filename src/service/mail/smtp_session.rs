@@ -28,10 +28,10 @@ use super::{
     smtp_report::quote,
 };
 
-/// For each address of the server. A test waits less, so that a silent address leaves time for the
-/// next.
+/// For each address of the server. A session with little time waits less, so that a silent address
+/// leaves time for the next.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
-const TEST_CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
+const SHORT_CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 /// For the greeting and for each command (RFC 5321, section 4.5.3.2).
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 /// For the reply to the final dot. Giving up sooner would send a second copy of an email that the
@@ -51,13 +51,19 @@ pub(super) struct SmtpSession<'a> {
     server: &'a SmtpServer,
     /// The end of a test.
     deadline: Option<Instant>,
+    /// The end of the steps before the content of the email.
+    ready_by: Option<Instant>,
     /// Every form in which a secret was sent, to be hidden in replies.
     secrets: Vec<String>,
 }
 
 impl<'a> SmtpSession<'a> {
     pub(super) fn new(server: &'a SmtpServer, deadline: Option<Instant>) -> Self {
-        Self { server, deadline, secrets: Vec::new() }
+        Self { server, deadline, ready_by: None, secrets: Vec::new() }
+    }
+
+    pub(super) fn ready_by(self, ready_by: Option<Instant>) -> Self {
+        Self { ready_by, ..self }
     }
 
     /// A new connection on which the server has accepted the sender.
@@ -99,7 +105,7 @@ impl<'a> SmtpSession<'a> {
 
     /// Sends the email, and returns the server's final reply.
     pub(super) async fn transfer(
-        &self,
+        &mut self,
         connection: &mut AsyncSmtpConnection,
         to: Address,
         message: &[u8],
@@ -110,6 +116,8 @@ impl<'a> SmtpSession<'a> {
         let data = connection.command(Data);
         self.email_step(RefusedItem::Message, 3, COMMAND_TIMEOUT, data).await?;
 
+        // From here on the server may take the email, so it gets all the time that it needs.
+        self.ready_by = None;
         let content = connection.message(message);
         match self.email_step(RefusedItem::Message, 2, MESSAGE_TIMEOUT, content).await {
             Ok(reply) => {
@@ -147,8 +155,9 @@ impl<'a> SmtpSession<'a> {
 
         let name = ClientId::Domain(options.helo_name.clone());
         let tls_if = |mode| if options.tls == mode { self.server.tls.clone() } else { None };
-        let connect_timeout =
-            if self.deadline.is_some() { TEST_CONNECT_TIMEOUT } else { CONNECT_TIMEOUT };
+        let end = self.deadline.or(self.ready_by);
+        let has_little_time = end.is_some_and(|end| end < Instant::now() + 2 * CONNECT_TIMEOUT);
+        let connect_timeout = if has_little_time { SHORT_CONNECT_TIMEOUT } else { CONNECT_TIMEOUT };
         let connecting = AsyncSmtpConnection::connect_tokio1(
             addresses.as_slice(),
             Some(connect_timeout),
@@ -242,6 +251,7 @@ impl<'a> SmtpSession<'a> {
     /// time runs out.
     async fn within<T>(&self, limit: Duration, step: impl Future<Output = T>) -> Option<T> {
         let end = self.deadline.unwrap_or_else(|| Instant::now() + limit);
+        let end = self.ready_by.map_or(end, |ready_by| ready_by.min(end));
         timeout_at(end, Box::pin(step)).await.ok()
     }
 

@@ -4,6 +4,7 @@
 mod changes;
 mod doctor;
 mod files;
+mod forwarding;
 mod handover;
 mod restore;
 
