@@ -22,14 +22,16 @@ use super::command_lock::CommandLock;
 use super::{DEFAULT_TIMEOUT_S, output::print_error, say, tls_flags::TlsFlags};
 use crate::archive::SEEN_FILE;
 use crate::config::{
-    Address, CLUSTER_SECRET_VARIABLE, Config, NodeSettings, OPERATOR_TOKEN_VARIABLE, Setup,
-    add_data_keys, create_secret_file, expand_home, generate, with_self_repair, write_private_file,
-    write_secret_files,
+    ADMITTED_FILE, Address, CLUSTER_SECRET_VARIABLE, Config, NodeSettings, OPERATOR_TOKEN_VARIABLE,
+    Setup, add_data_keys, create_secret_file, expand_home, generate, with_self_repair,
+    write_private_file, write_secret_files,
 };
 use crate::node::BookingApp;
 
 /// The first line of the configuration that `mesto init` writes.
 const INIT_HEADING: &str = "# Written by `mesto init`.\n";
+/// How long `mesto join` listens for the members, which call a newcomer twice a second.
+const FIRST_CALL_TIMEOUT: Duration = Duration::from_secs(4);
 
 #[derive(Debug, Args)]
 pub(super) struct MachineArgs {
@@ -285,7 +287,26 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
             "self-repair is off, because older versions refuse its key: after `mesto cluster upgrade`, add `self_repair = true` under `[cluster]`",
         );
     }
+
+    warn_unless_called(&machine.peer, draft.nodes[0].peer_listen()).await;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Tests the way from the members to this machine. The join itself has only used the other
+/// direction.
+async fn warn_unless_called(peer: &Address, listen: &Address) {
+    // `warn_unless_free` has reported such a failure.
+    let Ok(listener) = tokio::net::TcpListener::bind((listen.host(), listen.port())).await else {
+        return;
+    };
+
+    if tokio::time::timeout(FIRST_CALL_TIMEOUT, listener.accept()).await.is_err() {
+        print_error(&format!(
+            "warning: no member has reached this machine at its peer address {peer}. The node \
+             cannot catch up until TCP port {} is open to the other nodes",
+            peer.port()
+        ));
+    }
 }
 
 /// Checks that the cluster can reach `--peer`, and that the address to `listen` on is this
@@ -345,7 +366,9 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome, heading: &str) -> anyho
     };
 
     let (text, config) = machine.config(welcome.node, setup.metrics_token.is_some(), &settings)?;
-    write_secrets(&config, &setup, &config.data_dir(&config.nodes[0]))?;
+    let data = config.data_dir(&config.nodes[0]);
+    write_secrets(&config, &setup, &data)?;
+    write_private_file(&data.join(ADMITTED_FILE), "")?;
     write_private_file(&machine.config_path(), &[heading, &text].concat())
 }
 

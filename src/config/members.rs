@@ -20,6 +20,8 @@ const LIST_FILE: &str = "cluster.members";
 const REPLACEMENT_FILE: &str = "replacement.json";
 /// While this file exists, a data directory belongs to a rejoin, and no node has started on it.
 pub const UNUSED_STORE_FILE: &str = "mesto.unused";
+/// This file is in a data directory from `mesto join` until its node has heard from the cluster.
+pub const ADMITTED_FILE: &str = "mesto.admitted";
 
 /// The id that a rejoin has given a node. It is kept in the data directory, because the
 /// configuration may be read-only, or shared with other machines.

@@ -55,7 +55,9 @@ pub use changes::changed_keys;
 pub use data_key::{add_data_keys, read_data_keys};
 pub use generated::{Setup, generate, shared_settings, with_node_id, with_self_repair};
 pub use mail::{MailSettings, MailTransport, SMTP_CLIENT_SECRET_VARIABLE, SMTP_PASSWORD_VARIABLE};
-pub use members::{Replacement, UNUSED_STORE_FILE, read_own_member_list, write_members};
+pub use members::{
+    ADMITTED_FILE, Replacement, UNUSED_STORE_FILE, read_own_member_list, write_members,
+};
 pub use paths::expand_home;
 pub use rotating::{RotatingSecret, write_secret_files};
 pub use secret::{MIN_SECRET_CHARS, Secret, SecretError, create_secret_file, write_private_file};

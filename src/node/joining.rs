@@ -13,8 +13,8 @@ use mesto_raft::{Address, ControlError, MemberList, Node};
 use super::rotation::Secrets;
 use crate::archive::SEEN_FILE;
 use crate::config::{
-    Config, NodeSettings, Secret, Setup, UNUSED_STORE_FILE, read_data_keys, shared_settings,
-    write_members,
+    ADMITTED_FILE, Config, NodeSettings, Replacement, Secret, Setup, UNUSED_STORE_FILE,
+    read_data_keys, shared_settings, write_members,
 };
 
 /// How often the membership is compared with the file.
@@ -51,6 +51,11 @@ pub(super) async fn bootstrap_once(
 /// Notes that a node has started on the store of a rejoin, so that the next rejoin makes a new one.
 pub(super) fn mark_used(folder: &Path) -> anyhow::Result<()> {
     remove_marker(&folder.join(UNUSED_STORE_FILE))
+}
+
+/// Whether `mesto join` or `mesto rejoin` has had the store in `folder` admitted to a cluster.
+pub(super) fn is_admitted(folder: &Path) -> bool {
+    folder.join(ADMITTED_FILE).exists() || Replacement::read(folder).is_some()
 }
 
 /// Removes a marker file, if it exists, and syncs its folder.
@@ -105,7 +110,11 @@ pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: Pat
     let mut has_warned = false;
     while !node.has_lost_directory() {
         if let Some(list) = node.member_list().filter(|list| noted.as_ref() != Some(list)) {
-            match tokio::task::block_in_place(|| write_members(&folder, &list)) {
+            let written = tokio::task::block_in_place(|| {
+                write_members(&folder, &list)?;
+                remove_marker(&folder.join(ADMITTED_FILE))
+            });
+            match written {
                 Ok(()) => {
                     write_outside_copy(&settings, &list);
                     noted = Some(list);

@@ -135,7 +135,7 @@ fn warn_if_peers_talk_in_clear(local: &LocalNode) {
 fn warn_if_without_cluster(membership: &Membership<'_>) {
     if membership.waits_to_be_added() {
         tracing::warn!(
-            "this node belongs to no cluster yet: after `mesto join` or `mesto rejoin` it only waits for the leader. If its volume is not mounted, mount it and restart the node. If it has lost its data, run `mesto rejoin`, or `mesto restore` if it was the only node. If it is new, bootstrap a cluster or add it to one"
+            "this node belongs to no cluster yet. If its volume is not mounted, mount it and restart the node. If it has lost its data, run `mesto rejoin`, or `mesto restore` if it was the only node. If it is new, bootstrap a cluster or add it to one"
         );
     }
 }

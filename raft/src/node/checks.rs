@@ -38,7 +38,7 @@ impl Inner {
             self.writes_stalled(),
             self.backup_problem(),
             self.disk_full(),
-            self.disk_replaced(),
+            self.never_called().or_else(|| self.disk_replaced()),
             probed,
             self.no_majority(),
             self.disk_low(),
@@ -194,6 +194,21 @@ impl Inner {
     /// Records that a peer has called this node's id with the id of another disk.
     pub(crate) fn note_call_to_other_disk(&self) {
         *self.monitor.mistaken_at.lock() = Some(Instant::now());
+    }
+
+    /// Reports that this node has joined a cluster, and still waits for the leader's first call.
+    fn never_called(&self) -> Option<HealthProblem> {
+        let own = self.monitor.configured.get(&self.id())?;
+        let is_admitted = self.monitor.is_admitted.load(Ordering::Relaxed);
+        (is_admitted && self.peers.identity.cluster().is_none()).then(|| HealthProblem {
+            kind: ProblemKind::Network,
+            severity: Severity::Warning,
+            message: format!(
+                "this node has joined, but no leader has reached it at its peer address {} yet: \
+                 if that lasts, open this port to the other nodes, and check that they serve",
+                own.peer
+            ),
+        })
     }
 
     /// Reports that this node is empty, although a cluster knows it with data.

@@ -7,6 +7,7 @@ mod rejoin;
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -64,6 +65,12 @@ impl Node {
                 addresses: addresses.take(TOKEN_ADDRESSES).collect(),
             })
         })
+    }
+
+    /// Tells the node that a cluster has admitted its disk. If that is empty, the node has lost no
+    /// data: the leader has only not reached it yet.
+    pub fn expect_first_call(&self) {
+        self.inner.monitor.is_admitted.store(true, Ordering::Relaxed);
     }
 
     /// The receiver of newcomers' requests. `setup` gives [`Welcome::setup`] for each that is

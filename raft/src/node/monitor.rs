@@ -42,6 +42,8 @@ pub(super) struct Monitor {
     pub(super) stalled: AtomicBool,
     /// When a peer last called this node with the id of another disk.
     pub(super) mistaken_at: Mutex<Option<Instant>>,
+    /// See [`Node::expect_first_call`].
+    pub(super) is_admitted: AtomicBool,
     /// The free space, while the disk is nearly full.
     pub(super) low_disk_bytes: Mutex<Option<u64>>,
     /// Notified to poll the members for their status at once.
@@ -68,6 +70,7 @@ impl Monitor {
             backup_problem: Mutex::default(),
             stalled: AtomicBool::new(false),
             mistaken_at: Mutex::new(None),
+            is_admitted: AtomicBool::new(false),
             low_disk_bytes: Mutex::new(None),
             poll_now: Notify::new(),
             problems: RwLock::default(),

@@ -21,7 +21,7 @@ use mesto_raft::StorageId;
 use mesto_storage::{DataDir, DataDirOptions};
 
 use crate::cli::command_lock::CommandLock;
-use crate::config::{Replacement, UNUSED_STORE_FILE};
+use crate::config::{ADMITTED_FILE, Replacement, UNUSED_STORE_FILE};
 
 /// The file that a node locks while it runs.
 const LOCK_FILE: &str = "lock";
@@ -35,12 +35,13 @@ const OUTGOING: &str = "replaced";
 const OLD_PREFIX: &str = "old-";
 /// The entries that a node makes in its directory. Anything else there is the operator's, such as a
 /// certificate, and stays.
-const NODE_ENTRIES: [&str; 14] = [
+const NODE_ENTRIES: [&str; 15] = [
     "db",
     "snapshots",
     "mesto.marker",
     "mesto.unfinished",
     UNUSED_STORE_FILE,
+    ADMITTED_FILE,
     "members.json",
     "cluster.members",
     "replacement.json",

@@ -33,6 +33,10 @@ impl Status {
         let mut findings: Vec<Value> = all_findings(&diagnosis).cloned().collect();
         for node in &self.nodes {
             if !node.diagnosis.is_null() {
+                // The others take such a node for down, and would advise to start or replace it.
+                if node.awaits_first_call() {
+                    findings.retain(|finding| !node.is_observed_in(finding));
+                }
                 node.merge_own_findings(&mut findings);
             }
 

@@ -434,6 +434,11 @@ impl NodeStatus {
         problems.filter_map(move |problem| problem[field].as_str())
     }
 
+    /// Whether it has joined, and no leader has reached it yet.
+    fn awaits_first_call(&self) -> bool {
+        self.view["cluster"].is_null() && self.problems("kind").any(|kind| kind == "network")
+    }
+
     fn is_healthy(&self) -> bool {
         self.up && self.ready == Some(true) && self.troubles.is_empty()
     }
@@ -463,6 +468,9 @@ impl NodeStatus {
         match (own, cluster) {
             (Some(own), Some(cluster)) if own != cluster => {
                 self.troubles.push(format!("belongs to another cluster, {own}"));
+            }
+            _ if self.awaits_first_call() => {
+                self.troubles.push("not reached at its peer address".to_owned());
             }
             (None, Some(_)) if self.has_reported() && self.member == Some(true) => {
                 let trouble = "is a member, but has no data: run `mesto rejoin` on its machine";

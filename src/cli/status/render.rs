@@ -26,6 +26,7 @@ impl Status {
         let name = self.name.as_deref().unwrap_or("at these addresses");
         let cluster = match &self.cluster {
             Some(id) => id,
+            None if self.nodes.iter().any(NodeStatus::awaits_first_call) => "not heard from yet",
             None if reported => "not initialized",
             None => "unknown: no node reports its state",
         };

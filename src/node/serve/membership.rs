@@ -21,7 +21,10 @@ impl<'a> Membership<'a> {
         local: &'a LocalNode,
         progress: &StartProgress,
     ) -> anyhow::Result<Self> {
-        let LocalNode { node, data, settings, config, .. } = local;
+        let LocalNode { node, data, settings, config, folder, .. } = local;
+        if joining::is_admitted(folder) {
+            node.expect_first_call();
+        }
 
         // A node with a wrong clock, or beside another cluster, must know it before its first
         // client comes.
@@ -38,9 +41,11 @@ impl<'a> Membership<'a> {
         Ok(Self { local, is_first_start, auto_join })
     }
 
-    /// Whether the node belongs to no cluster, and will not look for one by itself.
+    /// Whether the node belongs to no cluster, has joined none, and will not look for one by itself.
     pub(super) fn waits_to_be_added(&self) -> bool {
-        self.local.node.status().cluster.is_none() && self.auto_join.is_none()
+        self.local.node.status().cluster.is_none()
+            && self.auto_join.is_none()
+            && !joining::is_admitted(&self.local.folder)
     }
 
     /// Runs `auto_join`, and then `invite_first_admin` if this node has bootstrapped the cluster.

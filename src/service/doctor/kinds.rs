@@ -14,7 +14,7 @@ pub const KINDS: [(&str, Severity, &str); 37] = {
         (
             "member_down",
             Problem,
-            "Remove the cause if one is named, and start the node; if it does not come up, its log says why. If it was shut down for good, run `mesto cluster remove-node --id N`; until then it counts as a failure. If only its data is damaged or gone, run `mesto rejoin` on its machine. If its configuration is gone too, remove it, and use `mesto cluster token` and `mesto join`.",
+            "Remove the cause if one is named, and start the node; if it does not come up, its log says why. If it runs, open its peer port to the other nodes. If it was shut down for good, run `mesto cluster remove-node --id N`; until then it counts as a failure. If only its data is damaged or gone, run `mesto rejoin` on its machine. If its configuration is gone too, remove it, and use `mesto cluster token` and `mesto join`.",
         ),
         (
             "no_majority",

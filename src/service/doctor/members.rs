@@ -43,7 +43,8 @@ pub(super) fn finding(node: &NodeView, report: Option<&NodeReport>) -> Option<Fi
     }
 
     if is_down(node) {
-        let mut detail = format!("node {id} at {} does not answer as a member", node.http);
+        let mut detail =
+            format!("node {id} at {} does not answer at its peer address {}", node.http, node.peer);
         if let Some((_, cause)) = &node.fault {
             detail = format!("{detail}; {cause}");
         }

@@ -172,7 +172,10 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
             ),
             None => "this node belongs to no cluster".to_owned(),
         };
-        findings.push(Finding::new("not_initialized", Some(view.node), detail));
+        // A newcomer that no leader has reached says so itself, and has lost nothing.
+        if view.problems.iter().all(|problem| problem.kind != "network") {
+            findings.push(Finding::new("not_initialized", Some(view.node), detail));
+        }
     } else {
         findings.extend(
             view.nodes.iter().filter_map(|node| members::finding(node, reports.get(&node.id))),

@@ -1,6 +1,7 @@
 //! `mesto init`, `mesto cluster token` and `mesto join` with real processes, each machine in a
 //! directory of its own.
 
+mod addresses;
 mod auto_join;
 mod one_cluster;
 mod rejoin;

@@ -133,6 +133,14 @@ impl Machine {
         String::from_utf8(text).expect("text")
     }
 
+    /// Runs a command that must succeed, and gives what it wrote to standard error.
+    #[track_caller]
+    pub(super) fn warnings(&self, line: &str) -> String {
+        let output = self.mesto(line).output().expect("mesto runs");
+        assert!(output.status.success(), "{line}: {output:?}");
+        String::from_utf8(output.stderr).expect("text")
+    }
+
     /// `init` or `join`, with this machine's directory and addresses.
     #[track_caller]
     pub(super) fn set_up(&self, verb: &str, code: i32) -> String {
