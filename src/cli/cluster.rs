@@ -44,6 +44,9 @@ pub(super) enum ClusterCommand {
     /// Let a new node join; it must be running, empty, and have a number that was never used
     AddNode(AddNodeArgs),
     /// Remove a node for good; its number is never used again
+    ///
+    /// Remove the node first, and stop it afterwards: the removal may need its vote. It may be the leader.
+    /// A node that is down can be removed while the others have a majority.
     RemoveNode(RemoveNodeArgs),
     /// Change the addresses of a node; it must be running at the new ones, with its data
     UpdateNode(UpdateNodeArgs),

@@ -6,8 +6,13 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 use serde_json::Value;
 
-use super::{ClusterArgs, Method, output::print_error, say};
+use super::{Client, ClientError, ClusterArgs, Method, output::print_error, say};
 use crate::config::Address;
+
+/// For somebody who has stopped a node whose vote is needed.
+const WAY_BACK: &str = "A removal needs a majority of the present voters. Start the stopped nodes \
+    again, repeat this command, and only then stop the removed node. If their data is gone for \
+    good, see `mesto recover --help`";
 
 #[derive(Debug, Args)]
 pub(super) struct RemoveNodeArgs {
@@ -24,6 +29,7 @@ pub(super) struct RemoveNodeArgs {
 pub(super) async fn run(args: &RemoveNodeArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let view = client.expect(Method::GET, "/api/v1/cluster", None).await;
+    let voters = view.as_ref().map(voter_ids).unwrap_or_default();
     let (id, members) = match &args.peer {
         Some(peer) => {
             let members = peer_addresses(&view?);
@@ -41,13 +47,38 @@ pub(super) async fn run(args: &RemoveNodeArgs) -> anyhow::Result<()> {
         }
     };
 
-    let path = format!("/api/v1/cluster/nodes/{id}");
-    client.expect(Method::DELETE, &path, None).await?;
+    remove(&client, id).await?;
     say(&format!("node {id} is no longer a member; stop it, and never use its number again"));
     if let Some(peer) = members.get(&id) {
         print_error(&format!("its peer address was {peer}"));
     }
+
+    if voters.iter().filter(|voter| **voter != id).count() == 2 {
+        print_error(
+            "warning: two voters are left, and booking stops if either does. Add a third; or, to \
+             shrink to one, remove the next node while it runs, and stop it afterwards",
+        );
+    }
     Ok(())
+}
+
+async fn remove(client: &Client, id: u64) -> anyhow::Result<()> {
+    let path = format!("/api/v1/cluster/nodes/{id}");
+    let Err(error) = client.expect(Method::DELETE, &path, None).await else {
+        return Ok(());
+    };
+
+    let lacks_majority = matches!(error, ClientError::NoMajority { .. })
+        || Box::pin(client.missing_majority()).await.is_some();
+    if lacks_majority {
+        bail!("{error}\n{WAY_BACK}");
+    }
+    Err(error.into())
+}
+
+fn voter_ids(view: &Value) -> Vec<u64> {
+    let nodes = view["nodes"].as_array().into_iter().flatten();
+    nodes.filter(|node| node["voter"] == true).filter_map(|node| node["id"].as_u64()).collect()
 }
 
 /// Each member's peer address in a node's view of the cluster.

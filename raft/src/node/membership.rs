@@ -323,7 +323,7 @@ impl Inner {
         Ok(())
     }
 
-    /// Makes sure that the remaining voters can go on without `id`.
+    /// Makes sure that the removal of `id` can be committed, and that the others can go on.
     ///
     /// A removal is in force as soon as it is in the log, and needs a majority of the remaining
     /// voters to be committed. Without one, nothing could ever be committed again, not even a
@@ -338,13 +338,22 @@ impl Inner {
         let remaining: Vec<NodeId> = voters.iter().copied().filter(|voter| *voter != id).collect();
         let silent: Vec<NodeId> =
             remaining.iter().copied().filter(|voter| !is_up(*voter)).collect();
+        let up_count = voters.len() - silent.len() - usize::from(!is_up(id));
+        let has_majority = up_count * 2 > voters.len();
+
         if (remaining.len() - silent.len()) * 2 > remaining.len() {
-            return Ok(());
+            if has_majority {
+                return Ok(());
+            }
+            // The present voters must agree too, and one of two is no majority.
+            return Err(ControlError::Refused(format!(
+                "node {id} does not answer, and its own vote is needed to remove it: start it again, \
+                 and stop it only after the removal"
+            )));
         }
 
         // Removing a silent voter first is a way out only while a majority of all voters is up.
-        let up_count = voters.len() - silent.len() - usize::from(!is_up(id));
-        let or_remove = if up_count * 2 > voters.len() { ", or remove it first" } else { "" };
+        let or_remove = if has_majority { ", or remove it first" } else { "" };
         let silent_ids: Vec<String> = silent.iter().map(ToString::to_string).collect();
         Err(ControlError::Refused(format!(
             "node {id} is needed, since too few of the other voters answer: bring back node {}{or_remove}",

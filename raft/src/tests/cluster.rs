@@ -279,6 +279,22 @@ async fn removal_that_would_lose_the_majority_is_refused() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn removal_of_a_stopped_voter_of_two_is_refused_before_it_is_logged() {
+    seed_this_thread(32);
+    let mut cluster = Cluster::new(2, Tuning::default()).await;
+    let leader = cluster.leader().await;
+    cluster.propose(leader, "desk=served").await;
+    let stopped = 3 - leader;
+    cluster.kill(stopped).await;
+
+    let node = &cluster.nodes[&leader];
+    let last_log = node.status().last_log;
+    let answer = node.remove_node(stopped).await;
+    assert!(matches!(answer, Err(ControlError::Refused(_))), "{answer:?}");
+    assert_eq!(node.status().last_log, last_log);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_receiver_says_why_it_refuses() {
     seed_this_thread(28);
     let mut cluster = Cluster::new(3, Tuning::default()).await;

@@ -179,7 +179,7 @@ impl Client {
 
     /// Describes the missing majority, if every node that shows its view of the cluster reaches too
     /// few voters.
-    pub(super) async fn missing_majority(&self) -> Option<String> {
+    pub(in crate::cli) async fn missing_majority(&self) -> Option<String> {
         // Only operators may see the view.
         self.token.as_ref()?;
 

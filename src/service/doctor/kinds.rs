@@ -19,7 +19,7 @@ pub const KINDS: [(&str, Severity, &str); 37] = {
         (
             "no_majority",
             Problem,
-            "Unless this node was removed, start the other nodes, or repair the network between them. If most machines are lost for good, see `mesto recover --help`.",
+            "Unless this node was removed, start the other nodes, or repair the network between them. To shrink the cluster, remove a node while it runs, and stop it afterwards. If most machines are lost for good, see `mesto recover --help`.",
         ),
         (
             "writes_stalled",

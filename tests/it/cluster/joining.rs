@@ -5,6 +5,7 @@ mod addresses;
 mod auto_join;
 mod one_cluster;
 mod rejoin;
+mod shrinking;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
