@@ -6,10 +6,12 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 use clap::{Args, Subcommand};
 use mesto_api::cluster::join_tokens::{DEFAULT_TTL_S, MAX_TTL_S};
+use mesto_raft::JoinToken;
 use serde_json::json;
 
 use super::bootstrap::bootstrap;
 use super::client::{ClientError, root_cause};
+use super::output::print_error;
 use super::remove_node::{self, RemoveNodeArgs};
 use super::{Client, ClusterArgs, Method, rotate, say, status, unfence, upgrade};
 use crate::config::{Address, create_secret_file};
@@ -203,7 +205,7 @@ fn secrets(args: &SecretsArgs) -> anyhow::Result<()> {
         let verdict = if is_created { "created" } else { "exists" };
         say(&format!("{}: {verdict}", path.display()));
         if is_created && config.has_members_elsewhere() {
-            super::output::print_error(
+            print_error(
                 "warning: the other members do not have this new value. If they have a value, copy \
                  their file over this one; otherwise copy this file to all of them",
             );
@@ -302,8 +304,26 @@ async fn token(args: &TokenArgs) -> anyhow::Result<()> {
         ),
         answer => answer?,
     };
-    say(answer["token"].as_str().context("the answer has no token")?);
+    let token = answer["token"].as_str().context("the answer has no token")?;
+    say(token);
+
+    if let Ok(token) = token.parse::<JoinToken>()
+        && let Some(warning) = loopback_warning(token.addresses())
+    {
+        print_error(&warning);
+    }
     Ok(())
+}
+
+/// The warning about a join token that has a loopback address among its peer `addresses`.
+pub(super) fn loopback_warning(addresses: &[String]) -> Option<String> {
+    let mut parsed = addresses.iter().filter_map(|text| text.parse::<Address>().ok());
+    let loopback = parsed.find(Address::is_loopback)?;
+    Some(format!(
+        "warning: the token names the loopback address {loopback}, at which no other machine can \
+         reach that member. To add another machine, change `peer` in the member's cluster.toml, \
+         restart it, run `mesto cluster update-node --id N --peer HOST:PORT`, and make a new token"
+    ))
 }
 
 async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
@@ -366,4 +386,17 @@ fn http_of(args: &ClusterArgs, id: u64) -> anyhow::Result<Address> {
         .find(|(other, _)| *other == id)
         .map(|(_, http)| http)
         .with_context(|| format!("{} names no node {id}", args.config.display()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_loopback_addresses_get_a_warning() {
+        for (address, warns) in [("localhost:1", true), ("[::1]:1", true), ("10.1.0.1:1", false)] {
+            let addresses = ["node.example:1".to_owned(), address.to_owned()];
+            assert_eq!(loopback_warning(&addresses).is_some(), warns, "{address}");
+        }
+    }
 }

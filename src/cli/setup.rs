@@ -316,13 +316,16 @@ fn check_peer_address(
     token: &JoinToken,
     listen: &Address,
 ) -> anyhow::Result<()> {
-    let is_loopback =
-        |text: &String| text.parse().is_ok_and(|address: Address| address.is_loopback());
-    ensure!(
-        !machine.peer.is_loopback() || token.addresses().iter().any(is_loopback),
-        "the cluster's other machines cannot reach --peer {}: give this machine's address in their network",
-        machine.peer
-    );
+    let loopback_warning = super::cluster::loopback_warning(token.addresses());
+    if machine.peer.is_loopback() {
+        ensure!(
+            loopback_warning.is_some(),
+            "the cluster's other machines cannot reach --peer {}: give this machine's address in their network",
+            machine.peer
+        );
+    } else if let Some(warning) = loopback_warning {
+        print_error(&warning);
+    }
 
     // The cluster would record a member at another machine's address.
     let bound = TcpListener::bind((listen.host(), listen.port())).map(drop);

@@ -3,7 +3,7 @@
 use std::fs;
 use std::net::TcpListener;
 
-use crate::cluster::machine::{Machine, first_machine, until};
+use crate::cluster::machine::{Machine, first_machine, joined, until};
 use crate::cluster::processes::free_ports;
 
 #[test]
@@ -45,4 +45,19 @@ fn a_join_with_an_open_peer_port_warns_of_nothing() {
     let second = Machine::new();
     let addresses = format!("--http {} --peer {}", second.http, second.peer);
     assert_eq!(second.warnings(&format!("join {} --dir mesto {addresses}", first.token(""))), "");
+}
+
+#[test]
+fn a_token_with_a_loopback_address_comes_with_advice_that_works() {
+    let mut first = first_machine();
+    let warnings = first.warnings("cluster token");
+    assert!(warnings.contains(&format!("loopback address {}", first.peer)), "{warnings}");
+
+    first.stop();
+    let moved = format!("127.0.0.1:{}", free_ports(1)[0]);
+    let config = first.read("cluster.toml").replace(&first.peer, &moved);
+    fs::write(first.path("cluster.toml"), config).expect("our own file");
+    first.serve();
+    first.run(&format!("cluster update-node --id 1 --peer {moved}"), 0);
+    joined(&first.token("")).await_members(&[1, 2], &[]);
 }
