@@ -9,6 +9,7 @@ use mesto_storage::SnapshotReader;
 use openraft::alias::SnapshotOf;
 use openraft::errors::{NetworkError, ReplicationClosed, StreamingError};
 use openraft::raft::SnapshotResponse;
+use tokio::time::Instant;
 
 use super::PeerConnection;
 use crate::peer::consensus::{SnapshotAnswer, SnapshotChunk, WireSnapshotMeta, WireVote};
@@ -85,11 +86,24 @@ impl PeerConnection {
             return Ok(Attempt::NewerFile { index: last_index(&file.meta) });
         }
 
+        let member = self.target;
+        let index = last_index(&file.meta);
+        let began = Instant::now();
+        tracing::info!(member, index, bytes = file.reader.len(), "sending a snapshot");
+
         // The time limit does not count the writing of the file.
-        match tokio::time::timeout(time_limit, self.transfer(vote, file, time_limit)).await {
-            Ok(sent) => sent.map(Attempt::Sent),
-            Err(_) => Err(cannot_send(&"it took too long")),
+        let sent =
+            match tokio::time::timeout(time_limit, self.transfer(vote, file, time_limit)).await {
+                Ok(sent) => sent.map(Attempt::Sent),
+                Err(_) => Err(cannot_send(&"it took too long")),
+            };
+
+        let seconds = began.elapsed().as_secs();
+        match &sent {
+            Ok(_) => tracing::info!(member, index, seconds, "sent a snapshot"),
+            Err(error) => tracing::warn!(member, index, seconds, %error, "a snapshot was not sent"),
         }
+        sent
     }
 
     /// A file that covers the snapshot, and perhaps more.

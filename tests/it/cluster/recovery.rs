@@ -73,6 +73,11 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     };
     cluster.until("the leader has purged what the node lacks", purged).await;
     cluster.spawn(down);
+    for step in ["sending", "receiving", "installed", "sent"] {
+        let line = format!("{step} a snapshot");
+        let is_logged = async || cluster.ids().iter().any(|id| cluster.logged(*id).contains(&line));
+        cluster.until(&line, is_logged).await;
+    }
     cluster.ready().await;
     cluster.converge().await;
     let view = cluster.view(down).await.expect("a response");

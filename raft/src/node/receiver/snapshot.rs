@@ -85,6 +85,7 @@ impl Receiver {
             *slot = None;
             let writer = node.files.create(&file_name(&meta, from)).map_err(io::Error::other)?;
             let total_bytes = chunk.total_bytes;
+            tracing::info!(from, bytes = total_bytes, "receiving a snapshot");
             *slot = Some(Incoming { from, vote, meta, total_bytes, offset: 0, writer });
         } else if !is_same_snapshot {
             return Ok(SnapshotAnswer::Continue { offset: 0 });
@@ -160,6 +161,8 @@ async fn install(node: &Inner, incoming: Incoming) -> io::Result<SnapshotAnswer>
     let response = response.map_err(io::Error::other)?;
     if unused.is_some() {
         remove_file(node, &name);
+    } else {
+        tracing::info!(from = incoming.from, "installed a snapshot");
     }
     Ok(SnapshotAnswer::Done(WireVote(response.vote)))
 }
