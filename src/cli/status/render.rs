@@ -99,9 +99,23 @@ impl Status {
             }
             Agreement::NotCompared => "no two nodes reported the same index, so their states were not compared".to_owned(),
         });
-        let verdict = if self.is_healthy() { "healthy" } else { "NOT HEALTHY" };
-        lines.push(verdict.to_owned());
+        lines.push(self.verdict());
         lines
+    }
+
+    /// The last line. Some problems, such as a mail outage, leave every node able to serve.
+    fn verdict(&self) -> String {
+        if !self.is_healthy() {
+            return "NOT HEALTHY".to_owned();
+        }
+
+        match self.findings().iter().filter(|finding| finding["severity"] == "problem").count() {
+            0 => "healthy".to_owned(),
+            1 => "every node serves, but there is 1 PROBLEM: run `mesto doctor`".to_owned(),
+            count => {
+                format!("every node serves, but there are {count} PROBLEMS: run `mesto doctor`")
+            }
+        }
     }
 }
 

@@ -280,3 +280,17 @@ fn a_silent_node_is_known_by_its_address_and_not_by_its_number_in_the_file() {
     );
     assert!(findings_with(json!([first])).is_empty(), "it is no member");
 }
+
+#[test]
+fn the_last_line_says_healthy_only_if_no_finding_is_a_problem() {
+    use mesto_service::doctor::{KINDS, Severity};
+
+    for (kind, severity, _) in KINDS {
+        for about in [None, Some(1)] {
+            let mut alone = view(1, "leader", 5, Some(1), 812, "aa");
+            alone.diagnosis = json!({"findings": [Finding::new(kind, about, "a detail")]});
+            let verdict = status(vec![alone]).to_lines().pop().expect("a line");
+            assert_eq!(verdict.contains("healthy"), severity == Severity::Advice, "{kind}");
+        }
+    }
+}
