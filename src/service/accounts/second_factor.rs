@@ -27,7 +27,7 @@ use subtle::ConstantTimeEq;
 
 use super::sessions::Secret;
 use crate::{
-    Admin, Caller, Consistency, Failure, Indexed, Service, Write, limits::RECOVERY_CODES,
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write, limits::RECOVERY_CODES,
     rate_limiter::too_many, secrets::WithSecret, write::outcome,
 };
 
@@ -136,19 +136,18 @@ impl Service {
         write: &Write,
         code: &str,
     ) -> Result<Indexed<Vec<Secret>>, Failure> {
-        let limit_key = format!("code of {}", caller.user);
-        self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
+        let find = |view: &ReadView<'_>| (query::second_factor(view.store, caller.user), view.now);
+        let (factor, now) = self.read(Some(caller), Consistency::Linearizable, find).await?.value;
+        let limit_key = factor.as_ref().map(|factor| wrong_codes_key(caller.user, factor));
+        if let Some(key) = &limit_key {
+            self.failures_by_account.check(key, self.now_ms()).map_err(too_many)?;
+        }
 
         // A wrong code is raised only in the proposal, where a retry still gets its first reply.
-        let proof = self
-            .read(Some(caller), Consistency::Linearizable, |view| {
-                let factor = query::second_factor(view.store, caller.user)
-                    .ok_or(Failure::NotFound("second factor"))?;
-                let secret = self.data_keys.open(&factor.secret)?;
-                prove_app_code(&factor, &secret, code, view.now.as_ms()).ok_or(Failure::BadCode)
-            })
-            .await?
-            .value;
+        let proof = factor.ok_or(Failure::NotFound("second factor")).and_then(|factor| {
+            let secret = self.data_keys.open(&factor.secret)?;
+            prove_app_code(&factor, &secret, code, now.as_ms()).ok_or(Failure::BadCode)
+        });
 
         let request = write.secret_request(self, caller.actor());
         let issued = self
@@ -162,12 +161,16 @@ impl Service {
             })
             .await;
 
-        if is_wrong_code(issued.as_ref().err()) {
-            self.failures_by_account.failed(&limit_key, self.now_ms());
+        // A replayed reply proves no code, so it must not clear the count.
+        if let Some(key) = &limit_key {
+            if is_wrong_code(issued.as_ref().err()) {
+                self.failures_by_account.failed(key, self.now_ms());
+            } else if issued.as_ref().is_ok_and(|issued| !issued.again) {
+                self.failures_by_account.succeeded(key);
+            }
         }
-        let WithSecret { proposed, secret, .. } = issued?;
-        self.failures_by_account.succeeded(&limit_key);
 
+        let WithSecret { proposed, secret, .. } = issued?;
         let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
         Ok(Indexed { value: shown.collect(), index: proposed.index })
     }
@@ -218,6 +221,12 @@ impl Service {
 
 fn recovery_codes(drawn: &[u8; RECOVERY_CODES * RECOVERY_BYTES]) -> impl Iterator<Item = String> {
     drawn.chunks(RECOVERY_BYTES).map(base32)
+}
+
+/// The rate limiter's key for the wrong codes of a factor. Every place that takes a code shares it,
+/// or each would bring further guesses.
+pub(crate) fn wrong_codes_key(user: UserId, factor: &SecondFactor) -> String {
+    format!("code {} of {user}", factor.made)
 }
 
 fn is_wrong_code(failure: Option<&Failure>) -> bool {

@@ -17,7 +17,12 @@ use mesto_booking::{
     text::{ClientLabel, Email},
 };
 
-use super::{passwords::Password, second_factor::prove, sessions::SignedIn, tokens::SecretToken};
+use super::{
+    passwords::Password,
+    second_factor::{prove, wrong_codes_key},
+    sessions::SignedIn,
+    tokens::SecretToken,
+};
 use crate::{
     Consistency, Context, Failure, Indexed, ReadView, Service,
     rate_limiter::too_many,
@@ -138,10 +143,8 @@ impl Service {
 
         // Codes have a count of their own: a password reset ends the lockout, and must not bring
         // more guesses at the code.
-        let code_key = account
-            .factor
-            .as_ref()
-            .map(|factor| format!("code {} of {}", factor.made, account.user.id));
+        let code_key =
+            account.factor.as_ref().map(|factor| wrong_codes_key(account.user.id, factor));
         if let Some(code_key) = &code_key {
             self.failures_by_account.check(code_key, self.now_ms()).map_err(too_many)?;
         }

@@ -22,7 +22,11 @@ pub use super::cookie::Started;
 use super::{NoAddress, ProviderError, callback_path, claims::IdentityClaims};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Service,
-    accounts::{second_factor::prove, sessions::SignedIn, tokens::SecretToken},
+    accounts::{
+        second_factor::{prove, wrong_codes_key},
+        sessions::SignedIn,
+        tokens::SecretToken,
+    },
     entropy::random,
     rate_limiter::too_many,
     write::{into_proposed, outcome},
@@ -360,7 +364,7 @@ impl Service {
         };
 
         let code = attempt.code.as_deref().ok_or(Stopped::CodeNeeded)?;
-        let limit_key = format!("code of {}", user.id);
+        let limit_key = wrong_codes_key(user.id, &factor);
         self.failures_by_account.check(&limit_key, self.now_ms()).map_err(too_many)?;
 
         // A code that was used is refused here, since a refusal by `apply` would use the sign-in

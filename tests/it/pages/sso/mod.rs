@@ -224,6 +224,31 @@ async fn a_user_who_is_signed_in_keeps_the_password_and_is_asked_for_the_second_
 }
 
 #[tokio::test]
+async fn wrong_codes_count_together_after_a_password_and_after_a_provider() {
+    let setup = Setup::new().await;
+    let app = &setup.app;
+    let mut anna = Browser::signed_in(app, ANNA).await;
+    let callback = setup.begin(&mut anna, &person("1", ANNA)).await;
+    anna.open(&callback).await;
+    let (secret, _) = turn_on(app, &app.access(ANNA).await).await;
+
+    let (mut browser, asked) = setup.sign_in(&person("1", ANNA)).await;
+    let form = asked.form("/sign-in/code");
+    let with_password = |code: &str| {
+        post("/api/v1/sessions").json(&json!({"email": ANNA, "password": PASSWORD, "code": code}))
+    };
+    for _ in 0..app.service.limits().failed_sign_ins_per_account / 2 {
+        assert_eq!(app.send(with_password("000000")).await.status, 401);
+        assert_eq!(browser.submit(&form.clone().fill("code", "000000")).await.status, 401);
+    }
+
+    app.clock.advance_ms(30_000);
+    let right = code(app, &secret);
+    assert_eq!(app.send(with_password(&right)).await.status, 429);
+    assert_eq!(browser.submit(&form.fill("code", &right)).await.status, 429);
+}
+
+#[tokio::test]
 async fn an_administrator_with_an_unverified_address_is_asked_for_the_second_factor() {
     let setup = Setup::new().await;
     let anna = setup.app.admin(ANNA).await;
