@@ -1,6 +1,10 @@
 //! The mapping of the state machine's refusals to problems.
 
-use mesto_booking::{Interval, Refusal, reply::Quota, spaces::block::InTheWay};
+use mesto_booking::{
+    Interval, Refusal,
+    reply::{Limited, Quota},
+    spaces::block::InTheWay,
+};
 use mesto_service::{FieldError, Refused, RefusedPart};
 use serde_json::{Map, Value, json};
 
@@ -64,7 +68,7 @@ fn has_alternatives(refusal: &Refusal) -> bool {
 pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
     let object = match refusal {
         Refusal::VersionMismatch { current } => json!({"current_version": current}),
-        Refusal::Full { max } => json!({"max": max}),
+        Refusal::Full { max, of } => json!({"max": max, "limit": of.map(Limited::name)}),
         Refusal::OverCapacity { capacity } => json!({"capacity": capacity}),
         Refusal::PlanInUse { members } | Refusal::TeamInUse { members } => {
             json!({"members": members})
@@ -284,7 +288,7 @@ mod tests {
             Refusal::NameTaken,
             Refusal::LabelTaken,
             Refusal::ZoneInUse,
-            Refusal::Full { max: 3 },
+            Limited::Plans.refusal(3, mesto_booking::format::NEWEST),
             Refusal::SessionUnknown,
             Refusal::RefreshTokenReused,
             Refusal::BookingCancelled,

@@ -285,3 +285,8 @@ pub const CORRECTS_PAST_BOOKINGS: Gate = Gate(10);
 pub const CHARGES_LATE_LEAVING: Gate = Gate(10);
 /// Whether letter case makes no second outside customer.
 pub const IGNORES_CASE_OF_CUSTOMERS: Gate = Gate(10);
+
+// Format 11.
+
+/// Whether the refusal for a limit says what the limit counts.
+pub const NAMES_LIMITS: Gate = Gate(11);

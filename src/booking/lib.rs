@@ -59,6 +59,7 @@ mod invalid;
 mod keys;
 pub mod ledger;
 pub mod legal_links;
+mod limited;
 pub mod mail;
 pub mod meetings;
 pub mod memberships;

@@ -36,7 +36,7 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-pub use crate::invalid::Invalid;
+pub use crate::{invalid::Invalid, limited::Limited};
 
 /// The maximum number of refused rows that an import's reply lists.
 pub const MAX_IMPORT_REFUSALS: usize = 32;
@@ -231,8 +231,8 @@ pub enum Refusal {
     #[error("the zone still has desks")]
     ZoneInUse,
     /// A limit on the number of records is reached.
-    #[error("there are as many of these as there may be: {max}")]
-    Full { max: u32 },
+    #[error("there can be at most {max} {}", .of.map_or("of these", Limited::words))]
+    Full { max: u32, of: crate::format::Added<11, Limited> },
     /// No session has that refresh token, or it has expired.
     #[error("no open session has this refresh token")]
     SessionUnknown,

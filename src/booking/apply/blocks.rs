@@ -7,7 +7,7 @@
 //! block must begin when the booking ends. The past part of a block is dropped, so the past never
 //! changes.
 
-use super::{Applier, full};
+use super::Applier;
 use crate::{
     bookings::booking::Booking,
     format::Added,
@@ -16,7 +16,7 @@ use crate::{
     instant::{DAY_MS, Interval},
     keys::{self, block_timetable::Blocked},
     ledger::EventKind,
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Limited, Outcome, RecordKind, Refusal},
     spaces::block::{Block, BlockDraft, ClosedArea, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
     text::Notice,
 };
@@ -94,7 +94,7 @@ impl Applier<'_> {
             let timetable = keys::block_timetable::get(self.store, space, *desk).into_iter();
             let not_ended = timetable.filter(|blocked| blocked.interval.ends() > self.now());
             if not_ended.count() >= MAX_BLOCKS_PER_DESK {
-                return Err(full(MAX_BLOCKS_PER_DESK));
+                return Err(self.full(Limited::Blocks, MAX_BLOCKS_PER_DESK));
             }
         }
         Ok(())

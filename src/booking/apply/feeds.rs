@@ -8,7 +8,7 @@ use crate::{
     keys,
     ledger::EventKind,
     query,
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Limited, Outcome, RecordKind, Refusal},
     secret::TokenHash,
 };
 
@@ -66,7 +66,7 @@ impl Applier<'_> {
         check_unknown(keys::ROOM_FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
         let feeds = keys::ROOM_FEED.all_of(self.store, user);
         if feeds.iter().filter(|feed| feed.desk != desk).count() >= MAX_ROOM_FEEDS {
-            return Err(super::full(MAX_ROOM_FEEDS));
+            return Err(self.full(Limited::RoomFeeds, MAX_ROOM_FEEDS));
         }
 
         self.drop_room_feeds(user, |feed| feed.desk == desk);

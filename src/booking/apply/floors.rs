@@ -5,13 +5,13 @@
 //! version they edited cannot undo another's change. Desks that are left out stay as they are:
 //! bookings refer to them for ever.
 
-use super::{Applier, check_version, full};
+use super::{Applier, check_version};
 use crate::{
     format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     keys,
     ledger::EventKind,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     spaces::layout::{
         Desk, DeskDraft, FloorDesk, FloorDraft, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Zone,
     },
@@ -47,7 +47,7 @@ impl Applier<'_> {
         self.check_floor(old.as_ref(), &floor)?;
         self.check_name(space, old.as_ref(), &floor.hall)?;
         if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
-            return Err(full(MAX_HALLS_PER_SPACE));
+            return Err(self.full(Limited::Halls, MAX_HALLS_PER_SPACE));
         }
 
         // Zones come before desks, because a desk may be in a zone that only now gets its id.
@@ -142,7 +142,7 @@ impl Applier<'_> {
             return Err(Refusal::LabelTaken);
         }
         if labels.len() > MAX_DESKS_PER_HALL {
-            return Err(full(MAX_DESKS_PER_HALL));
+            return Err(self.full(Limited::Desks, MAX_DESKS_PER_HALL));
         }
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! Creating and changing spaces, halls and desks.
 
-use super::{Applier, check_version, full};
+use super::{Applier, check_version};
 use crate::{
     command::MAX_DESKS_PER_COMMAND,
     format::Added,
@@ -10,7 +10,7 @@ use crate::{
     keys,
     ledger::EventKind,
     query,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     spaces::layout::{
         Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Rules, Space,
         SpaceDetails, Zone, ZoneDraft, ZoneRules,
@@ -54,7 +54,7 @@ impl Applier<'_> {
 
     fn make_space(&mut self, details: SpaceDetails) -> Result<Outcome, Refusal> {
         if self.head.totals.spaces >= u64::from(MAX_SPACES) {
-            return Err(Refusal::Full { max: MAX_SPACES });
+            return Err(self.full(Limited::Spaces, MAX_SPACES as usize));
         }
 
         let id = SpaceId::assigned(self.stamp.index, self.ordinal());
@@ -122,7 +122,7 @@ impl Applier<'_> {
         self.check_zones(old.as_ref(), &draft)?;
         self.check_name(space, old.as_ref(), &draft)?;
         if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
-            return Err(full(MAX_HALLS_PER_SPACE));
+            return Err(self.full(Limited::Halls, MAX_HALLS_PER_SPACE));
         }
 
         let id = id.unwrap_or_else(|| self.make_hall(space));
@@ -318,7 +318,7 @@ impl Applier<'_> {
             return Err(Refusal::LabelTaken);
         }
         if taken.len() > MAX_DESKS_PER_HALL {
-            return Err(full(MAX_DESKS_PER_HALL));
+            return Err(self.full(Limited::Desks, MAX_DESKS_PER_HALL));
         }
         Ok(())
     }

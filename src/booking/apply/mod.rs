@@ -82,7 +82,7 @@ use crate::{
     keys::{self, pending_work::Refund, stored_reply::StoredReply},
     ledger::LedgerHead,
     memberships::{settlement::SettlementCause, terms::ProposerCalendar},
-    reply::{Refusal, Reply},
+    reply::{Limited, Refusal, Reply},
     scratch_store::ScratchStore,
     statistics::Month,
     store::StoreMut,
@@ -302,6 +302,11 @@ impl<'a> Applier<'a> {
         Refusal::StaleSchedule { current }
     }
 
+    /// The refusal for a limit that is reached.
+    fn full(&self, of: Limited, max: usize) -> Refusal {
+        of.refusal(max, self.stamp.format)
+    }
+
     /// The caller's rights, as the state has them now.
     fn authority(&self) -> Result<Authority, Refusal> {
         authorization::authority(self.store, self.actor)
@@ -340,9 +345,4 @@ fn check_version(expected: Option<u32>, current: u32) -> Result<(), Refusal> {
 /// Refuses a secret whose hash is already stored. Secrets are random, so none is issued twice.
 fn check_unknown(is_known: bool) -> Result<(), Refusal> {
     if is_known { Err(Refusal::BadCommand) } else { Ok(()) }
-}
-
-/// The refusal for a limit that is reached.
-pub(crate) fn full(max: usize) -> Refusal {
-    Refusal::Full { max: u32::try_from(max).expect("limits are small") }
 }

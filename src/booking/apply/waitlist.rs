@@ -6,7 +6,7 @@
 //! such entries are skipped.
 
 use super::{
-    Applier, full,
+    Applier,
     waitlist_details::{DueInvitations, keep_desks_for},
     waitlist_promotion::{DeskSearchResult, PromotionCache, Seeker},
     waitlist_timers::{ends, expires},
@@ -34,7 +34,7 @@ use crate::{
         question::{Answer, check_shared_answers},
     },
     query::fallback::{fallback_of, fulfils},
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, Hall},
 };
 
@@ -205,11 +205,11 @@ impl Applier<'_> {
 
     fn check_waitlist_limits(&self, user: UserId, space: SpaceId) -> Result<(), Refusal> {
         if keys::WAIT_OF_USER.all_entries_of(self.store, user).len() >= MAX_WAITS_PER_USER {
-            return Err(full(MAX_WAITS_PER_USER));
+            return Err(self.full(Limited::WaitsOfUser, MAX_WAITS_PER_USER));
         }
         let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
         if list.len() >= MAX_WAITS_PER_SPACE {
-            return Err(full(MAX_WAITS_PER_SPACE));
+            return Err(self.full(Limited::WaitsOfSpace, MAX_WAITS_PER_SPACE));
         }
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! Creating, changing and advancing webhooks.
 
-use super::{Applier, check_version, full};
+use super::{Applier, check_version};
 use crate::{
     command::Actor,
     data_key::Wrappable,
@@ -9,7 +9,7 @@ use crate::{
     ids::{MessageId, SpaceId, UserId, WebhookId},
     keys,
     ledger::EventKind,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     webhooks::{
         DeliveryProgress, EventKinds, Failing, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_REDELIVERIES,
         MAX_RETRY_MS, MAX_WEBHOOKS, Webhook, WebhookAction, WebhookCommand, WebhookEvent,
@@ -55,7 +55,7 @@ impl Applier<'_> {
             return Err(Refusal::NotFound(RecordKind::Space));
         }
         if keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS).len() >= MAX_WEBHOOKS {
-            return Err(full(MAX_WEBHOOKS));
+            return Err(self.full(Limited::Webhooks, MAX_WEBHOOKS));
         }
 
         self.ensure_webhook_key()?;
@@ -141,7 +141,10 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::SecretOverlap));
         }
 
-        hook.generation = hook.generation.checked_add(1).ok_or(full(MAX_ROTATIONS))?;
+        hook.generation = hook
+            .generation
+            .checked_add(1)
+            .ok_or(self.full(Limited::WebhookRotations, MAX_ROTATIONS))?;
         self.ensure_webhook_key()?;
         hook.old_secret_until = (overlap_ms > 0).then(|| self.now().plus_ms(overlap_ms));
         self.changed_webhook(hook, WebhookAction::SecretRotated)
@@ -204,7 +207,7 @@ impl Applier<'_> {
             return Ok(Outcome::Webhook(hook));
         }
         if hook.again.len() >= MAX_REDELIVERIES {
-            return Err(full(MAX_REDELIVERIES));
+            return Err(self.full(Limited::WebhookReplays, MAX_REDELIVERIES));
         }
 
         hook.again.push(message);

@@ -21,7 +21,7 @@ use crate::{
     keys,
     memberships::timeline::{Period, PeriodChange},
     memberships::{anonymous, team::MAX_TEAMS},
-    reply::{Invalid, RecordKind, Refusal},
+    reply::{Invalid, Limited, RecordKind, Refusal},
     spaces::calendar::LocalDate,
     spaces::layout::Desk,
     statements::closed::ClosedMonths,
@@ -88,7 +88,7 @@ pub(crate) fn member(
     // `Some(None)` is a team that does not exist yet, and that the row would create.
     let team = row.team.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
     if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
-        return Err(crate::apply::full(MAX_TEAMS));
+        return Err(Limited::Teams.refusal(MAX_TEAMS, view.format));
     }
 
     let dates = row.dates.as_deref();

@@ -2,7 +2,6 @@
 
 use crate::{
     View,
-    apply::full,
     bookings::{
         admission::Admission,
         booking::Booking,
@@ -21,7 +20,7 @@ use crate::{
         visitor::Visitor,
     },
     memberships::charges::{AllowanceSource, Cover},
-    reply::{RecordKind, Refusal},
+    reply::{Limited, RecordKind, Refusal},
     secret::TokenHash,
     spaces::{desk_kind::DeskKind, layout::Desk},
     store::Store,
@@ -176,13 +175,13 @@ pub(crate) fn admit_request(
 
     let pending = keys::PUBLIC_PENDING.all_of(store, room.space);
     if pending.len() >= MAX_PUBLIC_REQUESTS {
-        return Err(full(MAX_PUBLIC_REQUESTS));
+        return Err(Limited::PublicRequests.refusal(MAX_PUBLIC_REQUESTS, view.format));
     }
     if let Some(address) = address
         && pending.iter().filter(|id| is_requested_by(store, **id, address)).count()
             >= MAX_REQUESTS_PER_ADDRESS
     {
-        return Err(full(MAX_REQUESTS_PER_ADDRESS));
+        return Err(Limited::RequestsOfAddress.refusal(MAX_REQUESTS_PER_ADDRESS, view.format));
     }
     Ok(admitted)
 }

@@ -350,7 +350,8 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     };
     let quota = problem.member("quota");
     let max = quota.and_then(|quota| quota["max"].as_u64()).unwrap_or_else(|| number("max"));
-    let kind = quota.and_then(|quota| quota["kind"].as_str()).unwrap_or("");
+    let kind = quota.map(|quota| &quota["kind"]).or(problem.member("limit"));
+    let kind = kind.and_then(serde_json::Value::as_str).unwrap_or("");
     let reason = problem.member("reason").and_then(serde_json::Value::as_str).unwrap_or("");
     let others =
         problem.member("alternatives").and_then(serde_json::Value::as_array).map_or(0, Vec::len);

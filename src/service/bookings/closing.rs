@@ -13,7 +13,7 @@ use mesto_booking::{
     ids::{DeskId, SpaceId},
     instant::DAY_MS,
     query,
-    reply::Invalid,
+    reply::{Invalid, Limited},
     spaces::block::{
         BlockDraft, ClosedArea, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,
         MAX_DESKS_PER_BLOCK,
@@ -137,7 +137,7 @@ fn first_parts(
     };
     if selected.clone().any(is_full) {
         let max = u32::try_from(MAX_BLOCKS_PER_DESK).expect("it is small");
-        return Err(Failure::refused(Refusal::Full { max }, 0));
+        return Err(Failure::refused(Refusal::Full { max, of: Added(Some(Limited::Blocks)) }, 0));
     }
 
     // A block is limited in desks, and in desks times days. An interval may touch one day more

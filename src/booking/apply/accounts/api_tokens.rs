@@ -5,10 +5,10 @@ use crate::{
         identity::AccountEvent,
         token::{ApiToken, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, Scopes},
     },
-    apply::{Applier, full},
+    apply::Applier,
     ids::{ApiTokenId, UserId},
     keys,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     text::Name,
 };
@@ -42,7 +42,7 @@ impl Applier<'_> {
         let (expired, valid): (Vec<ApiToken>, Vec<ApiToken>) =
             self.api_tokens(user).into_iter().partition(|token| token.expires_at <= self.now());
         if valid.len() >= MAX_API_TOKENS {
-            return Err(full(MAX_API_TOKENS));
+            return Err(self.full(Limited::ApiTokens, MAX_API_TOKENS));
         }
         for token in expired {
             self.drop_api_token(&token);

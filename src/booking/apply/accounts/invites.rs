@@ -6,7 +6,7 @@ use crate::{
         identity::AccountEvent,
         invite::{Invite, InviteUse, MAX_INVITE_TTL_MS, MAX_INVITES},
     },
-    apply::{Applier, check_unknown, full},
+    apply::{Applier, check_unknown},
     authorization::admission,
     command::Actor,
     format::{Added, AddedFlag},
@@ -14,7 +14,7 @@ use crate::{
     ids::{InviteId, UserId},
     instant::DAY_MS,
     keys,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     text::Email,
 };
@@ -47,7 +47,7 @@ impl Applier<'_> {
         };
         let old: Vec<Invite> = all.iter().filter(is_old).cloned().collect();
         if all.len() - old.len() >= MAX_INVITES {
-            return Err(full(MAX_INVITES));
+            return Err(self.full(Limited::Invitations, MAX_INVITES));
         }
         for invite in &old {
             self.forget_invite(invite);

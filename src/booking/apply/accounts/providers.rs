@@ -11,12 +11,12 @@ use crate::{
         },
     },
     acme::PrivateKey,
-    apply::{Applier, check_version, full},
+    apply::{Applier, check_version},
     codec,
     data_key::Wrappable,
     ids::{ProviderId, UserId},
     keys, query,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
 };
 
 impl Applier<'_> {
@@ -70,7 +70,8 @@ impl Applier<'_> {
                 Provider { settings, version: old.version + 1, ..old }
             }
             None => Provider {
-                number: free_number(&keys::PROVIDER.all(self.store)).ok_or(full(MAX_PROVIDERS))?,
+                number: free_number(&keys::PROVIDER.all(self.store))
+                    .ok_or(self.full(Limited::IdentityProviders, MAX_PROVIDERS))?,
                 id: ProviderId::assigned(self.stamp.index, self.ordinal()),
                 settings,
                 has_client_secret: false,

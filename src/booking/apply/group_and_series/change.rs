@@ -6,7 +6,6 @@ use crate::{
     apply::{
         Applier,
         bookings::{Details, Draft, Patch},
-        full,
     },
     authorization::account_to_seat,
     bookings::{
@@ -22,7 +21,7 @@ use crate::{
     keys,
     meetings::attendee::{Attendance, Attendee, Person, edited_list},
     query,
-    reply::{Outcome, Refusal},
+    reply::{Limited, Outcome, Refusal},
 };
 
 impl Applier<'_> {
@@ -193,7 +192,7 @@ impl Applier<'_> {
         dates: &NewDates,
     ) -> Result<Vec<Conflict>, Refusal> {
         if series.bookings().count() + dates.added.len() > MAX_SERIES_BOOKINGS {
-            return Err(full(MAX_SERIES_BOOKINGS));
+            return Err(self.full(Limited::SeriesBookings, MAX_SERIES_BOOKINGS));
         }
         if !series.bookings().any(|id| id == dates.template) {
             return Err(Refusal::BadCommand);

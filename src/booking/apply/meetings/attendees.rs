@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::unproven::is_stranger,
-    apply::{Applier, full},
+    apply::Applier,
     bookings::{booking::Booking, judge::guests::check_room_for_listed},
     command::Actor,
     format::Added,
@@ -13,7 +13,7 @@ use crate::{
         Attendance, Attendee, MAX_ATTENDEES, MAX_ATTENDEES_EVER, Person, account_of, find_listed,
     },
     query,
-    reply::{Invalid, Refusal},
+    reply::{Invalid, Limited, Refusal},
 };
 
 impl Applier<'_> {
@@ -81,7 +81,7 @@ impl Applier<'_> {
     ) -> Result<(), Refusal> {
         let to_invite = query::attendees_to_invite(self.store, booking).len();
         if listed.len() + to_invite > MAX_ATTENDEES_EVER {
-            return Err(full(MAX_ATTENDEES_EVER));
+            return Err(self.full(Limited::Attendees, MAX_ATTENDEES_EVER));
         }
 
         let present = listed.iter().filter(|attendee| attendee.state != Attendance::Removed);

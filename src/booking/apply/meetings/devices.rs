@@ -9,7 +9,7 @@ use crate::{
     apply::{
         Applier,
         bookings::{Draft, Patch},
-        check_unknown, full,
+        check_unknown,
     },
     bookings::{
         admission::Admission,
@@ -29,7 +29,7 @@ use crate::{
         MAX_DEVICES, PAIRING_TTL_MS, Pairing, max_booked_at_display_ms,
     },
     query,
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     text::Email,
 };
@@ -44,7 +44,7 @@ impl Applier<'_> {
         self.check_device(&settings, &settings.desks)?;
         check_unknown(keys::DEVICE_BY_SECRET.get(self.store, token).is_some())?;
         if keys::DEVICE.all(self.store).len() >= MAX_DEVICES {
-            return Err(full(MAX_DEVICES));
+            return Err(self.full(Limited::Devices, MAX_DEVICES));
         }
 
         let id = DeviceId::assigned(self.stamp.index, self.ordinal());

@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::{account::User, unproven::is_stranger},
-    apply::{Applier, full},
+    apply::Applier,
     bookings::info::Guest,
     command::Actor,
     gate,
@@ -14,7 +14,7 @@ use crate::{
     },
     ledger::EventKind,
     meetings::visitor::{MAX_VISITORS_PER_DAY, MAX_VISITORS_PER_HOST, Visitor},
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     spaces::rules::MAX_DAYS_AHEAD,
 };
 
@@ -40,7 +40,7 @@ impl Applier<'_> {
                 return Err(Refusal::EmailUnverified);
             }
             if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
-                return Err(full(MAX_VISITORS_PER_HOST));
+                return Err(self.full(Limited::VisitorsOfHost, MAX_VISITORS_PER_HOST));
             }
         }
 
@@ -55,7 +55,7 @@ impl Applier<'_> {
 
         let day = (space, expected_at.day());
         if keys::VISITOR_OF_DAY.all_of(self.store, day).len() >= MAX_VISITORS_PER_DAY {
-            return Err(full(MAX_VISITORS_PER_DAY));
+            return Err(self.full(Limited::VisitorsOfDay, MAX_VISITORS_PER_DAY));
         }
 
         let id = VisitorId::assigned(self.stamp.index, self.ordinal());

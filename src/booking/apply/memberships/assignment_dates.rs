@@ -6,7 +6,7 @@
 
 use crate::{
     accounts::identity::AccountEvent,
-    apply::{Applier, full},
+    apply::Applier,
     format::{Added, Since},
     gate,
     ids::{DeskId, UserId, index_of},
@@ -23,7 +23,7 @@ use crate::{
         timeline::{DayStart, MAX_STEPS, PeriodChange, Span, Status, Timeline, Vacated},
     },
     query,
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Limited, Outcome, RecordKind, Refusal},
     spaces::{calendar::LocalDate, layout::Desk},
     statements::sales::{self, AssignmentPeriod, SalesPeriod},
     statistics::Month,
@@ -91,7 +91,7 @@ impl Applier<'_> {
 
         self.check_open(first)?;
         if new.upcoming(self.now()).len() > MAX_STEPS {
-            return Err(full(MAX_STEPS));
+            return Err(self.full(Limited::DatedChanges, MAX_STEPS));
         }
         let ahead = new.spans().filter(|span| !span.is_over(self.now()));
         for owner in ahead.filter_map(|span| span.status.id()).chain(change.id.flatten()) {
@@ -110,7 +110,7 @@ impl Applier<'_> {
         desks.extend(keys::DESK_OF_OWNER.all_of(self.store, owner));
         desks.insert(desk);
         if desks.len() > MAX_ASSIGNED_DESKS {
-            return Err(full(MAX_ASSIGNED_DESKS));
+            return Err(self.full(Limited::AssignedDesks, MAX_ASSIGNED_DESKS));
         }
         Ok(())
     }
@@ -335,7 +335,7 @@ impl Applier<'_> {
         }
 
         if lost.len() > 2 * MAX_STEPS {
-            return Err(full(2 * MAX_STEPS));
+            return Err(self.full(Limited::EndedAssignments, 2 * MAX_STEPS));
         }
         Ok(lost)
     }

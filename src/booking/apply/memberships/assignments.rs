@@ -5,7 +5,7 @@
 
 use crate::{
     accounts::identity::AccountEvent,
-    apply::{Applier, full},
+    apply::Applier,
     format::Added,
     gate,
     ids::{DeskId, UserId},
@@ -16,7 +16,7 @@ use crate::{
         assignment::{Assignment, MAX_ASSIGNED_DESKS, MAX_RELEASES},
         timeline::PeriodChange,
     },
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Limited, Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, MAX_DAYS_AHEAD},
 };
 
@@ -50,7 +50,7 @@ impl Applier<'_> {
                 return Err(Refusal::Archived(RecordKind::Desk));
             }
             if keys::DESK_OF_OWNER.all_of(self.store, new).len() >= MAX_ASSIGNED_DESKS {
-                return Err(full(MAX_ASSIGNED_DESKS));
+                return Err(self.full(Limited::AssignedDesks, MAX_ASSIGNED_DESKS));
             }
         }
 
@@ -173,7 +173,7 @@ impl Applier<'_> {
         let mut new = old.clone();
         new.release(interval);
         if new != old {
-            check_releases(&new)?;
+            self.check_releases(&new)?;
             self.promotion.freed.push((desk.space, id, interval));
             self.note(AccountEvent::DeskReleased { user: new.owner, desk: id, interval });
             self.save_assignment(desk, Some(new));
@@ -197,7 +197,7 @@ impl Applier<'_> {
         new.take_back(interval);
         new.drop_ended(self.now());
         if new != old {
-            check_releases(&new)?;
+            self.check_releases(&new)?;
             self.note(AccountEvent::DeskTakenBack { user: new.owner, desk: id, interval });
             self.save_assignment(desk, Some(new));
         }
@@ -253,11 +253,11 @@ impl Applier<'_> {
         keys::DESK.save(self.store, &desk);
         self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
     }
-}
 
-fn check_releases(assignment: &Assignment) -> Result<(), Refusal> {
-    if assignment.releases.len() > MAX_RELEASES {
-        return Err(full(MAX_RELEASES));
+    fn check_releases(&self, assignment: &Assignment) -> Result<(), Refusal> {
+        if assignment.releases.len() > MAX_RELEASES {
+            return Err(self.full(Limited::Releases, MAX_RELEASES));
+        }
+        Ok(())
     }
-    Ok(())
 }

@@ -6,7 +6,7 @@ use crate::{
         account::{User, UserStatus},
         identity::AccountEvent,
     },
-    apply::{Applier, full},
+    apply::Applier,
     format::{Added, Since},
     ids::{MembershipPlanId, TeamId, UserId},
     instant::DAY_MS,
@@ -21,7 +21,7 @@ use crate::{
         terms::own_terms_by_month,
         timeline::{DayStart, MAX_STEPS, Status, Timeline, Vacated},
     },
-    reply::{Invalid, Refusal},
+    reply::{Invalid, Limited, Refusal},
     spaces::calendar::LocalDate,
     statistics::Month,
 };
@@ -112,7 +112,7 @@ impl Applier<'_> {
         let of_plans = new.plans.steps().iter().filter(|step| is_kept(step.day)).count();
         let of_teams = new.teams.steps().iter().filter(|step| is_kept(step.day)).count();
         if of_plans.max(of_teams) > MAX_STEPS {
-            return Err(full(MAX_STEPS));
+            return Err(self.full(Limited::DatedChanges, MAX_STEPS));
         }
         Ok(())
     }

@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::{account::UserStatus, identity::AccountEvent},
-    apply::{Applier, full},
+    apply::Applier,
     authorization::Authority,
     format::Added,
     ids::{PassId, UserId},
@@ -17,7 +17,7 @@ use crate::{
         settlement::SettlementCause,
         timeline::DayStart,
     },
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     spaces::calendar::LocalDate,
     statements::line::Payer,
     statistics::Month,
@@ -53,7 +53,7 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::MembershipEnded));
         }
         if keys::PASS.all_of(self.store, user).len() >= MAX_PASSES {
-            return Err(full(MAX_PASSES));
+            return Err(self.full(Limited::Passes, MAX_PASSES));
         }
 
         let pass = Pass {

@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::identity::AccountEvent,
-    apply::{Applier, check_version, full},
+    apply::{Applier, check_version},
     format::Added,
     gate,
     ids::MembershipPlanId,
@@ -14,7 +14,7 @@ use crate::{
         plan::{MAX_PLANS, MembershipPlan, PlanChange},
         terms::Grant,
     },
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Limited, Outcome, RecordKind, Refusal},
     statistics::Month,
 };
 use std::collections::BTreeSet;
@@ -40,7 +40,7 @@ impl Applier<'_> {
         let all = keys::MEMBERSHIP_PLAN.all(self.store);
         let old = match id {
             Some(id) => self.membership_plan(id)?,
-            None if all.len() >= MAX_PLANS => return Err(full(MAX_PLANS)),
+            None if all.len() >= MAX_PLANS => return Err(self.full(Limited::Plans, MAX_PLANS)),
             None => MembershipPlan {
                 id: MembershipPlanId::assigned(self.stamp.index, self.ordinal()),
                 name: change.name.clone().ok_or(Refusal::BadCommand)?,

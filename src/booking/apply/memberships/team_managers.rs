@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::{account::User, identity::AccountEvent, unproven::is_stranger},
-    apply::{Applier, full},
+    apply::Applier,
     authorization::managed_team,
     command::Actor,
     gate,
@@ -16,7 +16,7 @@ use crate::{
         team::{MAX_TEAM_INVITATIONS, TEAM_INVITATION_TTL_MS, TeamInvitation},
         timeline::PeriodChange,
     },
-    reply::{Outcome, RecordKind, Refusal},
+    reply::{Limited, Outcome, RecordKind, Refusal},
     text::Email,
 };
 
@@ -37,7 +37,7 @@ impl Applier<'_> {
         if replaced.is_none()
             && keys::INVITATION_OF_TEAM.all_of(self.store, team).len() >= MAX_TEAM_INVITATIONS
         {
-            return Err(full(MAX_TEAM_INVITATIONS));
+            return Err(self.full(Limited::TeamInvitations, MAX_TEAM_INVITATIONS));
         }
         if let Some(old) = replaced {
             self.remove_team_invitation(old.id);

@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::{account::User, identity::AccountEvent},
-    apply::{Applier, check_version, full},
+    apply::{Applier, check_version},
     format::Added,
     gate,
     ids::{TeamId, UserId, ZoneId},
@@ -11,7 +11,7 @@ use crate::{
         saved::UNDO_TERMS_WITHIN_MS,
         team::{FormerMember, MAX_TEAMS, Team, TeamChange, TeamMembership},
     },
-    reply::{Invalid, Outcome, RecordKind, Refusal},
+    reply::{Invalid, Limited, Outcome, RecordKind, Refusal},
     spaces::calendar::LocalDate,
     statements::sales::SalesPeriod,
     statistics::Month,
@@ -44,7 +44,7 @@ impl Applier<'_> {
         let count = keys::TEAM_COUNT.get_or_default(self.store);
         let old = match id {
             Some(id) => self.team(id)?,
-            None if count >= MAX_TEAMS => return Err(full(MAX_TEAMS)),
+            None if count >= MAX_TEAMS => return Err(self.full(Limited::Teams, MAX_TEAMS)),
             None => Team {
                 name: change.name.clone().ok_or(Refusal::BadCommand)?,
                 id: TeamId::assigned(self.stamp.index, self.ordinal()),

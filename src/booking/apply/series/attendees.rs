@@ -2,7 +2,7 @@
 //! to all dates.
 
 use crate::{
-    apply::{Applier, full},
+    apply::Applier,
     bookings::{
         booking::Booking,
         group_and_series::{Series, SeriesChange, SeriesDetails},
@@ -20,7 +20,7 @@ use crate::{
         recipients::RecipientKind,
     },
     query,
-    reply::Refusal,
+    reply::{Limited, Refusal},
     spaces::calendar::LocalDate,
 };
 
@@ -181,7 +181,7 @@ impl Applier<'_> {
             self.tell_of_undecided_dates(series, intent, listed, Topic::Booked);
         }
         if series_details::attendees(self.store, series.id).len() > MAX_ATTENDEES_EVER {
-            return Err(full(MAX_ATTENDEES_EVER));
+            return Err(self.full(Limited::Attendees, MAX_ATTENDEES_EVER));
         }
         Ok(())
     }

@@ -91,7 +91,7 @@ impl Applier<'_> {
         series: &mut Series,
         mut intent: Intent,
     ) -> Result<(), Refusal> {
-        intent.prune_to(self.now(), MAX_SERIES_BOOKINGS)?;
+        intent.prune_to(self.stamp, MAX_SERIES_BOOKINGS)?;
         intent.version = intent.version.wrapping_add(1);
 
         let at_once = NextRoll { space: series.space, revision: 0, at: self.now() };

@@ -124,7 +124,7 @@ impl Applier<'_> {
         let today = self.now().day().number();
         let ahead = intent.dates.iter().filter(|date| date.date.days_since_epoch() >= today);
         ahead.count() < MAX_OCCURRENCES
-            && intent.prune_to(self.now(), MAX_SERIES_BOOKINGS - 1).is_ok()
+            && intent.prune_to(self.stamp, MAX_SERIES_BOOKINGS - 1).is_ok()
             && intent.gaps.len() < MAX_GAPS
     }
 

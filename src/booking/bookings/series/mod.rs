@@ -23,12 +23,13 @@ pub use derived::{Derived, derive};
 
 use super::{booking::Booking, group_and_series::Series, recurrence::Recurrence};
 use crate::{
+    Stamp,
     command::Actor,
     ids::{BookingId, DeskId, SpaceId},
     instant::{Instant, MINUTE_MS},
     meetings::{attendee::Attendee, question::Answer},
     named::named,
-    reply::Refusal,
+    reply::{Limited, Refusal},
     spaces::calendar::LocalDate,
     text::{Description, Title},
 };
@@ -453,9 +454,9 @@ impl Intent {
     ///
     /// # Errors
     /// It is too large all the same.
-    pub(crate) fn prune_to(&mut self, now: Instant, max_dates: usize) -> Result<(), Refusal> {
+    pub(crate) fn prune_to(&mut self, stamp: Stamp, max_dates: usize) -> Result<(), Refusal> {
         // No time zone is two days ahead, and a booking lasts at most eight.
-        let is_over = |date: LocalDate| date.days_since_epoch() + 10 < now.day().number();
+        let is_over = |date: LocalDate| date.days_since_epoch() + 10 < stamp.now.day().number();
         self.gaps.retain(|gap| !is_over(gap.date));
 
         self.dates.sort_by_key(|date| (date.date, date.booking));
@@ -464,12 +465,12 @@ impl Intent {
         self.dates.drain(..over);
 
         let limits = [
-            (self.dates.len(), max_dates),
-            (self.gaps.len(), MAX_GAPS),
-            (self.parts.len(), MAX_PARTS),
+            (Limited::SeriesBookings, self.dates.len(), max_dates),
+            (Limited::SeriesGaps, self.gaps.len(), MAX_GAPS),
+            (Limited::SeriesParts, self.parts.len(), MAX_PARTS),
         ];
-        match limits.into_iter().find(|(count, max)| count > max) {
-            Some((_, max)) => Err(crate::apply::full(max)),
+        match limits.into_iter().find(|(_, count, max)| count > max) {
+            Some((limited, _, max)) => Err(limited.refusal(max, stamp.format)),
             None => Ok(()),
         }
     }

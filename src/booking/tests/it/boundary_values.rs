@@ -7,9 +7,10 @@ use mesto_booking::{
         waitlist::{WantedDesks, ZonePlacements, is_within_bounds},
     },
     command::Command,
+    format::NEWEST,
     ids::{DeskId, ZoneId},
     instant::{DAY_MS, MINUTE_MS},
-    reply::Invalid,
+    reply::{Invalid, Limited},
     spaces::{
         block::{BlockDraft, MAX_BLOCKED_DESK_DAYS, MAX_DESKS_PER_BLOCK},
         layout::{
@@ -153,7 +154,7 @@ fn floor_limits_desks_and_refuses_duplicate_zones() {
     assert_eq!(refused, Err(Refusal::Invalid(Invalid::Zones)));
     let last = MAX_DESKS_PER_HALL - 1;
     let two = put(hall, floor(named(), labelled(last..last + 2)));
-    assert_eq!(two, Err(Refusal::Full { max: 500 }));
+    assert_eq!(two, Err(Limited::Desks.refusal(500, NEWEST)));
     assert!(put(hall, floor(named(), labelled(last..last + 1))).is_ok());
 }
 

@@ -12,10 +12,12 @@ use mesto_booking::{
         waitlist::MAX_WAITS_PER_USER,
     },
     command::Command,
+    format::NEWEST,
     ids::{DeskId, EmailId, HallId, SpaceId, UserId},
     instant::DAY_MS,
     mail::{MAX_ATTEMPTS, MAX_REPORTED, MailCommand, MailFailure, SendAttempt, max_failed_emails},
     query::{self, AuditFilter, BookingFilter, UserFilter},
+    reply::Limited,
     secret::TokenHash,
     spaces::layout::CheckIn,
     text::Email,
@@ -209,7 +211,7 @@ fn invitations_free_their_slot_a_month_after_they_end() {
     for number in 0..MAX_INVITES {
         assert!(invite(0, number).is_ok());
     }
-    assert_eq!(invite(31, 0), Err(Refusal::Full { max: 500 }));
+    assert_eq!(invite(31, 0), Err(Limited::Invitations.refusal(500, NEWEST)));
     assert!(invite(32, 0).is_ok());
 }
 
@@ -228,7 +230,7 @@ fn waits_per_user_are_bounded() {
     for at in 0..MAX_WAITS_PER_USER {
         assert!(wait(at).is_ok());
     }
-    assert_eq!(wait(MAX_WAITS_PER_USER), Err(Refusal::Full { max: 20 }));
+    assert_eq!(wait(MAX_WAITS_PER_USER), Err(Limited::WaitsOfUser.refusal(20, NEWEST)));
 }
 
 /// Lists are read one or two hundred records at a time, and a filter's matches may come after the

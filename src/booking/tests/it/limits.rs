@@ -5,9 +5,10 @@ use mesto_booking::{
     bookings::booking::BookingStatus,
     command::Command,
     decode_reply,
+    format::NEWEST,
     instant::{DAY_MS, MINUTE_MS},
     query,
-    reply::{Invalid, MAX_IMPORT_REFUSALS, Quota, RecordKind},
+    reply::{Invalid, Limited, MAX_IMPORT_REFUSALS, Quota, RecordKind},
     secret::{PasswordHash, TokenHash},
     spaces::{
         calendar::{Closure, Opening, OpeningHours},
@@ -304,7 +305,7 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
     let halls: Vec<_> =
         (0..MAX_HALLS_PER_SPACE).map(|n| world.make_hall(space, &format!("hall {n}"))).collect();
     let put = commands::put_hall(space, None, hall_draft("more"));
-    assert_eq!(world.submit(Actor::Operator, put).result, Err(Refusal::Full { max: 64 }));
+    assert_eq!(world.submit(Actor::Operator, put).result, Err(Limited::Halls.refusal(64, NEWEST)));
 
     let labels: Vec<String> = (0..MAX_DESKS_PER_HALL).map(|n| format!("D-{n}")).collect();
     for page in labels.chunks(50) {
@@ -316,7 +317,7 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
         let put = commands::put_desks(halls[0], desks);
         world.submit(Actor::Operator, put).result
     };
-    assert_eq!(one(&mut world, 1), Err(Refusal::Full { max: 500 }));
+    assert_eq!(one(&mut world, 1), Err(Limited::Desks.refusal(500, NEWEST)));
     assert_eq!(one(&mut world, 65), Err(Refusal::Invalid(Invalid::DeskCount)));
     assert_eq!(query::desks_of_space(&world.store, space).len(), MAX_DESKS_PER_HALL);
 
@@ -325,7 +326,10 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
     }
     let details = space_details("more");
     let put = commands::put_space(None, details);
-    assert_eq!(world.submit(Actor::Operator, put).result, Err(Refusal::Full { max: 1_000 }));
+    assert_eq!(
+        world.submit(Actor::Operator, put).result,
+        Err(Limited::Spaces.refusal(1_000, NEWEST))
+    );
     let spaces = all_pages(|after| query::spaces(&world.store, after, 64));
     assert_eq!(spaces.len(), 1_000);
 }

@@ -4,9 +4,10 @@ use mesto_booking::{
     Actor, DedupKey, Instant, Interval, Outcome, Refusal, Stamp, apply,
     command::Command,
     decode_reply,
+    format::NEWEST,
     ids::{BookingId, DeskId, SpaceId, UserId},
     query,
-    reply::Invalid,
+    reply::{Invalid, Limited},
     spaces::{
         block::{BlockDraft, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
         layout::{MAX_ZONES, Point, ZoneDraft, ZoneRules},
@@ -238,7 +239,7 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     }
     world.assert_values_fit();
     let full = block(&mut world, space, [desks[0]].into(), hour(2, 12));
-    assert_eq!(full, Err(Refusal::Full { max: 32 }));
+    assert_eq!(full, Err(Limited::Blocks.refusal(32, NEWEST)));
     let invalid = |world: &mut World, desks, interval| match block(world, space, desks, interval) {
         Err(Refusal::Invalid(invalid)) => invalid,
         other => panic!("{other:?}"),

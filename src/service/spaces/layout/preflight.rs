@@ -9,7 +9,7 @@ use mesto_booking::{
     command::{MAX_COMMAND_BYTES, MAX_DESKS_PER_COMMAND},
     format::Added,
     ids::{HallId, SpaceId, ZoneId},
-    reply::{Invalid, RecordKind},
+    reply::{Invalid, Limited, RecordKind},
     spaces::layout::{Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, ZoneRules},
 };
 
@@ -46,7 +46,7 @@ pub(super) fn check(
 
         hall_count += usize::from(found.is_none());
         if hall_count > MAX_HALLS_PER_SPACE {
-            return Err(refused(full(MAX_HALLS_PER_SPACE)));
+            return Err(refused(full(Limited::Halls, MAX_HALLS_PER_SPACE)));
         }
         check_desks(plan, hall, desks).map_err(refused)?;
 
@@ -64,9 +64,9 @@ pub(super) fn check(
     Ok(())
 }
 
-fn full(max: usize) -> Refusal {
+fn full(of: Limited, max: usize) -> Refusal {
     let max = u32::try_from(max).unwrap_or(u32::MAX);
-    Refusal::Full { max }
+    Refusal::Full { max, of: Added(Some(of)) }
 }
 
 /// Checks a hall's plan and desks against the desks that it has.
@@ -91,7 +91,7 @@ fn check_desks(plan: &HallPlan, hall: Option<&Hall>, stored: &[Desk]) -> Result<
         }
     }
     if count > MAX_DESKS_PER_HALL {
-        return Err(full(MAX_DESKS_PER_HALL));
+        return Err(full(Limited::Desks, MAX_DESKS_PER_HALL));
     }
     Ok(())
 }

@@ -153,9 +153,10 @@ async fn a_rule_without_a_date_or_past_a_limit_changes_nothing() {
 
     let series = club.rolling(json!({})).await;
     let years_off = json!({"from": "2026-04-01", "until": "2036-04-01"});
-    club.call("anna", post(&series_path(&series, "/cancel")).json(&years_off))
-        .await
-        .is_problem(409, "full");
+    let refused = club.call("anna", post(&series_path(&series, "/cancel")).json(&years_off)).await;
+    refused.is_problem(409, "full");
+    assert_eq!(refused.body["limit"], "series_gaps");
+    assert!(refused.text.contains("at most 212 upcoming dates of a series"), "{refused:?}");
     club.change_series(&series, json!({"include": ["2026-03-04"]}))
         .await
         .is_problem(422, "invalid_fields");

@@ -19,6 +19,7 @@ mod dates;
 mod file;
 mod guests;
 mod invitations;
+mod limits;
 mod mail_outage;
 mod meetings;
 mod memberships;
@@ -484,7 +485,7 @@ fn refusals() -> Vec<Refusal> {
         Refusal::SlugTaken,
         Refusal::LabelTaken,
         Refusal::ZoneInUse,
-        Refusal::Full { max: 64 },
+        Refusal::Full { max: 64, of: mesto_booking::format::Added(None) },
         Refusal::SessionUnknown,
         Refusal::RefreshTokenReused,
         Refusal::BookingCancelled,

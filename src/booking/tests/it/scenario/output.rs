@@ -460,7 +460,7 @@ impl Story {
             Refusal::QuotaExceeded(Quota::HoursPerWeek { max }) => format!("{max} hours"),
             Refusal::SlotTaken { taken } => show(*taken),
             Refusal::UserAlreadyBooked { booking } => self.name_of(*booking),
-            Refusal::Full { max } => max.to_string(),
+            Refusal::Full { max, .. } => max.to_string(),
             Refusal::TooShort { min } => format!("{min} slots"),
             Refusal::BufferRequired { taken, minutes } => {
                 format!("{minutes} minutes from {}", show(*taken))

@@ -193,7 +193,13 @@ problem-bookings-ahead-why = Es wurde nichts entfernt. Wenn Sie fortfahren, werd
 problem-archived = Archiviert
 problem-archived-why = Dieser Standort, Bereich oder Platz ist archiviert, oder ein archivierter trägt diesen Namen. Stellen Sie ihn zuerst auf der Seite des Standorts wieder her.
 problem-full = Limit erreicht
-problem-full-why = Das Maximum ist { $max }.
+problem-full-why = { $kind ->
+    [attendees] Ein Meeting kann bis zu { $max } Teilnehmende haben, entfernte eingeschlossen.
+    [series_bookings] Eine Serie kann bis zu { $max } Buchungen haben, stornierte eingeschlossen. Beginnen Sie eine neue Serie.
+    [series_gaps] Eine Serie kann bis zu { $max } Termine auslassen. Beenden Sie sie und beginnen Sie nach der Pause eine neue.
+    [series_parts] Eine Serie kann bis zu { $max } Abschnitte mit eigener Zeit, eigenem Ort oder eigenen Angaben haben. Beginnen Sie eine neue Serie.
+   *[other] Das Maximum ist { $max }.
+}
 problem-idempotency-key-reused = Dieses Formular wurde bereits gesendet
 problem-idempotency-key-reused-why = Laden Sie die Seite neu und versuchen Sie es erneut.
 problem-bad-command = Ungültige Anfrage

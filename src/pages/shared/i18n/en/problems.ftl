@@ -196,8 +196,11 @@ problem-bookings-ahead-why = Nothing has been removed. If you continue, bookings
 problem-archived = Archived
 problem-archived-why = This space, hall or desk is archived, or an archived one has this name. Restore it on the space's page first.
 problem-full = Limit reached
-problem-full-why = { $max ->
-    [one] The maximum is 1.
+problem-full-why = { $kind ->
+    [attendees] A meeting can have up to { $max } attendees, including those you removed.
+    [series_bookings] A series can have up to { $max } bookings, including cancelled ones. Start a new series.
+    [series_gaps] A series can skip up to { $max } dates. End it, and start a new one after the break.
+    [series_parts] A series can have up to { $max } sections with their own time, place or details. Start a new series.
    *[other] The maximum is { $max }.
 }
 problem-idempotency-key-reused = This form was already submitted

@@ -196,7 +196,13 @@ problem-bookings-ahead-why = No se ha quitado nada. Si continúa, se cancelarán
 problem-archived = Archivado
 problem-archived-why = Este espacio, sala o puesto está archivado, o uno archivado tiene este nombre. Restáurelo primero en la página del espacio.
 problem-full = Límite alcanzado
-problem-full-why = El máximo es { $max }.
+problem-full-why = { $kind ->
+    [attendees] Una reunión puede tener hasta { $max } asistentes, incluidos los eliminados.
+    [series_bookings] Una serie puede tener hasta { $max } reservas, incluidas las canceladas. Cree una serie nueva.
+    [series_gaps] Una serie puede omitir hasta { $max } fechas. Finalícela y cree otra después de la pausa.
+    [series_parts] Una serie puede tener hasta { $max } tramos con hora, lugar o detalles propios. Cree una serie nueva.
+   *[other] El máximo es { $max }.
+}
 problem-idempotency-key-reused = Este formulario ya se ha enviado
 problem-idempotency-key-reused-why = Recargue la página e inténtelo de nuevo.
 problem-bad-command = Solicitud no válida

@@ -196,7 +196,13 @@ problem-bookings-ahead-why = Rien n’a été retiré. Si vous continuez, les r�
 problem-archived = Archivé
 problem-archived-why = Cet espace, cette salle ou ce poste est archivé, ou un élément archivé porte ce nom. Restaurez-le d’abord sur la page de l’espace.
 problem-full = Limite atteinte
-problem-full-why = Le maximum est de { $max }.
+problem-full-why = { $kind ->
+    [attendees] Une réunion peut compter jusqu’à { $max } participants, y compris ceux qui ont été retirés.
+    [series_bookings] Une série peut compter jusqu’à { $max } réservations, y compris celles annulées. Créez une nouvelle série.
+    [series_gaps] Une série peut omettre jusqu’à { $max } dates. Terminez-la et créez-en une autre après la pause.
+    [series_parts] Une série peut compter jusqu’à { $max } périodes ayant leur propre horaire, lieu ou contenu. Créez une nouvelle série.
+   *[other] Le maximum est de { $max }.
+}
 problem-idempotency-key-reused = Ce formulaire a déjà été envoyé
 problem-idempotency-key-reused-why = Rechargez la page et réessayez.
 problem-bad-command = Requête non valide
