@@ -290,3 +290,5 @@ pub const IGNORES_CASE_OF_CUSTOMERS: Gate = Gate(10);
 
 /// Whether the refusal for a limit says what the limit counts.
 pub const NAMES_LIMITS: Gate = Gate(11);
+/// Whether an account's rolling series are limited, in all and on one desk at one time.
+pub const LIMITS_ROLLING_SERIES: Gate = Gate(11);

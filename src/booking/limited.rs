@@ -64,6 +64,8 @@ limited! {
         "recent and upcoming bookings of a series, cancelled ones included";
     SeriesGaps = "series_gaps", "upcoming dates of a series that are left out or skipped";
     SeriesParts = "series_parts", "parts of a series; each change of its later dates begins one";
+    RollingSeries = "rolling_series", "rolling series of an account";
+    StackedSeries = "stacked_series", "rolling series of an account on one desk at the same time";
 }
 
 impl Limited {

@@ -29,7 +29,7 @@ use crate::{
     (status = 201, description = "The series", body = SeriesBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
     (status = 404, description = "`not_found`: there is no such desk or user"),
-    (status = 409, description = "`conflicts` with the reason for each occurrence"),
+    (status = 409, description = "`conflicts` with the reason for each occurrence; `full`"),
 ))]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
@@ -75,7 +75,7 @@ pub(crate) async fn show(
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
-        (status = 409, description = "`conflicts` with the reason for each occurrence; `upgrade_pending`"),
+        (status = 409, description = "`conflicts` with the reason for each occurrence; `full`, `upgrade_pending`"),
 ))]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
@@ -97,7 +97,7 @@ pub(crate) async fn change(
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
-        (status = 409, description = "None of that can be cancelled any more: `already_started`, `too_late_to_cancel`"),
+        (status = 409, description = "None of that can be cancelled any more: `already_started`, `too_late_to_cancel`; `full`: too many dates would be left out"),
 ))]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
@@ -120,7 +120,7 @@ pub(crate) async fn cancel(
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 403, description = "`forbidden`: somebody else has cancelled it"),
-        (status = 409, description = "`conflicts` with the reason for each occurrence; `upgrade_pending`"),
+        (status = 409, description = "`conflicts` with the reason for each occurrence; `full`, `upgrade_pending`"),
 ))]
 pub(crate) async fn restore(
     State(app): State<Arc<App>>,

@@ -267,6 +267,8 @@ pub(crate) const GROUP: Table<GroupId, Group> = Table::new(0x27);
 pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
 /// The series with an intent, until their texts are erased.
 pub(crate) const SERIES_OF_USER: Index<(UserId, SeriesId)> = Index::new(0x3b);
+/// The series that have undecided dates. One from before format 11 is listed with its next write.
+pub(crate) const ROLLING_OF_USER: Index<(UserId, SeriesId)> = Index::new(0x29);
 /// The rolling series of a space, by the schedule revision that they have seen, and then by time.
 pub(crate) const NEXT_ROLL: Table<(SpaceId, ByRevisionAndTime), (SeriesId, NextRoll)> =
     Table::new(0x3c);

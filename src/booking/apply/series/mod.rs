@@ -12,6 +12,7 @@ mod dates;
 mod erasure;
 mod notes;
 mod roll;
+mod rolling_limits;
 mod time_zone;
 
 pub(super) use notes::SeriesNotes;
@@ -92,6 +93,7 @@ impl Applier<'_> {
         mut intent: Intent,
     ) -> Result<(), Refusal> {
         intent.prune_to(self.stamp, MAX_SERIES_BOOKINGS)?;
+        self.check_rolling_limits(series, &intent)?;
         intent.version = intent.version.wrapping_add(1);
 
         let at_once = NextRoll { space: series.space, revision: 0, at: self.now() };
@@ -100,7 +102,7 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// Stores a series with an intent, and keeps its index and its timer in step.
+    /// Stores a series with an intent, and keeps its indexes and its timer in step.
     pub(super) fn save_intent(&mut self, series: &mut Series, mut intent: Intent) {
         let old_roll = series.intent.as_ref().and_then(|old| old.next_roll);
         if old_roll != intent.next_roll {
@@ -111,6 +113,7 @@ impl Applier<'_> {
                 keys::NEXT_ROLL.put(self.store, roll_key(series.id, new), &(series.id, new));
             }
         }
+        self.index_rolling(series, &intent);
         if intent.parts.len() > 1 {
             self.watch_series_retention(series.id);
         }

@@ -11,6 +11,7 @@ mod public_requests;
 mod questions;
 mod replies;
 mod rolling;
+mod rolling_limits;
 mod room_feeds;
 mod series;
 mod series_dates;

@@ -198,6 +198,8 @@ problem-full-why = { $kind ->
     [series_bookings] Eine Serie kann bis zu { $max } Buchungen haben, stornierte eingeschlossen. Beginnen Sie eine neue Serie.
     [series_gaps] Eine Serie kann bis zu { $max } Termine auslassen. Beenden Sie sie und beginnen Sie nach der Pause eine neue.
     [series_parts] Eine Serie kann bis zu { $max } Abschnitte mit eigener Zeit, eigenem Ort oder eigenen Angaben haben. Beginnen Sie eine neue Serie.
+    [rolling_series] Eine Person kann bis zu { $max } fortlaufende Serien haben. Beenden Sie zuerst eine.
+    [stacked_series] Eine Person kann am selben Ort zur selben Zeit bis zu { $max } fortlaufende Serien haben. Beenden Sie zuerst eine.
    *[other] Das Maximum ist { $max }.
 }
 problem-idempotency-key-reused = Dieses Formular wurde bereits gesendet

@@ -201,6 +201,8 @@ problem-full-why = { $kind ->
     [series_bookings] A series can have up to { $max } bookings, including cancelled ones. Start a new series.
     [series_gaps] A series can skip up to { $max } dates. End it, and start a new one after the break.
     [series_parts] A series can have up to { $max } sections with their own time, place or details. Start a new series.
+    [rolling_series] One person can have up to { $max } ongoing series. End one first.
+    [stacked_series] One person can have up to { $max } ongoing series in the same place at the same time. End one first.
    *[other] The maximum is { $max }.
 }
 problem-idempotency-key-reused = This form was already submitted

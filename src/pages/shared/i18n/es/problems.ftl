@@ -201,6 +201,8 @@ problem-full-why = { $kind ->
     [series_bookings] Una serie puede tener hasta { $max } reservas, incluidas las canceladas. Cree una serie nueva.
     [series_gaps] Una serie puede omitir hasta { $max } fechas. Finalícela y cree otra después de la pausa.
     [series_parts] Una serie puede tener hasta { $max } tramos con hora, lugar o detalles propios. Cree una serie nueva.
+    [rolling_series] Una persona puede tener hasta { $max } series en curso. Finalice una primero.
+    [stacked_series] Una persona puede tener hasta { $max } series en curso en el mismo lugar y a la misma hora. Finalice una primero.
    *[other] El máximo es { $max }.
 }
 problem-idempotency-key-reused = Este formulario ya se ha enviado

@@ -201,6 +201,8 @@ problem-full-why = { $kind ->
     [series_bookings] Une série peut compter jusqu’à { $max } réservations, y compris celles annulées. Créez une nouvelle série.
     [series_gaps] Une série peut omettre jusqu’à { $max } dates. Terminez-la et créez-en une autre après la pause.
     [series_parts] Une série peut compter jusqu’à { $max } périodes ayant leur propre horaire, lieu ou contenu. Créez une nouvelle série.
+    [rolling_series] Une personne peut avoir jusqu’à { $max } séries en cours. Terminez-en une d’abord.
+    [stacked_series] Une personne peut avoir jusqu’à { $max } séries en cours au même endroit et à la même heure. Terminez-en une d’abord.
    *[other] Le maximum est de { $max }.
 }
 problem-idempotency-key-reused = Ce formulaire a déjà été envoyé

@@ -1,0 +1,89 @@
+//! The limits on an account's rolling series.
+//!
+//! An undecided date holds no desk, so the booking rules do not limit these series. Yet each makes
+//! work for ever, and one whose desk is taken emails its attendees about every date.
+
+use crate::{
+    apply::Applier,
+    bookings::{
+        group_and_series::Series,
+        series::{Intent, Template},
+    },
+    gate, keys,
+    reply::{Limited, Refusal},
+    spaces::calendar::LocalDate,
+};
+
+const MAX_ROLLING_SERIES: usize = 100;
+/// The most that want one desk at one time. A second one may fill a break of the first, or meet it
+/// only now and then.
+const MAX_STACKED_SERIES: usize = 2;
+/// For how many days after its booked dates a series is compared with the others.
+const COMPARED_DAYS: u32 = 366;
+
+impl Applier<'_> {
+    /// Checks what `new` adds to a stored series, so that one over a limit can still be shortened.
+    pub(super) fn check_rolling_limits(
+        &self,
+        series: &Series,
+        new: &Intent,
+    ) -> Result<(), Refusal> {
+        if !self.is_enabled(gate::LIMITS_ROLLING_SERIES) || !new.has_undecided_days() {
+            return Ok(());
+        }
+
+        let old = series.intent.as_deref().filter(|old| old.has_undecided_days());
+        let ids =
+            keys::ROLLING_OF_USER.newest_of(self.store, series.user, None, MAX_ROLLING_SERIES);
+        if old.is_none() && ids.len() == MAX_ROLLING_SERIES {
+            return Err(self.full(Limited::RollingSeries, MAX_ROLLING_SERIES));
+        }
+
+        let adds_nothing = old.is_some_and(|old| old.parts == new.parts && old.until >= new.until);
+        if adds_nothing || ids.len() < MAX_STACKED_SERIES {
+            return Ok(());
+        }
+
+        let others: Vec<_> = ids
+            .into_iter()
+            .filter(|id| *id != series.id)
+            .filter_map(|id| self.stored_series(id).intent.into_inner())
+            .collect();
+        let last = new.booked_until.plus_days(COMPARED_DAYS).unwrap_or(LocalDate::LAST);
+        for date in new.dates_from(new.booked_until).take_while(|date| *date <= last) {
+            let place = &new.part_on(date).template;
+            let had_place = old.is_some_and(|old| {
+                date <= old.until && old.part_on(date).template.has_places_of(place)
+            });
+            let rivals = others.iter().filter(|other| wants(other, date, place));
+            if !had_place && rivals.count() >= MAX_STACKED_SERIES {
+                return Err(self.full(Limited::StackedSeries, MAX_STACKED_SERIES));
+            }
+        }
+        Ok(())
+    }
+
+    /// Lists a series under its user while it rolls.
+    pub(super) fn index_rolling(&mut self, series: &Series, intent: &Intent) {
+        if !self.is_enabled(gate::LIMITS_ROLLING_SERIES) {
+            return;
+        }
+
+        let key = (series.user, series.id);
+        match (keys::ROLLING_OF_USER.contains(self.store, key), intent.has_undecided_days()) {
+            (false, true) => keys::ROLLING_OF_USER.insert(self.store, key),
+            (true, false) => keys::ROLLING_OF_USER.remove(self.store, key),
+            _ => {}
+        }
+    }
+}
+
+/// Whether the rules of a series give it the desk of `place` on a date, for some of that time.
+fn wants(intent: &Intent, date: LocalDate, place: &Template) -> bool {
+    let own = &intent.part_on(date).template;
+    own.desk == place.desk
+        && own.start_minute < place.start_minute.saturating_add(place.minutes)
+        && place.start_minute < own.start_minute.saturating_add(own.minutes)
+        && date <= intent.until
+        && own.falls_on(date)
+}
