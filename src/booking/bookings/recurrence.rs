@@ -7,6 +7,7 @@
 use crate::{
     format::{Added, Since},
     spaces::calendar::LocalDate,
+    statistics::Month,
 };
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -47,6 +48,19 @@ impl MonthDay {
             Self::Weekday(Self::LAST) => is_within_last(7),
             Self::Date(day) => day.unsigned_abs() == date.day(),
             Self::Weekday(nth) => nth.unsigned_abs() == date.day().div_ceil(7),
+        }
+    }
+
+    /// The earliest and the latest day of a month that it can be.
+    fn possible_days(self) -> (u32, u32) {
+        match self {
+            Self::Date(Self::LAST) => (28, 31),
+            Self::Weekday(Self::LAST) => (22, 31),
+            Self::Date(day) => (day.unsigned_abs().into(), day.unsigned_abs().into()),
+            Self::Weekday(nth) => {
+                let latest = 7 * u32::from(nth.unsigned_abs());
+                (latest.saturating_sub(6), latest)
+            }
         }
     }
 }
@@ -142,6 +156,38 @@ impl Recurrence {
             }
         };
         is_its_day && steps.is_multiple_of(self.interval.into())
+    }
+
+    /// The next day after `date` that it may give, if it counts from `first`. The days, weeks or
+    /// months between two repetitions are passed in one step.
+    pub(crate) fn next_candidate(&self, first: LocalDate, date: LocalDate) -> Option<LocalDate> {
+        let next = date.plus_days(1)?.max(first);
+        let to_repetition =
+            |steps: u32| steps.next_multiple_of(self.interval.max(1).into()) - steps;
+
+        match self.frequency {
+            Frequency::Daily => {
+                next.plus_days(to_repetition(next.days_since_epoch() - first.days_since_epoch()))
+            }
+            Frequency::Weekly => {
+                let weekday = u32::from(next.weekday());
+                let into_week = (weekday + 7 - u32::from(self.week_start.unwrap_or(0) % 7)) % 7;
+                let weeks = to_repetition(self.week_of(next) - self.week_of(first));
+                let to_week = (7 * weeks).saturating_sub(into_week);
+
+                let reached = (weekday + to_week) % 7;
+                let to_weekdays =
+                    self.weekdays.iter().map(|day| (u32::from(day) + 7 - reached) % 7);
+                next.plus_days(to_week + to_weekdays.min()?)
+            }
+            Frequency::Monthly(_, day) => {
+                let (earliest, latest) = day.possible_days();
+                let month = Month::of(next).number() + u32::from(u32::from(next.day()) > latest);
+                let month = month + to_repetition(month - Month::of(first).number());
+                let first_of_month = Month::from_number(month).dates().next()?;
+                Some(first_of_month.plus_days(earliest.saturating_sub(1))?.max(next))
+            }
+        }
     }
 
     /// The number of a date's week, by the day on which this rule's weeks begin.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Interval, Placement,
+    Command, Instant, Interval, Placement, UtcDay,
     bookings::{
         booking::Booking,
         group_and_series::{NewDates, Series, SeriesChange},
@@ -26,7 +26,9 @@ use super::{
     group_and_series::{RequestedPart, may_see},
     placement::{beyond_the_calendar, for_move, interval, place_in, space_at},
     series::{ShownSeries, intent_of},
-    series_dates::{DatePlan, OVERNIGHT_MINUTES_MAX, Planner, interval_on},
+    series_dates::{
+        DatePlan, MAX_CHANGE_AHEAD_DAYS, OVERNIGHT_MINUTES_MAX, Planner, interval_on, is_far_ahead,
+    },
     series_roll::place_date,
 };
 use crate::{
@@ -57,7 +59,11 @@ impl Bound {
 
     pub(crate) fn first(self, zone: &TimeZoneName) -> Instant {
         match self {
-            Self::On(date) => at_clock(zone, date, 0).unwrap_or(Instant::EPOCH),
+            Self::On(date) => {
+                // The midnight of the calendar's first or last day may lie outside it.
+                at_clock(zone, date, 0)
+                    .unwrap_or(UtcDay::from_number(date.days_since_epoch()).starts())
+            }
             Self::At(at) => at,
         }
     }
@@ -268,6 +274,11 @@ fn prepare(
     reached.retain(|booking| SeriesChange::reaches(booking, from, view.now));
 
     let from_date = first_date_from(view, &old, &zone, from.max(view.now.plus_ms(1)));
+    if is_far_ahead(view, from_date) {
+        let why = format!("a change of a series begins within {MAX_CHANGE_AHEAD_DAYS} days");
+        return Err(Failure::field("/from", "out_of_range", why));
+    }
+
     let goes_on = old.has_undecided_days() && from_date <= old.until;
     let extends = edit.until.is_some() || edit.rolling.is_some() || !edit.include.is_empty();
     if reached.is_empty() && !goes_on && !extends {

@@ -35,6 +35,10 @@ use crate::{Failure, ReadView, spaces::schedule::Schedule};
 /// time.
 pub(super) const OVERNIGHT_MINUTES_MAX: u16 = 12 * 60;
 
+/// How many days ahead a change of a series can begin. An event lists each date that its attendee
+/// misses until then.
+pub(super) const MAX_CHANGE_AHEAD_DAYS: u32 = 2 * MAX_SPAN_DAYS;
+
 /// A change of a series, in local dates.
 pub(super) struct DatePlan {
     /// The intent afterwards, without the added dates.
@@ -378,8 +382,12 @@ impl Planner<'_> {
         let mut booked_until = intent.until;
         let mut last_seen = intent.booked_until;
         for date in intent.dates_from(first) {
+            // A date without a time, whose desk is deleted, is not passed over: all later ones
+            // would be too, to the end of the calendar.
             let template = &intent.part_on(date).template;
-            if intent.is_decided(date) || taken.contains(&date) || !self.is_ahead(template, date) {
+            let has_begun =
+                interval_on(self.view, template, date).is_ok_and(|time| time.starts() <= now);
+            if has_begun || intent.is_decided(date) || taken.contains(&date) {
                 continue;
             }
 
@@ -417,6 +425,11 @@ pub(super) fn interval_on(
     let by_clock = schedule.at_minute(date, template.start_minute.saturating_add(template.minutes));
     let by_length = starts.plus_ms(u64::from(template.minutes) * MINUTE_MS);
     interval(starts, by_clock.filter(|ends| *ends > starts).unwrap_or(by_length), "/end_time")
+}
+
+/// Whether a date is more than [`MAX_CHANGE_AHEAD_DAYS`] away.
+pub(super) fn is_far_ahead(view: &ReadView<'_>, date: LocalDate) -> bool {
+    date.days_since_epoch() > view.now.day().number() + MAX_CHANGE_AHEAD_DAYS
 }
 
 /// Whether the booking window of a template's desk has reached a date.

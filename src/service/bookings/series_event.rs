@@ -26,7 +26,7 @@ use mesto_booking::{
 use super::{
     feeds::uid,
     ical::{EventStatus, IcalEvent, Recurring},
-    series_dates::interval_on,
+    series_dates::{interval_on, is_far_ahead},
 };
 use crate::{ReadView, json::timestamp};
 
@@ -42,6 +42,8 @@ pub(crate) struct PartDates<'a> {
     booked: Vec<(LocalDate, Booking)>,
     /// The first and the last of the undecided days.
     undecided: Option<(LocalDate, LocalDate)>,
+    /// The first date among them.
+    first_undecided: Option<LocalDate>,
 }
 
 impl<'a> PartDates<'a> {
@@ -70,7 +72,7 @@ impl<'a> PartDates<'a> {
             }
         };
         let in_event = intent.dates.iter().filter(|date| date.is_in_event_of(number));
-        let booked = in_event
+        let booked: Vec<_> = in_event
             .filter(|date| part.template.falls_on(date.date))
             .filter_map(|date| Some((date.date, query::booking(view.store, date.booking)?)))
             .filter(|(date, booking)| booking.is_active() && has(*date, booking))
@@ -81,7 +83,16 @@ impl<'a> PartDates<'a> {
             (Some((first, last)), _, Some(own)) => Some((first.max(own.from), last.min(own.until))),
             _ => None,
         };
-        Some(Self { series, intent, part, booked, undecided })
+
+        // A stored attendee may return after centuries, and the event would exclude every date
+        // until then. It ends with their booked dates instead.
+        let undecided =
+            undecided.filter(|(first, _)| booked.is_empty() || !is_far_ahead(view, *first));
+        let first_undecided = undecided.and_then(|(first, last)| {
+            let mut dates = intent.dates_from(first).take_while(|date| *date <= last);
+            dates.find(|date| !intent.is_decided(*date))
+        });
+        Some(Self { series, intent, part, booked, undecided, first_undecided })
     }
 
     pub(crate) fn template(&self) -> &Template {
@@ -93,21 +104,15 @@ impl<'a> PartDates<'a> {
             && !self.intent.is_decided(date)
     }
 
-    fn first_undecided(&self) -> Option<LocalDate> {
-        let (first, last) = self.undecided?;
-        let mut dates = self.intent.dates_from(first).take_while(|date| *date <= last);
-        dates.find(|date| self.is_undecided(*date))
-    }
-
     /// The last day of the event, which is [`LocalDate::LAST`] if it has no end.
     pub(crate) fn last_day(&self) -> Option<LocalDate> {
-        let last_undecided = self.first_undecided().and(self.undecided).map(|(_, last)| last);
+        let last_undecided = self.first_undecided.and(self.undecided).map(|(_, last)| last);
         self.booked.last().map(|(date, _)| *date).max(last_undecided)
     }
 
     pub(crate) fn has_upcoming(&self, now: Instant) -> bool {
         self.booked.iter().any(|(_, booking)| booking.interval.ends() > now)
-            || self.first_undecided().is_some()
+            || self.first_undecided.is_some()
     }
 
     /// The date that stands for the event: the next one, or else the last.
@@ -116,7 +121,7 @@ impl<'a> PartDates<'a> {
         if let Some(next) = booked.clone().find(|booking| booking.interval.ends() > view.now) {
             return Some(Example::Booked(next.clone()));
         }
-        match self.first_undecided() {
+        match self.first_undecided {
             Some(date) => self.future_booking(view, date).map(Example::Undecided),
             None => booked.next_back().cloned().map(Example::Booked),
         }
@@ -179,12 +184,14 @@ impl<'a> PartDates<'a> {
         let zone = TimeZone::get(space.details.time_zone.as_str()).ok()?;
 
         let first_booked = self.booked.first().map(|(date, _)| *date);
-        let first = first_booked.into_iter().chain(self.first_undecided()).min()?;
+        let first = first_booked.into_iter().chain(self.first_undecided).min()?;
         let last = self.last_day()?;
         let starts = interval_on(view, template, first).ok()?.starts();
+
+        // The calendar's last days may have no time, and mean "for ever" too.
         let until = match last {
             LocalDate::LAST => None,
-            last => Some(interval_on(view, template, last).ok()?.starts()),
+            last => interval_on(view, template, last).ok().map(Interval::starts),
         };
 
         let rule = for_outlook(template.rule);
@@ -246,17 +253,18 @@ impl<'a> PartDates<'a> {
                 || month_end.is_some_and(|(end, day)| date.day() < day && end.falls_on(first, date))
         };
 
-        // After the last decision, the person has every date.
+        // After the horizon, the person has every date but the gaps, which may be centuries away.
         let intent = self.intent;
         let decided = [
             intent.dates.last().map(|date| date.date),
-            intent.gaps.last().map(|gap| gap.date),
             self.undecided.map(|(first, _)| first),
             month_end.and(intent.booked_until.plus_days(SHORT_MONTHS_DAYS)),
         ];
         let horizon = decided.into_iter().flatten().fold(intent.booked_until, LocalDate::max);
         let days = first.onwards().take_while(|day| *day <= last.min(horizon));
-        days.filter(|day| is_shown(*day) && !has(*day)).collect()
+        let gaps = intent.gaps.iter().map(|gap| gap.date);
+        let later_gaps = gaps.filter(|day| *day > horizon && *day <= last);
+        days.chain(later_gaps).filter(|day| is_shown(*day) && !has(*day)).collect()
     }
 }
 

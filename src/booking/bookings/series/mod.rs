@@ -406,12 +406,24 @@ impl Intent {
 
     /// The dates that its rules give from a day on, until its end.
     pub fn dates_from(&self, day: LocalDate) -> impl Iterator<Item = LocalDate> {
-        let first_from = move |day: LocalDate| {
-            let days = day.onwards().zip(0..MAX_WAIT_DAYS).map(|(day, _)| day);
-            days.take_while(|day| *day <= self.until)
-                .find(|day| self.part_on(*day).template.falls_on(*day))
-        };
-        std::iter::successors(first_from(day), move |date| first_from(date.plus_days(1)?))
+        std::iter::successors(self.first_date_from(day), |date| {
+            self.first_date_from(date.plus_days(1)?)
+        })
+    }
+
+    fn first_date_from(&self, mut day: LocalDate) -> Option<LocalDate> {
+        let last = day.plus_days(MAX_WAIT_DAYS - 1).map_or(self.until, |last| last.min(self.until));
+        while day <= last {
+            let template = &self.part_on(day).template;
+            if template.falls_on(day) {
+                return Some(day);
+            }
+
+            // Another part may begin before this one repeats.
+            let later_parts = self.parts.iter().map(|part| part.from).filter(|from| *from > day);
+            day = later_parts.chain(template.rule.next_candidate(template.first, day)).min()?;
+        }
+        None
     }
 
     /// The dates that are still to be booked, in order.
@@ -488,6 +500,49 @@ mod tests {
         ids::{SeriesId, UserId},
         keys::MAX_VALUE_BYTES,
     };
+    use proptest::prelude::*;
+
+    fn any_template() -> impl Strategy<Value = Template> {
+        let frequency = prop_oneof![
+            Just(Frequency::Daily),
+            Just(Frequency::Weekly),
+            (-1..=31_i8).prop_map(|day| Frequency::Monthly(Since, MonthDay::Date(day))),
+            (-1..=5_i8).prop_map(|nth| Frequency::Monthly(Since, MonthDay::Weekday(nth))),
+        ];
+        let interval = prop_oneof![0..=3_u8, 0..=52_u8];
+        let choices = (frequency, interval, 1..128_u8, 0..7_u8, 20_000..21_000_u32);
+        choices.prop_map(|(frequency, interval, weekdays, week_start, first)| Template {
+            rule: Recurrence {
+                frequency,
+                interval,
+                weekdays: weekdays.try_into().expect("some weekdays"),
+                until: LocalDate::LAST,
+                week_start: Added(Some(week_start)),
+            },
+            first: LocalDate::from_days(first).expect("a date"),
+            desk: DeskId::from_number(1),
+            start_minute: 0,
+            minutes: 60,
+            approved_until: None,
+        })
+    }
+
+    proptest! {
+        /// Replicas of every release must find the same dates.
+        #[test]
+        fn the_next_date_is_the_one_that_trying_every_day_finds(
+            templates in [any_template(), any_template()],
+            days in [20_000..22_000_u32, 19_900..22_000, 21_000..25_000],
+        ) {
+            let [from, day, until] = days.map(|day| LocalDate::from_days(day).expect("a date"));
+            let mut intent = Intent::new(templates[0], until);
+            intent.parts.push(Part { number: 1, from, template: templates[1], ..intent.parts[0] });
+
+            let mut tried = day.onwards().take(MAX_WAIT_DAYS as usize).filter(|day| *day <= until);
+            let expected = tried.find(|day| intent.part_on(*day).template.falls_on(*day));
+            prop_assert_eq!(intent.first_date_from(day), expected);
+        }
+    }
 
     #[test]
     fn a_series_at_its_limits_fits_one_value() {
