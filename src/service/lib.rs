@@ -41,6 +41,7 @@ pub mod replica;
 pub mod reports;
 pub mod rotation;
 mod secrets;
+mod set_aside;
 pub mod settings;
 mod setup;
 pub mod spaces;
@@ -139,6 +140,7 @@ pub struct Service {
     events: Events,
     export_turns: Arc<tokio::sync::Semaphore>,
     imports: imports::Imports,
+    failed_items: set_aside::FailedItems,
     turns: Turns,
     budget: Arc<WriteBudget>,
 }
@@ -216,6 +218,7 @@ impl Service {
             events: Events::new(limits.event_streams),
             export_turns: Arc::new(tokio::sync::Semaphore::new(exports::CONCURRENT_EXPORTS)),
             imports: imports::Imports::default(),
+            failed_items: set_aside::FailedItems::default(),
             turns: Turns::new(&limits),
             budget: Arc::new(WriteBudget::new(limits.writes_per_account, RATE_LIMITER_ENTRIES)),
             replica,

@@ -4,27 +4,42 @@
 //! Due timers fire in the next log entry, whatever its command. To ensure that there is such an
 //! entry, the leader checks a few times a second whether a timer is due, and if so proposes an
 //! empty command. The proposal has no effect if the leader has no quorum or has been replaced; the
-//! next leader then continues. Followers only check whether they lead.
+//! next leader then continues. Followers only check whether they lead, and learn what is set aside.
 
 use std::{sync::Arc, time::Duration};
 
-use mesto_booking::{Actor, Command, Instant, query};
+use mesto_booking::{Actor, Command, Instant, Refusal, query};
 
 use crate::{
     Context, Failure, ReadView, Service, Write,
     limits::{CATCH_UP_TRIES, TIMER_POLL_MS},
+    set_aside::Item,
 };
 
 /// How many steps are taken in a row, so that a request gets its response and the leader gets back
 /// to its timers.
-const STEPS_IN_A_ROW: usize = 16;
+pub(crate) const STEPS_IN_A_ROW: usize = 16;
+/// How often in a row the very same step is refused before its item is set aside.
+const MAX_REFUSALS: usize = 3;
+/// Every so many polls, a node learns what the others have set aside.
+const LEARN_EVERY_POLLS: u64 = 8;
+
+/// A command of background work, and the item that it is for.
+pub(crate) struct Step {
+    item: Item,
+    command: Command,
+}
 
 impl Service {
     /// Runs the timer loop until the future is dropped.
     #[crate::boxed]
     pub async fn run_timers(self: Arc<Self>) {
-        loop {
+        for poll in (0..LEARN_EVERY_POLLS).cycle() {
             tokio::time::sleep(Duration::from_millis(TIMER_POLL_MS)).await;
+            if poll == 0 {
+                self.learn_failed_items();
+            }
+
             if self.replica.leads() {
                 self.fire_due_timers().await;
                 self.resolve_waitlists().await;
@@ -67,21 +82,48 @@ impl Service {
         }
     }
 
-    /// Proposes the next steps of some background work. After a failure, the leader's next poll
-    /// continues.
+    /// The next step of an item, unless it has none or is set aside.
+    pub(crate) fn step(
+        &self,
+        item: Item,
+        prepare: impl FnOnce() -> Option<Command>,
+    ) -> Option<Step> {
+        let command = self.try_item(item, prepare)??;
+        Some(Step { item, command })
+    }
+
+    /// Proposes the next steps of some background work. If one cannot be decided, the leader's next
+    /// poll continues.
     pub(crate) async fn take_steps(
         &self,
-        work: &str,
-        next: impl Fn(&ReadView<'_>) -> Option<Command>,
+        work: &'static str,
+        max_steps: usize,
+        next: impl Fn(&ReadView<'_>) -> Option<Step>,
     ) {
         let steps = async {
-            for _ in 0..STEPS_IN_A_ROW {
-                let Some(command) = self.read_local(&next)?.value else {
+            let mut refused_steps = Vec::new();
+            for _ in 0..max_steps {
+                let found =
+                    self.read_local(|view| self.try_item(Item::Task(work), || next(view)))?;
+                let Some(Step { item, command }) = found.value.flatten() else {
                     break;
                 };
 
                 let write = Write::unkeyed(&Context::new(work));
-                let index = self.propose(Actor::System, &write, command).await?.index;
+                let index = match self.propose(Actor::System, &write, command.clone()).await {
+                    Ok(proposed) => proposed.index,
+                    // A step that has lost a race comes out differently the next time.
+                    Err(Failure::Refused(refused)) if refused.refusal != Refusal::CatchingUp => {
+                        refused_steps.retain(|earlier| *earlier == command);
+                        refused_steps.push(command);
+                        if refused_steps.len() >= MAX_REFUSALS {
+                            self.set_aside(item, refused.refusal.code());
+                        }
+                        refused.index
+                    }
+                    Err(failure) => return Err(failure),
+                };
+
                 // The next read must see this proposal's effect.
                 self.replica.wait_applied(index, self.read_deadline()).await?;
             }

@@ -80,7 +80,7 @@ pub use memberships::{
 pub use people::{Presence, people};
 pub use presence::is_present_beside;
 pub use public::PublicStore;
-pub use series::{next_roll, series_attendee, series_attendees, series_record, series_text};
+pub use series::{due_rolls, series_attendee, series_attendees, series_record, series_text};
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, former_layouts,

@@ -17,12 +17,15 @@ pub fn series_record(store: &dyn Store, id: SeriesId) -> Option<Series> {
     keys::SERIES.get(store, id)
 }
 
-/// A series whose next date has entered the booking window, or whose space has a new schedule.
-#[must_use]
-pub fn next_roll(store: &dyn Store, now: Instant) -> Option<SeriesId> {
-    keys::SPACE.all(store).iter().find_map(|space| {
-        let (series, roll) = keys::NEXT_ROLL.list_of(store, space.id, None, 1).pop()?;
-        (roll.revision != space.schedule_revision || roll.at <= now).then_some(series)
+/// The series whose next dates have entered the booking window, or whose spaces have new schedules.
+pub fn due_rolls(store: &dyn Store, now: Instant) -> impl Iterator<Item = SeriesId> {
+    keys::SPACE.all(store).into_iter().flat_map(move |space| {
+        let mut after = None;
+        std::iter::from_fn(move || {
+            let (series, roll) = keys::NEXT_ROLL.list_of(store, space.id, after, 1).pop()?;
+            after = Some((u64::from(roll.revision), (roll.at, series)));
+            (roll.revision != space.schedule_revision || roll.at <= now).then_some(series)
+        })
     })
 }
 

@@ -20,7 +20,8 @@ use mesto_booking::{
 
 use super::{booking_list::ListedBooking, channel::Channel};
 use crate::{
-    Admin, Failure, ReadView, Service, limits::OUTSIDE_HOURS_SCAN_MAX, spaces::schedule::Schedule,
+    Admin, Failure, ReadView, Service, limits::OUTSIDE_HOURS_SCAN_MAX, set_aside::Item,
+    spaces::schedule::Schedule, timers::STEPS_IN_A_ROW,
 };
 
 /// How many bookings one step examines.
@@ -40,10 +41,14 @@ impl Service {
     /// Takes some steps of the reviews that are due.
     #[crate::boxed]
     pub async fn review_bookings(&self) {
-        self.take_steps("review", |view| {
+        self.take_steps("review", STEPS_IN_A_ROW, |view| {
             let mut due = query::reviews(view.store, REVIEWS_TRIED).into_iter();
-            let step = due.find_map(|from| next_step(view.store, view.now, from))?;
-            Some(Command::ReviewBookings { since: Since, step })
+            due.find_map(|from| {
+                self.step(Item::Review(from.space), || {
+                    let step = next_step(view.store, view.now, from)?;
+                    Some(Command::ReviewBookings { since: Since, step })
+                })
+            })
         })
         .await;
     }

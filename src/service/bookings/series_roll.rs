@@ -14,8 +14,11 @@ use super::{
     placement::{place_in, space_at},
     series_dates::interval_on,
 };
-use crate::{Failure, ReadView, Service, spaces::schedule::Schedule};
+use crate::{
+    Failure, ReadView, Service, set_aside::Item, spaces::schedule::Schedule, timers::STEPS_IN_A_ROW,
+};
 
+const TASK: &str = "series";
 /// The most dates that one step books, so that other writes wait only briefly.
 const STEP_DATES: usize = 8;
 
@@ -28,14 +31,23 @@ impl Service {
             return false;
         }
 
-        self.take_steps("series", next_step).await;
-        let due = self.read_local(|view| query::next_roll(view.store, view.now));
-        due.is_ok_and(|due| due.value.is_some())
+        self.take_steps(TASK, STEPS_IN_A_ROW, |view| {
+            let mut due = query::due_rolls(view.store, view.now);
+            due.find_map(|id| self.step(Item::Series(id), || next_step(view, id)))
+        })
+        .await;
+
+        let is_due = self.read_local(|view| {
+            self.try_item(Item::Task(TASK), || {
+                query::due_rolls(view.store, view.now)
+                    .any(|id| !self.is_set_aside(Item::Series(id)))
+            })
+        });
+        is_due.is_ok_and(|is_due| is_due.value == Some(true))
     }
 }
 
-fn next_step(view: &ReadView<'_>) -> Option<Command> {
-    let id = query::next_roll(view.store, view.now)?;
+fn next_step(view: &ReadView<'_>, id: SeriesId) -> Option<Command> {
     let intent = query::series_record(view.store, id)?.intent.into_inner()?;
     Some(SeriesCommand::Roll(step_of(view, id, &intent)).into())
 }

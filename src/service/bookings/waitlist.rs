@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Actor, Command, Instant, Interval, Placement,
+    Command, Instant, Interval, Placement,
     bookings::{
         info::NewInfo,
         waitlist::{Wait, WaitDetails, WantedDesks, ZonePlacements},
@@ -30,9 +30,10 @@ use super::{
     shown::ShownBooking,
 };
 use crate::{
-    Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
     limits::CATCH_UP_TRIES,
     meetings::questions::{Asking, GivenAnswers},
+    set_aside::Item,
     spaces::schedule::Schedule,
     text::stored_amenity,
     write::outcome,
@@ -242,35 +243,12 @@ impl Service {
     /// periodically.
     #[crate::boxed]
     pub async fn resolve_waitlists(&self) {
-        for _ in 0..CATCH_UP_TRIES {
-            let Some(command) = self.next_resolution() else {
-                return;
-            };
-
-            let write = Write::unkeyed(&Context::new("waitlists"));
-            let index = match self.propose(Actor::System, &write, command).await {
-                Ok(proposed) => proposed.index,
-                Err(failure) => {
-                    tracing::debug!(?failure, "re-resolving a waitlist failed; it will be retried");
-                    return;
-                }
-            };
-
-            // The next read must see this proposal's effect.
-            if self.replica.wait_applied(index, self.read_deadline()).await.is_err() {
-                return;
-            }
-        }
-    }
-
-    /// The next command that re-resolves a waitlist, if this node can make one. A waitlist that it
-    /// cannot resolve now does not hold up the others.
-    fn next_resolution(&self) -> Option<Command> {
-        let indexed = self.read_local(|view| {
+        // A waitlist that this node cannot resolve now does not hold up the others.
+        self.take_steps("waitlists", CATCH_UP_TRIES, |view| {
             let mut spaces = query::outdated_lists(view.store).into_iter();
-            spaces.find_map(|space| next_resolution_in(view, space))
-        });
-        indexed.ok()?.value
+            spaces.find_map(|id| self.step(Item::Waitlist(id), || next_resolution_in(view, id)))
+        })
+        .await;
     }
 }
 

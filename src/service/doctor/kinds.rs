@@ -3,7 +3,7 @@
 use super::{MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 37] = {
+pub const KINDS: [(&str, Severity, &str); 38] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -109,6 +109,11 @@ pub const KINDS: [(&str, Severity, &str); 37] = {
             MAIL_OUTAGE,
             Problem,
             "Run `mesto mail test ADDRESS` to see the server's reply, and correct the settings. Waiting emails are sent afterwards.",
+        ),
+        (
+            "work_set_aside",
+            Problem,
+            "This is a fault in Mesto: please report it, with the leader's log. Other work goes on, and the item is tried again every five minutes. An email is listed in the outbox, where you can retry or discard it.",
         ),
         (
             "webhook_stopped",

@@ -83,6 +83,7 @@ impl Service {
         let mut diagnosis = diagnose(&self.replica.cluster(), &self.node_reports());
         let stopped = self.read_local(|view| webhooks::stopped(view.store));
         diagnosis.findings.extend(stopped.into_iter().flat_map(|findings| findings.value));
+        diagnosis.findings.extend(self.failed_work());
         if self.has_clear_keys() {
             let detail = "the cluster has no data key, so its signing keys and two-factor secrets are not encrypted, on disk or in backups";
             diagnosis.findings.push(Finding::new("no_data_key", None, detail));
@@ -118,6 +119,7 @@ impl Service {
         let problems = view.problems.iter();
         let problems = problems.map(|problem| (problem.kind.to_owned(), problem.message.clone()));
         report.problems.extend(problems);
+        report.set_aside = self.failed_items.report(self.now_ms());
 
         let outage = self.read_local(|state| {
             let status = self.mail_status(state);

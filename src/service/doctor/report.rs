@@ -33,6 +33,9 @@ pub struct NodeReport {
     pub has_open_metrics: bool,
     /// See [`Alerts`](super::alerts::Alerts).
     pub alerts: BTreeMap<String, u32>,
+    /// The items of background work that are set aside, and when each failed.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub set_aside: BTreeMap<String, u64>,
 }
 
 /// The route of an email under a node's own settings.

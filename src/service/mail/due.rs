@@ -14,7 +14,7 @@ use super::{
     backlog::Backlog,
     plan::{Content, Delivery, plan},
 };
-use crate::{Failure, ReadView, Service};
+use crate::{Failure, ReadView, Service, set_aside::Item};
 
 /// The most ledger records of one read, during which `apply` waits.
 const PAGE_RECORDS: usize = 256;
@@ -34,6 +34,8 @@ pub(super) struct DueEmails {
     pub(super) is_held: bool,
     /// In the order of the ledger; as many as one proposal can report.
     pub(super) new: Vec<Delivery>,
+    /// The emails that could not even be planned. They count towards the same limit.
+    pub(super) broken: Vec<EmailId>,
     /// How many emails were left out for their age.
     pub(super) too_old: usize,
 }
@@ -62,6 +64,7 @@ impl Service {
             more: false,
             is_held: false,
             new: Vec::new(),
+            broken: Vec::new(),
             too_old: 0,
         };
 
@@ -70,7 +73,9 @@ impl Service {
         let mut successors = BTreeMap::new();
         for _ in 0..BATCH_PAGES {
             let has_read_page = self
-                .read_local(|view| batch.read_page(view, backlog, &mut successors, of_any_age))?
+                .read_local(|view| {
+                    batch.read_page(self, view, backlog, &mut successors, of_any_age)
+                })?
                 .value;
             // An email does not wait for the reading of further pages.
             if !has_read_page || !batch.new.is_empty() {
@@ -122,11 +127,8 @@ impl Service {
                 }
                 let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
                 let due = page.items.iter().filter(|failed| is_due(view, failed) && wanted(failed));
-                let retry = |failed: &FailedEmail| Retry {
-                    id: failed.email,
-                    email: planned(view, failed.email),
-                };
-                (due.map(retry).collect(), page.next)
+                let retries = due.filter_map(|failed| self.plan_retry(view, failed.email));
+                (retries.collect(), page.next)
             };
             let (retries, next) = self.read_local(read_page)?.value;
             found.extend(retries);
@@ -146,9 +148,14 @@ impl Service {
         let look = |view: &ReadView<'_>| {
             let failed =
                 query::failed_email(view.store, id).filter(|failed| is_due(view, failed))?;
-            Some((failed, planned(view, id)))
+            Some((failed, self.plan_retry(view, id)?.email))
         };
         Ok(self.read_local(look)?.value)
+    }
+
+    /// Returns `None` while the email is set aside.
+    fn plan_retry(&self, view: &ReadView<'_>, id: EmailId) -> Option<Retry> {
+        self.try_item(Item::Email(id), || Retry { id, email: planned(view, id) })
     }
 }
 
@@ -157,6 +164,7 @@ impl DueEmails {
     /// `successors` remembers which later emails will be sent.
     fn read_page(
         &mut self,
+        service: &Service,
         view: &ReadView<'_>,
         backlog: &Backlog,
         successors: &mut BTreeMap<EmailId, bool>,
@@ -166,16 +174,28 @@ impl DueEmails {
         let records = query::ledger(view.store, from, PAGE_RECORDS);
 
         for event in records.iter().map(|record| &record.event) {
-            let number = EmailId::assigned(event.index, event.ordinal).number();
-            if number >= backlog.end || self.new.len() == MAX_REPORTED {
+            let id = EmailId::assigned(event.index, event.ordinal);
+            let number = id.number();
+            if number >= backlog.end || self.new.len() + self.broken.len() == MAX_REPORTED {
                 return false;
             }
 
             // An email is left out if a later one of its thread will be sent.
-            let is_sent = |id| *successors.entry(id).or_insert_with(|| planned(view, id).is_some());
+            let is_sent = |id| {
+                *successors.entry(id).or_insert_with(|| {
+                    service.try_item(Item::Email(id), || planned(view, id)).flatten().is_some()
+                })
+            };
             let is_overtaken = backlog.successor(event).is_some_and(is_sent);
             let is_old = !of_any_age && event.at.plus_ms(MAX_AGE_MS) < view.now;
-            let planned_email = if is_overtaken { None } else { plan(view, event) };
+            let planned_email = if is_overtaken {
+                None
+            } else {
+                service.try_item(Item::Email(id), || plan(view, event)).unwrap_or_else(|| {
+                    self.broken.push(id);
+                    None
+                })
+            };
 
             match planned_email {
                 None => {}

@@ -48,7 +48,7 @@ use super::{
     plan::{Content, Delivery, Recipient, StatedOrigin},
     throttle::Throttled,
 };
-use crate::{Context, Failure, Service, entropy::random};
+use crate::{Context, Failure, Service, entropy::random, set_aside::Item};
 
 /// The most emails that are sent before the cursor is proposed.
 const BATCH_EMAILS: usize = 16;
@@ -335,10 +335,16 @@ impl Mailer {
 
         let batch =
             self.service.mail_batch(&mut term.backlog, term.looked, term.is_catching_up).await?;
-        let BatchProgress { sent, failed, given_up, threads, stopped_at, .. } =
+        let BatchProgress { sent, mut failed, mut given_up, threads, stopped_at, .. } =
             self.send_batch(term, batch.new, room, limit).await;
         let to = stopped_at.map_or(batch.to, EmailId::number);
         let more = stopped_at.is_some() || (batch.more && !batch.is_held);
+
+        // The outbox keeps an email that cannot be planned, so the cursor can pass it.
+        for id in batch.broken.into_iter().filter(|id| id.number() < to) {
+            failed.push(failed_attempt(id, MailFailure::Refused { code: NO_REPLY }, 0));
+            given_up += 1;
+        }
 
         if given_up > 0 {
             warn_of_giving_up(given_up);
@@ -620,7 +626,7 @@ impl Mailer {
             term.slow.extract_if(.., |sending| sending.task.is_finished()).collect();
         let mut settled = Vec::new();
         for mut sending in ended {
-            let result = sending.result().await;
+            let result = sending.result(&self.service).await;
             let tried = self.note(term, &sending.email, result);
             if let Some(failed) = self.service.failed_email(sending.email.id)? {
                 settled.extend(self.settlement(&failed, &tried));
@@ -680,9 +686,9 @@ impl Mailer {
 
         let mut sending = Sending { email, began: Instant::now(), task: tokio::spawn(attempt) };
         let result = if may_detach {
-            timeout(BATCH_TIME, sending.result()).await
+            timeout(BATCH_TIME, sending.result(&self.service)).await
         } else {
-            Ok(sending.result().await)
+            Ok(sending.result(&self.service).await)
         };
         let Ok(result) = result else {
             term.slow.push(sending);
@@ -763,9 +769,13 @@ impl Mailer {
 
 impl Sending {
     /// A panic counts against this email, which may have caused it.
-    async fn result(&mut self) -> Result<(), SendError> {
-        let panicked = Err(SendError::Rejected(UNSENT));
-        (&mut self.task).await.unwrap_or(panicked)
+    async fn result(&mut self, service: &Service) -> Result<(), SendError> {
+        (&mut self.task).await.unwrap_or_else(|error| {
+            if error.is_panic() {
+                service.set_aside(Item::Email(self.email.id), "panic");
+            }
+            Err(SendError::Rejected(UNSENT))
+        })
     }
 }
 

@@ -12,7 +12,7 @@ use mesto_booking::{
 };
 
 use super::schedule::Schedule;
-use crate::{ReadView, Service};
+use crate::{ReadView, Service, set_aside::Item, timers::STEPS_IN_A_ROW};
 
 /// How many bookings, of any space, one step examines.
 const STEP_RECORDS: usize = 1_000;
@@ -23,10 +23,14 @@ impl Service {
     /// Takes some steps of the recounts that are due.
     #[crate::boxed]
     pub async fn recount_bookings(&self) {
-        self.take_steps("recount", |view| {
+        self.take_steps("recount", STEPS_IN_A_ROW, |view| {
             let mut due = query::recounts(view.store, RECOUNTS_TRIED).into_iter();
-            let step = due.find_map(|progress| next_step(view, progress))?;
-            Some(Command::Recount { since: Since, step })
+            due.find_map(|progress| {
+                self.step(Item::Recount(progress.space), || {
+                    let step = next_step(view, progress)?;
+                    Some(Command::Recount { since: Since, step })
+                })
+            })
         })
         .await;
     }

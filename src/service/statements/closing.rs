@@ -17,6 +17,7 @@ use mesto_booking::{
 use super::read::{Statement, unrecorded_passes};
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Write, memberships::local_dates,
+    set_aside::Item, timers::STEPS_IN_A_ROW,
 };
 
 /// How many payers are read to learn whether a month has anything to invoice. With more, it is
@@ -78,7 +79,11 @@ impl Service {
     /// Takes some steps of indexing the bookings and sales from before format 9, and of closing.
     #[crate::boxed]
     pub async fn continue_statements(&self) {
-        self.take_steps("statements", next_step).await;
+        let task = "statements";
+        self.take_steps(task, STEPS_IN_A_ROW, |view| {
+            self.step(Item::Task(task), || next_step(view))
+        })
+        .await;
     }
 
     /// The last month that has ended, if it or an earlier one waits to be closed.

@@ -20,10 +20,12 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    panic::AssertUnwindSafe,
     sync::Arc,
     time::Duration,
 };
 
+use futures_util::FutureExt;
 use mesto_booking::{
     ids::{WebhookId, index_of},
     webhooks::{DeliveryFailure, DeliveryProgress, MAX_ATTEMPTS, MAX_RETRY_MS},
@@ -35,7 +37,7 @@ use super::{
     due::{Message, PendingDeliveries, ScanLimits, ScannedRange, retry_in_ms},
     sign, write,
 };
-use crate::{Context, Failure, Service, entropy::random};
+use crate::{Context, Failure, Service, entropy::random, set_aside::Item};
 
 /// The most new messages that a round delivers before its progress is proposed.
 const ROUND_MESSAGES: usize = 16;
@@ -101,7 +103,7 @@ impl Dispatcher {
 
             // Wait for a round to end, for more to be applied, or for the next poll.
             let go_on = tokio::select! {
-                Some(ended) = rounds.join_next() => { memory.note(ended.ok()); true }
+                Some(Ok(ended)) = rounds.join_next() => { memory.note(ended); true }
                 changed = applied.changed() => changed.is_ok(),
                 stopped = stop.changed() => stopped.is_ok(),
                 () = tokio::time::sleep(POLL) => true,
@@ -147,7 +149,12 @@ impl Dispatcher {
             let client = Arc::clone(&self.client);
             let stop = stop.clone();
             rounds.spawn(async move {
-                let ended = round(&service, client.as_ref(), due, &stop).await;
+                // Even after a panic, the result must name the webhook whose round is over.
+                let round = AssertUnwindSafe(round(&service, client.as_ref(), due, &stop));
+                let ended = round.catch_unwind().await.unwrap_or_else(|_| {
+                    service.set_aside(Item::Webhook(hook), "panic");
+                    Err(Failure::Internal("the round panicked"))
+                });
                 if let Err(failure) = &ended {
                     tracing::debug!(
                         webhook = %hook,
@@ -163,17 +170,8 @@ impl Dispatcher {
 }
 
 impl Memory {
-    /// Notes how a round ended; `None` if it panicked.
-    fn note(&mut self, ended: Option<Ended>) {
-        let Some((hook, range)) = ended else {
-            // A round that panicked does not identify its webhook, so restart all rounds after a
-            // pause.
-            let until = Instant::now() + UNDECIDED;
-            let broken = std::mem::take(&mut self.under_way);
-            self.paused_until.extend(broken.into_iter().map(|hook| (hook, until)));
-            return;
-        };
-
+    /// Notes how a round ended.
+    fn note(&mut self, (hook, range): Ended) {
         self.under_way.remove(&hook);
         match range {
             Some(range) => {
@@ -194,7 +192,20 @@ async fn round(
     due: PendingDeliveries,
     stop: &watch::Receiver<bool>,
 ) -> Result<ScannedRange, Failure> {
-    let progress = deliver_due(service, client, &due, stop).await;
+    let mut progress = DeliveryProgress {
+        version: due.version,
+        from: due.from,
+        to: due.from,
+        again: Vec::new(),
+        delivered: 0,
+        failed: None,
+    };
+
+    // The messages before one that panics are recorded, or every retry would repeat them.
+    let delivering = AssertUnwindSafe(deliver_due(service, client, &due, stop, &mut progress));
+    if delivering.catch_unwind().await.is_err() {
+        service.set_aside(Item::Webhook(due.webhook), "panic");
+    }
     let to = progress.to;
 
     // A round that only skipped records is remembered on this node, until the cursor has fallen far
@@ -222,27 +233,20 @@ async fn deliver_due(
     client: &dyn WebhookClient,
     due: &PendingDeliveries,
     stop: &watch::Receiver<bool>,
-) -> DeliveryProgress {
+    progress: &mut DeliveryProgress,
+) {
     let began = Instant::now();
     let is_over = || *stop.borrow() || began.elapsed() > ROUND_TIME;
-    let mut progress = DeliveryProgress {
-        version: due.version,
-        from: due.from,
-        to: due.from,
-        again: Vec::new(),
-        delivered: 0,
-        failed: None,
-    };
 
     // A redelivery whose message is gone counts as done.
     for (id, message) in &due.again {
         if is_over() {
-            return progress;
+            return;
         }
         if let Some(message) = message {
             if let Err(error) = deliver(service, client, due, message).await {
                 progress.failed = Some(failed(service, due, progress.delivered, error));
-                return progress;
+                return;
             }
             progress.delivered += 1;
         }
@@ -251,12 +255,12 @@ async fn deliver_due(
 
     for message in &due.new {
         if is_over() {
-            return progress;
+            return;
         }
         if let Err(error) = deliver(service, client, due, message).await {
             progress.to = message.id.number();
             progress.failed = Some(failed(service, due, progress.delivered, error));
-            return progress;
+            return;
         }
         progress.delivered += 1;
         progress.to = message.id.number() + 1;
@@ -264,7 +268,6 @@ async fn deliver_due(
 
     // Everything was delivered, so the cursor also passes the records after the last message.
     progress.to = due.to;
-    progress
 }
 
 /// Signs one message and makes one attempt to deliver it.

@@ -12,7 +12,7 @@ use mesto_booking::{
     webhooks::{DeliveryProgress, SigningSecret, Webhook, WebhookCommand, WebhookUrl},
 };
 
-use crate::{Context, Failure, Indexed, ReadView, Service, Write, write::outcome};
+use crate::{Context, Failure, Indexed, ReadView, Service, Write, set_aside::Item, write::outcome};
 
 /// The pending deliveries of one webhook.
 #[derive(Debug, Clone)]
@@ -83,7 +83,12 @@ impl Service {
             Ok(query::webhooks(view.store)
                 .into_iter()
                 .filter(|hook| hook.is_ready(view.now))
-                .filter_map(|hook| pending(view, &hook, &key, scanned.get(&hook.id), limits))
+                .filter_map(|hook| {
+                    let range = scanned.get(&hook.id);
+                    self.try_item(Item::Webhook(hook.id), || {
+                        pending(view, &hook, &key, range, limits)
+                    })?
+                })
                 .collect())
         })?;
         read.value

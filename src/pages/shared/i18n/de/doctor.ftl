@@ -49,4 +49,5 @@ finding-no-fault-tolerance = Ein weiterer Ausfall würde das Buchen stoppen
 finding-metrics-open = Die Metriken sind für alle offen
 finding-old-cluster-alive = Der Cluster, aus dem dieser wiederhergestellt wurde, läuft vielleicht noch
 finding-restored-copy = Dies ist eine wiederhergestellte Kopie
+finding-work-set-aside = Eine Hintergrundaufgabe ist fehlgeschlagen
 finding-webhook-stopped = Ein Webhook steht still

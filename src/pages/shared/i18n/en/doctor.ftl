@@ -49,4 +49,5 @@ finding-no-fault-tolerance = One more failure would stop booking
 finding-metrics-open = The metrics are open to anyone
 finding-old-cluster-alive = The cluster that this one was restored from may still run
 finding-restored-copy = This is a restored copy
+finding-work-set-aside = A background task has failed
 finding-webhook-stopped = A webhook has stopped

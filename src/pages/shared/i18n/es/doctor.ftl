@@ -49,4 +49,5 @@ finding-no-fault-tolerance = Un fallo más detendría las reservas
 finding-metrics-open = Las métricas están abiertas a cualquiera
 finding-old-cluster-alive = El clúster del que se restauró este puede seguir en marcha
 finding-restored-copy = Esta es una copia restaurada
+finding-work-set-aside = Una tarea en segundo plano ha fallado
 finding-webhook-stopped = Un webhook se ha detenido

@@ -49,4 +49,5 @@ finding-no-fault-tolerance = Une panne de plus arrêterait les réservations
 finding-metrics-open = Les métriques sont ouvertes à tous
 finding-old-cluster-alive = Le cluster dont celui-ci a été restauré tourne peut-être encore
 finding-restored-copy = Ceci est une copie restaurée
+finding-work-set-aside = Une tâche en arrière-plan a échoué
 finding-webhook-stopped = Un webhook s’est arrêté

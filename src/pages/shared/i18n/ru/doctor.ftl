@@ -49,4 +49,5 @@ finding-no-fault-tolerance = Ещё один отказ остановит бр�
 finding-metrics-open = Метрики открыты всем
 finding-old-cluster-alive = Кластер, из которого восстановлен этот, возможно, ещё работает
 finding-restored-copy = Это восстановленная копия
+finding-work-set-aside = Сбой фоновой задачи
 finding-webhook-stopped = Вебхук остановился
