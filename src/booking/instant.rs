@@ -182,7 +182,7 @@ impl Interval {
     /// The UTC days it touches, in order.
     pub fn days(self) -> impl Iterator<Item = UtcDay> + use<> {
         let last = self.ends.minus_ms(1).day();
-        (self.starts.day().0..=last.0).map(UtcDay)
+        (self.starts.day().0..=last.0).map(UtcDay).inspect(|_| crate::meter::count(1))
     }
 }
 

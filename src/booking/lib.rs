@@ -63,6 +63,7 @@ mod limited;
 pub mod mail;
 pub mod meetings;
 pub mod memberships;
+pub mod meter;
 mod named;
 pub mod query;
 mod read_cache;

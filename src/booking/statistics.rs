@@ -72,7 +72,7 @@ impl Month {
 
     /// This month and the later ones, with `last` as the last.
     pub fn up_to(self, last: Month) -> impl Iterator<Item = Month> {
-        (self.0..=last.0).map(Month)
+        (self.0..=last.0).map(Month).inspect(|_| crate::meter::count(1))
     }
 
     /// Its dates, in order.

@@ -3,6 +3,7 @@
 //! Both traits are infallible. A real store can fail to read, but nothing sensible can be decided
 //! then: its adapter ends the decision there, and nothing of it is committed.
 
+use crate::meter;
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
@@ -72,22 +73,26 @@ impl MemoryStore {
 
 impl Store for MemoryStore {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        meter::count(1);
         self.map.get(key).cloned()
     }
 
     fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        meter::count(1);
         if let Some(value) = self.map.get(key) {
             visitor(value);
         }
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
+        meter::count(1);
         if !to.is_empty() && to <= from {
             return Vec::new();
         }
 
         let end = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = self.map.range::<[u8], _>((Bound::Included(from), end));
+        let range = range.inspect(|_| meter::count(1));
         let owned = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
         match order {
             Order::Ascending => range.take(limit).map(owned).collect(),
@@ -98,15 +103,18 @@ impl Store for MemoryStore {
 
 impl StoreMut for MemoryStore {
     fn put(&mut self, key: &[u8], value: Vec<u8>) {
+        meter::count(1);
         self.map.insert(key.to_vec(), value);
     }
 
     fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
+        meter::count(1);
         let old = self.map.insert(key.to_vec(), value);
         assert!(old.is_none(), "a key of kind {:#04x} is not new", key[0]);
     }
 
     fn delete(&mut self, key: &[u8]) {
+        meter::count(1);
         self.map.remove(key);
     }
 }

@@ -47,6 +47,9 @@ impl LocalDate {
     /// # Errors
     /// The calendar has no such date, or the year is outside 1970 to 9999.
     pub fn new(year: u16, month: u8, day: u8) -> Result<LocalDate, DateError> {
+        // Every walk through local dates makes each of them here.
+        crate::meter::count(1);
+
         let is_leap =
             year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
         let days = match month {
