@@ -8,6 +8,7 @@ use mesto_booking::{
     format::Added,
     gate,
     ids::{BookingId, SeriesId},
+    instant::DAY_MS,
     query,
     spaces::calendar::LocalDate,
     text::TimeZoneName,
@@ -95,10 +96,10 @@ fn cancel_command(
         && gate::STORES_SERIES_INTENT.is_enabled(view.format)
     {
         let date_from = |at: Instant| first_date_from(view, intent, &zone, at);
-        let last = match until {
-            Some(until) => date_from(until.plus_ms(1)).previous(),
-            None => None,
-        };
+
+        // The calendar's last days mean "for ever", in any time zone.
+        let end = until.filter(|until| Instant::MAX.ms_since(*until) > 2 * DAY_MS);
+        let last = end.and_then(|until| date_from(until.plus_ms(1)).previous());
         days = Some((date_from(from.unwrap_or(view.now)), last.unwrap_or(LocalDate::LAST)));
     }
     Ok(Command::CancelSeries { series: id, from, until: Added(until), days: Added(days) })

@@ -3,6 +3,7 @@
 mod approval;
 mod attendees;
 mod devices;
+mod far_dates;
 mod invitation_preview;
 mod invitations;
 mod lived_years;
