@@ -22,6 +22,7 @@ mod memberships;
 mod permissions;
 mod reports;
 mod rotation;
+mod set_aside;
 pub(crate) mod spaces;
 pub(crate) mod statements;
 mod upgrade;
