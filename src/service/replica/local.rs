@@ -45,7 +45,7 @@ pub struct LocalReplica {
     clock: Arc<dyn Clock>,
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct LocalState {
     map: MarkedStore,
     index: u64,
@@ -53,7 +53,7 @@ struct LocalState {
 }
 
 /// A store that tracks when the keys under each mark last changed.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct MarkedStore {
     entries: MemoryStore,
     changed: BTreeMap<Vec<u8>, u64>,
@@ -114,6 +114,18 @@ impl LocalReplica {
             fault: Mutex::new(None),
             format: Mutex::new(mesto_booking::format::NEWEST),
             clock,
+        }
+    }
+
+    /// An independent replica that begins with this one's state.
+    #[must_use]
+    pub fn fork(&self, clock: Arc<dyn Clock>) -> Self {
+        let state = self.state.read().clone();
+        Self {
+            applied: watch::Sender::new(state.index),
+            state: RwLock::new(state),
+            format: Mutex::new(self.format()),
+            ..Self::new(clock)
         }
     }
 
@@ -224,6 +236,10 @@ impl Replica for LocalReplica {
 
     fn staleness(&self) -> Option<Duration> {
         self.readable(true).ok().map(|_| Duration::ZERO)
+    }
+
+    fn leads(&self) -> bool {
+        self.readable(true).is_ok()
     }
 
     fn cluster(&self) -> ClusterView {

@@ -101,6 +101,19 @@ impl Fixture {
         )
     }
 
+    /// An independent node that begins with this one's state and time.
+    pub(crate) fn fork(&self) -> Self {
+        let clock = ManualClock::new(self.service.now_ms());
+        let replica = Arc::new(self.replica.fork(Arc::new(clock.clone())));
+        Self::over(
+            (Arc::clone(&replica), replica),
+            clock,
+            2,
+            Limits::default(),
+            PasswordCost::LEAST,
+        )
+    }
+
     fn over(
         (replica, wrapped): (Arc<LocalReplica>, Arc<dyn Replica>),
         clock: ManualClock,

@@ -5,6 +5,7 @@ mod admin;
 mod bad_input;
 mod behind_proxy;
 pub(crate) mod bookings;
+mod bounded_work;
 pub(crate) mod branding;
 pub(crate) mod club;
 mod connections;

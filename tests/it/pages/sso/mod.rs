@@ -4,7 +4,7 @@ mod domains;
 mod issuer;
 mod lifetime;
 mod overage;
-mod provider;
+pub(crate) mod provider;
 mod unverified;
 mod zitadel;
 

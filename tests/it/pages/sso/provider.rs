@@ -35,14 +35,14 @@ pub(super) struct Mock {
     grants: Vec<(Query, Value)>,
 }
 
-pub(super) struct Provider {
-    pub(super) issuer: String,
+pub(crate) struct Provider {
+    pub(crate) issuer: String,
     pub(super) mock: Arc<Mutex<Mock>>,
     server: JoinHandle<()>,
 }
 
 impl Provider {
-    pub(super) async fn start() -> Self {
+    pub(crate) async fn start() -> Self {
         Self::with_issuer_ending("").await
     }
 
