@@ -115,12 +115,10 @@ impl Source {
         let end = catalog.last_index();
         let end_time = show_time(catalog.last_time_ms());
 
-        // A time has no index yet: aim for the next base, and let `add_segments` stop earlier.
+        // A time has no index yet: aim for the chain's end, and let `add_segments` stop earlier.
         let (target, time_ms) = match until {
             Some(Until::Index(index)) => (index, None),
-            Some(Until::Time(time_ms)) => {
-                (bases.get(1).map_or(end, |next| next.index), Some(time_ms))
-            }
+            Some(Until::Time(time_ms)) => (catalog.chain_end(0), Some(time_ms)),
             None => (end, None),
         };
 
@@ -129,6 +127,18 @@ impl Source {
             target <= end,
             "{location} has no index {target}: it ends at index {end}, {end_time}"
         );
+
+        // The cluster may have died after it wrote a base, and before the log had caught up.
+        let chain_end = catalog.chain_end(0);
+        let base_ahead = bases.get(1).filter(|next| next.index > chain_end);
+        if let Some(next) = base_ahead {
+            ensure!(
+                target <= chain_end,
+                "the log of {location} ends at index {chain_end}, and later entries are only in a \
+                 full copy: restore with --until {chain_end}, or with --until {}",
+                next.index
+            );
+        }
 
         let replay = catalog.replay(&bases[0], target);
         let mut source = Self::of_chain(archive, &bases[0], identities)?;
@@ -156,7 +166,18 @@ impl Source {
 
         say(&format!("archive      {location}"));
         if !has_later_entry && let Some(until @ Until::Time(_)) = until {
-            say(&format!("note         it has no write after {until}: all of it is restored"));
+            say(&match base_ahead {
+                Some(next) => format!(
+                    "warning: the log ends at index {chain_end}, and is restored to there. Any \
+                     writes from then until {until} are only in the full copy of {}, which \
+                     --until {} restores",
+                    show_time(next.time_ms),
+                    next.index
+                ),
+                None => {
+                    format!("note         it has no write after {until}: all of it is restored")
+                }
+            });
         }
         Ok(source)
     }

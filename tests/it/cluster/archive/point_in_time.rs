@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::{TO_DIRECTORY, files, text};
+use super::{TO_DIRECTORY, files, first_index, text};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
 #[tokio::test(flavor = "multi_thread")]
@@ -80,4 +80,40 @@ async fn a_bulk_cancellation_is_undone_and_the_two_histories_stay_apart() {
     cluster.terminate(1);
     let verified = cluster.done(&["verify", &archive]);
     assert!(verified.matches("archive  ").count() >= 2, "{verified}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_base_that_is_ahead_of_the_log_is_no_gap() {
+    let mut cluster = Cluster::prepare(1, TO_DIRECTORY).begin().await;
+    cluster.shipped().await;
+    cluster.space("early", 1).await;
+    let log_end = cluster.shipped().await;
+    let moment = Timestamp::now() + jiff::SignedDuration::from_mins(1);
+
+    // Two days later a base is due. The node dies before its log has caught up with that.
+    cluster.terminate(1);
+    cluster.set_wall_clock(1, jiff::SignedDuration::from_hours(48));
+    cluster.change_settings("[backup]\n", "[backup]\nfull_every_s = 1\n");
+    cluster.spawn(1);
+    cluster.ready().await;
+    cluster.space("late", 1).await;
+    let end = cluster.shipped().await;
+    let own = cluster.own_archive().await;
+    let has_base =
+        || async { files(&own.join("bases")).iter().any(|base| first_index(base) >= end) };
+    cluster.until("a base has the last write", has_base).await;
+    cluster.destroy_disks();
+    for file in files(&own.join("log")).into_iter().chain(files(&own.join("bases"))) {
+        let is_newest_base = text(&file).ends_with(".base") && first_index(&file) >= end;
+        if first_index(&file) > log_end && !is_newest_base {
+            std::fs::remove_file(file).expect("our own file");
+        }
+    }
+
+    let archive = cluster.archive();
+    let between = (log_end + 1).to_string();
+    cluster.fails(&["restore", &archive, "--until", &between], "only in a full copy");
+    let printed = cluster.done(&["restore", &archive, "--until", &moment.to_string()]);
+    assert!(printed.contains(&format!("everything up to index {log_end} ")), "{printed}");
+    assert!(printed.contains("warning: the log ends"), "{printed}");
 }
