@@ -61,6 +61,8 @@ pub(super) struct ArchiveHealth {
     /// For each task that fails, since when, and the latest cause.
     failing: [Option<(Instant, String)>; 3],
     failures: u64,
+    /// For each task that is using the archive, when it counts as hung.
+    hung_at: [Option<Instant>; 3],
     /// This node's note for the other voters, and theirs.
     pub(super) note: Option<Note>,
     pub(super) heard: BTreeMap<NodeId, String>,
@@ -93,9 +95,20 @@ impl ArchiveHealth {
         oldest.map_or(Duration::ZERO, |(_, since)| clock::since(*since))
     }
 
-    /// The message of the backup alarm: a lasting failure, else recent damage, else a backup that
-    /// is behind.
+    fn is_hung(&self) -> bool {
+        self.hung_at.iter().flatten().any(|at| *at <= Instant::now())
+    }
+
+    /// The message of the backup alarm: a hang, else a lasting failure, else recent damage, else a
+    /// backup that is behind.
     fn problem(&self, ship_every: Duration) -> Option<String> {
+        if self.is_hung() {
+            return Some(
+                "continuous backup fails: the archive does not answer this node. Check its mount, or the way to the S3 server"
+                    .to_owned(),
+            );
+        }
+
         let mut failing = self.failing.iter().flatten();
         if let Some((_, cause)) = failing.find(|(since, _)| clock::since(*since) > FAILURE_GRACE) {
             return Some(format!("continuous backup fails: {cause}"));
@@ -151,9 +164,16 @@ impl Run {
         self.update(|_| ()).is_some()
     }
 
+    /// Counts `task` as hung unless it reports, or calls this again, within `limit`. A call that
+    /// hangs returns no error, so only the time can tell.
+    pub(super) fn expect_progress(&self, task: Task, limit: Duration) {
+        self.update(|health| health.hung_at[task as usize] = Some(Instant::now() + limit));
+    }
+
     /// Records the outcome of an attempt.
     pub(super) fn report(&self, task: Task, error: Option<&anyhow::Error>) {
         self.update(|health| {
+            health.hung_at[task as usize] = None;
             let failing = &mut health.failing[task as usize];
             let since = failing.take().map_or_else(clock::monotonic, |(since, _)| since);
             if let Some(error) = error {
@@ -225,8 +245,10 @@ impl BackupMetrics {
         serde_json::to_string(health.note.as_ref()?).ok()
     }
 
+    /// Whether this node cannot ship, because the archive fails or hangs.
     pub(crate) fn is_shipping_failing(&self) -> bool {
-        self.0.lock().failing[Task::Shipping as usize].is_some()
+        let health = self.0.lock();
+        health.is_hung() || health.failing[Task::Shipping as usize].is_some()
     }
 
     pub(crate) fn summary(&self) -> BackupSummary {

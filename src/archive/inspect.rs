@@ -4,18 +4,14 @@
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
-use std::sync::mpsc;
-use std::thread;
-use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
+use super::deadline::within_timeout;
 use super::{Archive, ArchiveSettings, Location};
 
-const TIMEOUT: Duration = Duration::from_secs(10);
-
-/// Proves that this node can list the place and write to it. It blocks for at most [`TIMEOUT`].
-pub(crate) fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
+/// Proves that this node can list the place and write to it.
+pub(crate) async fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
     within_timeout(settings, |settings| {
         let location = match settings.location {
             Location::Directory(path) if !path.is_dir() => {
@@ -25,6 +21,7 @@ pub(crate) fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
         };
         Archive::open(location, &settings.s3)?.try_writing()
     })
+    .await
 }
 
 /// The leader creates a directory that does not exist. That is allowed only where its parent cannot
@@ -51,8 +48,8 @@ pub(super) fn is_same_volume(one: &Path, other: &Path) -> bool {
 }
 
 /// The last index in a cluster's folders, and when their newest file was written, in milliseconds
-/// since the epoch. `None` if they have no file. It blocks for at most [`TIMEOUT`].
-pub(crate) fn end_of(
+/// since the epoch. `None` if they have no file.
+pub(crate) async fn end_of(
     settings: &ArchiveSettings,
     cluster_id: &str,
 ) -> anyhow::Result<Option<(u64, u64)>> {
@@ -70,33 +67,26 @@ pub(crate) fn end_of(
         }
         Ok(ends.into_iter().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1))))
     })
+    .await
 }
 
-/// Runs `work` on a thread, and fails after [`TIMEOUT`]. A call on a network file system cannot be
-/// interrupted, so the work is then left behind.
-fn within_timeout<T: Send + 'static>(
-    settings: &ArchiveSettings,
-    work: impl FnOnce(ArchiveSettings) -> anyhow::Result<T> + Send + 'static,
-) -> anyhow::Result<T> {
-    let own = settings.clone();
-    let (send, result) = mpsc::channel();
-    thread::Builder::new()
-        .name("backup-check".to_owned())
-        .spawn(move || drop(send.send(work(own))))
-        .context("cannot start a thread")?;
-
-    let location = &settings.location;
-    let seconds = TIMEOUT.as_secs();
-    let result = result.recv_timeout(TIMEOUT).ok();
-    result.with_context(|| format!("{location} did not answer within {seconds} s"))?
+/// The folder of any cluster that has shipped to the place.
+pub(crate) async fn any_folder(settings: &ArchiveSettings) -> anyhow::Result<Option<Location>> {
+    within_timeout(settings, |settings| {
+        let found = Archive::find(&settings.location, &settings.s3)?;
+        Ok(found.into_iter().next().map(|archive| archive.location))
+    })
+    .await
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
+    use std::time::Duration;
+
     use super::*;
     use crate::archive::S3Options;
 
-    fn settings(path: &Path) -> ArchiveSettings {
+    pub(in crate::archive) fn settings(path: &Path) -> ArchiveSettings {
         ArchiveSettings {
             location: Location::Directory(path.to_owned()),
             s3: S3Options::default(),
@@ -107,33 +97,33 @@ mod tests {
         }
     }
 
-    #[test]
-    fn a_check_leaves_nothing_behind_and_refuses_an_empty_mount_point() {
+    #[tokio::test]
+    async fn a_check_leaves_nothing_behind_and_refuses_an_empty_mount_point() {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let path = |name: &str| folder.path().join(name);
         fs::create_dir(path("empty")).expect("it is writable");
         fs::write(path("file"), "").expect("it is writable");
         for name in ["empty", "new"] {
-            check(&settings(&path(name))).expect(name);
+            check(&settings(&path(name))).await.expect(name);
         }
         for (name, cause) in [
             ("empty/new", "empty mount point"),
             ("absent/new", "parent is missing"),
             ("file", "not a directory"),
         ] {
-            let error = check(&settings(&path(name))).expect_err(name).to_string();
+            let error = check(&settings(&path(name))).await.expect_err(name).to_string();
             assert!(error.contains(cause), "{error}");
         }
         let count = |name| fs::read_dir(path(name)).expect("it exists").count();
         assert_eq!((count(""), count("empty")), (2, 0));
     }
 
-    #[test]
-    fn the_end_is_the_last_index_and_the_latest_time_of_any_file() {
+    #[tokio::test]
+    async fn the_end_is_the_last_index_and_the_latest_time_of_any_file() {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let id = "7".repeat(32);
-        let end = || end_of(&settings(folder.path()), &id).expect("it can be listed");
-        assert_eq!(end(), None);
+        let end = async || end_of(&settings(folder.path()), &id).await.expect("it can be listed");
+        assert_eq!(end().await, None);
         for (name, expected) in [
             ("other", None),
             ("bases/5-10-20.base", Some((5, 20))),
@@ -144,7 +134,7 @@ mod tests {
             let file = folder.path().join(&id).join(name);
             fs::create_dir_all(file.parent().expect("it has one")).expect("it is writable");
             fs::write(file, "").expect("it is writable");
-            assert_eq!(end(), expected, "{name}");
+            assert_eq!(end().await, expected, "{name}");
         }
     }
 }

@@ -19,6 +19,10 @@ use super::{Archive, ArchiveSettings, Base, retention};
 const PRUNE_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The longest pause after a failure. Each attempt at a base builds a snapshot.
 const BACKOFF_MAX: Duration = Duration::from_secs(300);
+/// A base that makes no progress for so long counts as hung. A request to S3 fails sooner.
+const BASE_HANG: Duration = Duration::from_secs(90);
+/// Pruning reports no progress, and may remove a file for each second of a day.
+const PRUNE_HANG: Duration = Duration::from_secs(6 * 3_600);
 const COPY_BYTES: usize = 256 << 10;
 
 /// The time that a write would get now; `None` while the clock is in doubt.
@@ -86,6 +90,7 @@ impl Maintenance {
                 BackupInfo::check(&*reader).context("the snapshot for a base is damaged")?;
 
             let numbers = [info.index, info.now_ms, written_ms(&node, &info, newest.as_ref())];
+            run.expect_progress(Task::Base, BASE_HANG);
             let base = archive
                 .write_base(numbers, recipient.as_ref(), |file| copy(&*reader, file, &run))?;
             let file = archive.location.join(&base.object.name);
@@ -116,6 +121,8 @@ impl Maintenance {
         let run = self.run.clone();
         let has_work = expired(bases) > 0;
         self.begin(Task::Pruning, move || {
+            run.expect_progress(Task::Pruning, PRUNE_HANG);
+
             // With no expired base, this only removes partial files.
             let mut bases = if has_work { archive.bases()? } else { Vec::new() };
             let count = if run.is_current() { expired(&bases) } else { 0 };
@@ -184,6 +191,7 @@ fn copy(reader: &dyn SnapshotReader, file: &mut dyn Write, run: &Run) -> anyhow:
         piece.truncate(usize::try_from(reader.len() - offset).unwrap_or(COPY_BYTES));
         reader.read_at(offset, &mut piece)?;
         file.write_all(&piece)?;
+        run.expect_progress(Task::Base, BASE_HANG);
     }
     Ok(())
 }

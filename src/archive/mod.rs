@@ -4,14 +4,15 @@
 //! after them. A base and the segments up to the next base are a chain. No file is ever changed,
 //! and the listing is the only index, so any leader can resume from it.
 //!
-//! Everything here blocks, so a node runs it on threads of its own. `mesto restore` and `mesto
-//! verify` read archives in `cli/backup/`.
+//! Calls to an archive block, so a node runs them on threads of its own. `mesto restore` and
+//! `mesto verify` read archives in `cli/backup/`.
 
 mod backoff;
 mod branch;
 mod catalog;
 mod continuous;
 mod credentials;
+mod deadline;
 mod directory;
 mod encryption;
 mod forks;
@@ -34,7 +35,7 @@ pub(crate) use continuous::{ArchiveSettings, ContinuousBackup};
 pub(crate) use credentials::{S3Options, check_region, parse_endpoint};
 pub(crate) use encryption::{AgeRecipient, Identities, is_encrypted};
 pub(crate) use health::BackupMetrics;
-pub(crate) use inspect::{check, end_of};
+pub(crate) use inspect::{any_folder, check, end_of};
 pub(crate) use location::Location;
 pub(crate) use marker::SEEN_FILE;
 pub(crate) use store::Object;

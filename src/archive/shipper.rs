@@ -44,17 +44,21 @@ struct Pace {
     follow: Duration,
     /// The longest pause after a failure.
     backoff: Duration,
+    /// A round that makes no progress for so long counts as hung.
+    hang: Duration,
 }
 
 const DIRECTORY: Pace = Pace {
     check: Duration::from_millis(500),
     follow: Duration::from_secs(5),
     backoff: Duration::from_secs(2),
+    hang: Duration::from_secs(10),
 };
 const BUCKET: Pace = Pace {
     check: Duration::from_millis(30_100),
     follow: Duration::from_secs(60),
     backoff: Duration::from_secs(30),
+    hang: Duration::from_secs(30),
 };
 /// How often a follower that waits for no file makes sure that it can still reach a bucket.
 const ACCESS_INTERVAL: Duration = Duration::from_secs(3_600);
@@ -206,6 +210,7 @@ impl Shipper {
                 self.finish_maintenance();
             }
             if self.backoff.is_over() {
+                self.run.expect_progress(Task::Shipping, self.pace.hang);
                 let result = self.step();
                 self.backoff.note(result.is_err() || self.view.is_stale);
                 self.run.report(Task::Shipping, result.as_ref().err());
@@ -568,6 +573,7 @@ impl Shipper {
 
         let applied = self.applied();
         while self.view.shipped < applied && self.run.is_current() {
+            self.run.expect_progress(Task::Shipping, self.pace.hang);
             let segment = self
                 .node
                 .read_segment(self.view.shipped + 1, u64::MAX)

@@ -30,6 +30,12 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
     let mut problems = Vec::new();
     for (key, path) in nodes.chain(others) {
         let literal = directory.join(&*path);
+        // An ordinary path is not looked at, because it may be on a mount that hangs.
+        if !is_shell_syntax(path) {
+            *path = literal;
+            continue;
+        }
+
         let expanded = in_home(path);
         // For a path that cannot be expanded, checking the first folder is enough, because the rest
         // may belong to another node.
@@ -38,9 +44,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
             _ => literal.exists(),
         };
 
-        if !is_shell_syntax(path) {
-            *path = literal;
-        } else if was_used {
+        if was_used {
             // The first release took such paths literally. A node must find its data and its secret
             // again.
             let message = format!(

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use super::foreign_data_owner;
-use crate::archive::{Archive, Location};
+use crate::archive;
 use crate::config::{Config, NodeSettings, Replacement};
 
 const POLL: Duration = Duration::from_millis(500);
@@ -125,7 +125,7 @@ impl<'a> AutoJoin<'a> {
     /// cluster, or why it cannot yet.
     async fn bootstrap(&self, node: &Node, is_empty: bool) -> Result<bool, String> {
         if is_empty {
-            tokio::task::block_in_place(|| self.check_archive())?;
+            self.check_archive().await?;
         }
 
         match node.initialize(self.configured.clone()).await {
@@ -138,18 +138,17 @@ impl<'a> AutoJoin<'a> {
     }
 
     /// Refuses a bootstrap while `backup.to` holds, or may hold, the backup of an earlier cluster.
-    fn check_archive(&self) -> Result<(), String> {
-        let Some(to) = &self.config.backup.to else {
-            return Ok(());
+    async fn check_archive(&self) -> Result<(), String> {
+        let found = match self.config.backup.for_shipper() {
+            Ok(Some(settings)) => archive::any_folder(&settings).await,
+            Ok(None) => Ok(None),
+            Err(error) => Err(error),
         };
 
-        let found = Location::parse(to)
-            .and_then(|location| Archive::find(&location, &self.config.backup.s3_options()));
-        match found.as_deref() {
-            Ok([]) => Ok(()),
-            Ok([archive, ..]) => Err(format!(
-                "{} is the backup of an earlier cluster. Restore it, or run `mesto cluster init` to begin anew",
-                archive.location
+        match found {
+            Ok(None) => Ok(()),
+            Ok(Some(folder)) => Err(format!(
+                "{folder} is the backup of an earlier cluster. Restore it, or run `mesto cluster init` to begin anew"
             )),
             Err(error) => {
                 Err(format!("backup.to may hold an earlier cluster, and cannot be read: {error:#}"))

@@ -244,10 +244,8 @@ impl Drill {
         }
         schedule.advance(&backup.location);
 
-        let cluster = ancestor.cluster.clone();
-        let end = tokio::task::spawn_blocking(move || archive::end_of(&backup, &cluster)).await;
         // An archive that cannot be read is no sign of life.
-        if let Ok(Ok(Some(end))) = end {
+        if let Ok(Some(end)) = archive::end_of(&backup, &ancestor.cluster).await {
             let signs = &mut self.notes.lock().ancestor;
             let next_look = schedule.look_at.saturating_duration_since(Instant::now());
             signs.note_archive(ancestor, end, SystemClock.now_ms(), next_look);

@@ -24,7 +24,7 @@ pub(super) use effective::{Effective, Route};
 
 use self::effective::{Local, error};
 use crate::archive::{self, Location};
-use crate::config::{Address, Config, default_values};
+use crate::config::{Address, BackupSettings, Config, default_values};
 
 /// A change of only these keys is stored without trying the mail server or the archive.
 const UNTRIED_KEYS: [&str; 7] = [
@@ -211,24 +211,24 @@ async fn try_archive(
     if !tries_archive {
         return None;
     }
-    let backup = new.backup()?.clone();
 
-    let check = move || {
-        let Some(settings) = backup.for_shipper()? else {
-            return Ok(());
-        };
-        // While that cluster is idle, a later restore could not tell this one from its successor.
-        let end = ancestor.map(|id| archive::end_of(&settings, &id)).transpose()?;
-        anyhow::ensure!(
-            end.flatten().is_none(),
-            "the cluster that this one was restored from still serves, and its archive is there: stop it first, or name another place"
-        );
-        archive::check(&settings)
+    let why = check_archive(new.backup()?, ancestor).await.err()?;
+    Some(error("backup.to", "unreachable", format!("{why:#}")))
+}
+
+async fn check_archive(backup: &BackupSettings, ancestor: Option<String>) -> anyhow::Result<()> {
+    let Some(settings) = backup.for_shipper()? else {
+        return Ok(());
     };
 
-    let checked = tokio::task::spawn_blocking(check).await;
-    let why = checked.unwrap_or_else(|panic| Err(panic.into())).err()?;
-    Some(error("backup.to", "unreachable", format!("{why:#}")))
+    // While that cluster is idle, a later restore could not tell this one from its successor.
+    if let Some(ancestor) = ancestor {
+        anyhow::ensure!(
+            archive::end_of(&settings, &ancestor).await?.is_none(),
+            "the cluster that this one was restored from still serves, and its archive is there: stop it first, or name another place"
+        );
+    }
+    archive::check(&settings).await
 }
 
 impl Configurator for LiveSettings {

@@ -6,6 +6,7 @@ mod doctor;
 mod files;
 mod forwarding;
 mod handover;
+mod hung_mount;
 mod restore;
 
 use std::fs;

@@ -18,7 +18,7 @@ async fn production(server: &MockServer) -> (Cluster, crate::cluster::api::Perso
 }
 
 impl Cluster {
-    async fn await_archive(&self) {
+    pub(super) async fn await_archive(&self) {
         let is_shipped = || async {
             let metrics = self.http.get(self.url(1, "/metrics")).send().await;
             let metrics = metrics.expect("a response").text().await.expect("a body");
