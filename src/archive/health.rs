@@ -63,6 +63,8 @@ pub(super) struct ArchiveHealth {
     failures: u64,
     /// For each task that is using the archive, when it counts as hung.
     hung_at: [Option<Instant>; 3],
+    /// Whether this run has found a base, and the entries that were waiting for the archive.
+    has_caught_up: bool,
     /// This node's note for the other voters, and theirs.
     pub(super) note: Option<Note>,
     pub(super) heard: BTreeMap<NodeId, String>,
@@ -82,6 +84,9 @@ impl ArchiveHealth {
 
     fn note_applied(&mut self, applied: u64) {
         let shipped = self.index;
+        let awaited = self.unshipped.front().map_or(applied, |(index, _)| *index);
+        self.has_caught_up |= self.base_written_ms > 0 && shipped >= awaited;
+
         self.unshipped.retain(|(index, _)| *index > shipped);
         let newest = self.unshipped.back().map_or(shipped, |(index, _)| *index);
         if applied > newest && self.unshipped.len() < UNSHIPPED_MAX {
@@ -249,6 +254,13 @@ impl BackupMetrics {
     pub(crate) fn is_shipping_failing(&self) -> bool {
         let health = self.0.lock();
         health.is_hung() || health.failing[Task::Shipping as usize].is_some()
+    }
+
+    /// Whether the backup is known to work. No alarm is no proof of that, because an alarm takes
+    /// some time to begin.
+    pub(crate) fn is_working(&self) -> bool {
+        let health = self.0.lock();
+        health.has_caught_up && health.failing.iter().all(Option::is_none)
     }
 
     pub(crate) fn summary(&self) -> BackupSummary {

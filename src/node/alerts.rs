@@ -57,6 +57,7 @@ pub(super) async fn email_alerts(
         for report in reports.values() {
             alerts.merge(&report.alerts);
         }
+        alerts.note_backups(&view, &reports);
 
         // The senders are the nodes with a mail server or, if there is none, those that write
         // files.

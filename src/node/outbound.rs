@@ -179,6 +179,8 @@ fn report_details(
             };
         }
 
+        report.is_backup_unproven |= report.backup.is_some() && !metrics.is_working();
+
         report.repaired =
             replacement.as_ref().and_then(|replacement| describe_repair(replacement, &address));
         report.has_open_metrics = !metrics_token.is_set();

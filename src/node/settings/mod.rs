@@ -348,6 +348,7 @@ impl Configurator for LiveSettings {
             overrides: overrides.map(|setting| setting.key.clone()).collect(),
             deviations: current.deviations.clone(),
             backup: current.backup().map(|_| BackupReport::default()),
+            is_backup_unproven: self.drill.as_deref().is_some_and(Drill::is_starting),
             paused,
             ..NodeReport::default()
         };

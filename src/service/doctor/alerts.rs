@@ -13,7 +13,7 @@ use std::{
 use mesto_booking::{accounts::account::Role, query, settings::Language, text};
 use tokio::time::Instant;
 
-use super::{Finding, REPAIRED, Severity};
+use super::{Finding, NodeReport, REPAIRED, Severity};
 use crate::{
     Failure, Service,
     i18n::Texts,
@@ -34,6 +34,8 @@ const SHARED_KINDS: [&str; 10] = [
     "mail_outage",
     "unfinished_rotation",
 ];
+/// Problems that a node may know only from the archive.
+const ARCHIVE_KINDS: [&str; 3] = ["backup", "cloned", "other_cluster"];
 /// How many users are read at a time.
 const PAGE_USERS: usize = 500;
 
@@ -45,6 +47,8 @@ pub struct Alerts {
     seen: BTreeMap<String, (Instant, Instant)>,
     /// Since when each emailed problem is known to be absent.
     absent: BTreeMap<String, Instant>,
+    /// The voters whose last report did not show that their backup works.
+    unproven_backups: BTreeSet<u64>,
 }
 
 /// The content of one email.
@@ -80,7 +84,12 @@ pub fn settle_time(delay: Duration) -> Duration {
 impl Alerts {
     #[must_use]
     pub fn new(counters: BTreeMap<String, u32>) -> Self {
-        Self { counters, seen: BTreeMap::new(), absent: BTreeMap::new() }
+        Self {
+            counters,
+            seen: BTreeMap::new(),
+            absent: BTreeMap::new(),
+            unproven_backups: BTreeSet::new(),
+        }
     }
 
     #[must_use]
@@ -94,6 +103,22 @@ impl Alerts {
             let ours = self.counters.entry(key.clone()).or_default();
             *ours = (*ours).max(*theirs);
         }
+    }
+
+    /// Takes note of whose backup works. A node that restarts forgets its problems with the
+    /// archive, and needs some time to find them again.
+    pub fn note_backups(&mut self, view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) {
+        for (id, report) in reports {
+            let has_alarm = report.problems.iter().any(|(kind, _)| kind == "backup");
+            if has_alarm || report.is_backup_unproven {
+                self.unproven_backups.insert(*id);
+            } else {
+                self.unproven_backups.remove(id);
+            }
+        }
+
+        self.unproven_backups
+            .retain(|id| view.nodes.iter().any(|node| node.id == *id && node.voter));
     }
 
     pub fn note_sent(&mut self, due: &DueAlert) {
@@ -136,7 +161,9 @@ impl Alerts {
         let is_cut_off =
             view.problems.iter().any(|problem| matches!(problem.kind, "no_majority" | "network"));
         let is_over = |key: &String| {
-            let is_hidden = is_cut_off || split_key(key).1.is_some_and(is_down);
+            let is_unproven =
+                ARCHIVE_KINDS.contains(&key.as_str()) && !self.unproven_backups.is_empty();
+            let is_hidden = is_cut_off || is_unproven || split_key(key).1.is_some_and(is_down);
             is_open(key) && !present.contains(key) && !is_hidden
         };
         self.absent.retain(|key, _| is_over(key));

@@ -22,6 +22,8 @@ pub struct NodeReport {
     pub mail: MailRoute,
     /// `None` if continuous backup is off.
     pub backup: Option<BackupReport>,
+    /// Whether it has yet to see its backup work, as after a start.
+    pub is_backup_unproven: bool,
     /// The note that its continuous backup passes to those of the other voters.
     pub archive_note: Option<String>,
     /// The kind and the detail of a finding, if a restored cluster leaves some of its settings off.

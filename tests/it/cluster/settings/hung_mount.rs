@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
-use super::Cluster;
+use super::{Cluster, MockServer, mail_to};
 
 impl Cluster {
     /// A cluster with an archive, whose last node leads and reaches it through `mount.c`.
@@ -68,4 +68,27 @@ async fn another_node_ships_while_the_leaders_mount_hangs() {
     cluster.await_archive().await;
     assert_ne!(cluster.leader().await, 3);
     cluster.hang_is_reported().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
+async fn only_a_backup_that_works_again_is_resolved() {
+    for size in [1, 3] {
+        let server = MockServer::start().await;
+        // An email lists each problem that is over on a line of its own.
+        let resolutions =
+            || server.accepted.lock().concat().lines().filter(|line| *line == "backup").count();
+        let mut cluster = Cluster::with_mount(size).await;
+        cluster.with_administrator().await;
+        cluster.typed(&format!("config set {} mail.alert_after_s=1", mail_to(&server)), "", 0);
+        cluster.hang_mount();
+        cluster.await_emails(&server, "continuous backup fails", 1).await;
+
+        cluster.restart_on_mount(size).await;
+        cluster.hang_is_reported().await;
+        assert_eq!(resolutions(), 0);
+
+        fs::remove_file(cluster.folder().join("hangs")).expect("our own file");
+        cluster.until("the end is emailed", || async { resolutions() > 0 }).await;
+    }
 }

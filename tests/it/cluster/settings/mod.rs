@@ -110,6 +110,12 @@ impl Cluster {
         self.person("anna").await
     }
 
+    /// Makes somebody who gets the alerts.
+    async fn with_administrator(&self) {
+        self.person("vera").await;
+        self.typed("admin grant vera@example.org", "", 0);
+    }
+
     async fn book_one(&self, person: &Person) {
         let cells = self.cells("house", 0, &person.token).await;
         let key = format!("{} {}", cells[0].desk, cells[0].starts_at).replace(' ', "-");
