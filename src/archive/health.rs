@@ -56,6 +56,8 @@ pub(super) struct ArchiveHealth {
     pub(super) index: u64,
     /// When the newest base was written.
     pub(super) base_written_ms: u64,
+    /// Whether the archive is on the file system of this node's data.
+    pub(super) is_on_data_disk: bool,
     /// Applied indexes after `index`, each with the time when it was first seen.
     unshipped: VecDeque<(u64, Instant)>,
     /// For each task that fails, since when, and the latest cause.
@@ -235,6 +237,7 @@ pub(crate) struct BackupMetrics(Arc<Mutex<ArchiveHealth>>);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct BackupSummary {
     pub(crate) is_on: bool,
+    pub(crate) is_on_data_disk: bool,
     /// The age of the oldest write that is not in the archive; zero if all are.
     pub(crate) age: Duration,
     /// When the newest base was written, in milliseconds since the epoch.
@@ -267,6 +270,7 @@ impl BackupMetrics {
         let health = self.0.lock();
         BackupSummary {
             is_on: health.is_enabled,
+            is_on_data_disk: health.is_on_data_disk,
             age: health.age(),
             base_written_ms: Some(health.base_written_ms).filter(|ms| *ms > 0),
         }

@@ -38,7 +38,7 @@ impl Marker {
         self.is_known
     }
 
-    fn is_on_own_disk(&self) -> bool {
+    pub(super) fn is_on_own_disk(&self) -> bool {
         is_same_volume(&self.folder, &self.data_dir)
     }
 

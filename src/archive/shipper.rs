@@ -326,7 +326,11 @@ impl Shipper {
                 return Ok(false);
             }
         }
-        checked.map(|()| true)
+        checked?;
+
+        let is_on_data_disk = marker.is_on_own_disk();
+        self.run.update(|health| health.is_on_data_disk = is_on_data_disk);
+        Ok(true)
     }
 
     /// Learns where the archive ends, from a listing or from the leader's note. `is_due` says that

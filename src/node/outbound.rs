@@ -179,6 +179,7 @@ fn report_details(
             };
         }
 
+        report.has_backup_on_data_disk = summary.is_on_data_disk;
         report.is_backup_unproven |= report.backup.is_some() && !metrics.is_working();
 
         report.repaired =

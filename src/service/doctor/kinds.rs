@@ -3,7 +3,7 @@
 use super::{MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 38] = {
+pub const KINDS: [(&str, Severity, &str); 39] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -154,6 +154,11 @@ pub const KINDS: [(&str, Severity, &str); 38] = {
             "no_backup",
             Advice,
             "Turn it on with `mesto config set backup.to=PLACE backup.recipient=AGE_KEY`.",
+        ),
+        (
+            "backup_on_data_disk",
+            Advice,
+            "Check that the archive's volume is mounted, or name a bucket or a network file system with `mesto config set backup.to=PLACE`.",
         ),
         (
             "no_fault_tolerance",

@@ -267,6 +267,16 @@ fn advice(
         findings.push(Finding::new("no_fault_tolerance", None, detail));
     }
 
+    let exposed = reports.iter().filter(|(_, report)| report.has_backup_on_data_disk);
+    let exposed: Vec<u64> = exposed.map(|(id, _)| *id).collect();
+    if !exposed.is_empty() {
+        let detail = format!(
+            "the backup archive is on the same disk as the data of {}, and would be lost with it",
+            name_nodes(&exposed)
+        );
+        findings.push(Finding::new("backup_on_data_disk", None, detail));
+    }
+
     let open = reports.iter().filter(|(_, report)| report.has_open_metrics);
     let open: Vec<u64> = open.map(|(id, _)| *id).collect();
     if !open.is_empty() {

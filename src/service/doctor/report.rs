@@ -24,6 +24,8 @@ pub struct NodeReport {
     pub backup: Option<BackupReport>,
     /// Whether it has yet to see its backup work, as after a start.
     pub is_backup_unproven: bool,
+    /// Whether the archive is on the file system of its data.
+    pub has_backup_on_data_disk: bool,
     /// The note that its continuous backup passes to those of the other voters.
     pub archive_note: Option<String>,
     /// The kind and the detail of a finding, if a restored cluster leaves some of its settings off.

@@ -117,3 +117,16 @@ async fn a_lasting_problem_and_a_lost_majority_are_emailed_once_and_so_is_their_
     assert_eq!(count(&server, "To: vera@"), count(&server, BEGAN) + count(&server, ENDED));
     assert_eq!(count(&server, "To: boris@"), 0);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_archive_on_the_disk_of_the_data_is_advice_that_fails_no_check() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    let archive = cluster.folder().join("archive");
+    cluster.typed(&format!("config set backup.to={}", archive.display()), "", 0);
+    cluster.finding("backup_on_data_disk").await;
+    cluster.typed("doctor", "", 0);
+    cluster.typed("cluster status --check", "", 0);
+
+    cluster.typed("config unset backup.to", "", 0);
+    cluster.no_finding("backup_on_data_disk").await;
+}

@@ -46,6 +46,7 @@ finding-unfinished-rotation = Ein Schlüsselwechsel ist nicht abgeschlossen
 finding-mail-not-sent = E-Mail ist nicht eingerichtet
 finding-no-backup = Es gibt keine laufende Sicherung
 finding-no-fault-tolerance = Ein weiterer Ausfall würde das Buchen stoppen
+finding-backup-on-data-disk = Die Sicherung liegt auf demselben Datenträger wie die Daten
 finding-metrics-open = Die Metriken sind für alle offen
 finding-old-cluster-alive = Der Cluster, aus dem dieser wiederhergestellt wurde, läuft vielleicht noch
 finding-restored-copy = Dies ist eine wiederhergestellte Kopie

@@ -46,6 +46,7 @@ finding-unfinished-rotation = A change of keys is unfinished
 finding-mail-not-sent = Email is not set up
 finding-no-backup = There is no continuous backup
 finding-no-fault-tolerance = One more failure would stop booking
+finding-backup-on-data-disk = The backup is on the same disk as the data
 finding-metrics-open = The metrics are open to anyone
 finding-old-cluster-alive = The cluster that this one was restored from may still run
 finding-restored-copy = This is a restored copy

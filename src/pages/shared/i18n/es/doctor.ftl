@@ -46,6 +46,7 @@ finding-unfinished-rotation = Un cambio de claves está sin terminar
 finding-mail-not-sent = El correo no está configurado
 finding-no-backup = No hay copia de seguridad continua
 finding-no-fault-tolerance = Un fallo más detendría las reservas
+finding-backup-on-data-disk = La copia de seguridad está en el mismo disco que los datos
 finding-metrics-open = Las métricas están abiertas a cualquiera
 finding-old-cluster-alive = El clúster del que se restauró este puede seguir en marcha
 finding-restored-copy = Esta es una copia restaurada

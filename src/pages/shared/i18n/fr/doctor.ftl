@@ -46,6 +46,7 @@ finding-unfinished-rotation = Un changement de clés est inachevé
 finding-mail-not-sent = L’envoi d’e-mails n’est pas configuré
 finding-no-backup = Il n’y a pas de sauvegarde continue
 finding-no-fault-tolerance = Une panne de plus arrêterait les réservations
+finding-backup-on-data-disk = La sauvegarde est sur le même disque que les données
 finding-metrics-open = Les métriques sont ouvertes à tous
 finding-old-cluster-alive = Le cluster dont celui-ci a été restauré tourne peut-être encore
 finding-restored-copy = Ceci est une copie restaurée

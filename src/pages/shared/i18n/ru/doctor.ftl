@@ -46,6 +46,7 @@ finding-unfinished-rotation = Смена ключей не завершена
 finding-mail-not-sent = Почта не настроена
 finding-no-backup = Нет непрерывного резервного копирования
 finding-no-fault-tolerance = Ещё один отказ остановит бронирование
+finding-backup-on-data-disk = Резервная копия лежит на одном диске с данными
 finding-metrics-open = Метрики открыты всем
 finding-old-cluster-alive = Кластер, из которого восстановлен этот, возможно, ещё работает
 finding-restored-copy = Это восстановленная копия
