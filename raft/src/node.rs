@@ -53,6 +53,7 @@ mod upgrade;
 
 pub use errors::{ProposeError, ReadError, StartError};
 pub use inspect::{EntryMark, Vitals};
+pub use other_clusters::Notice;
 pub use propose::{Decided, MAX_COMMAND_BYTES};
 pub use snapshots::SNAPSHOT_TIMEOUT;
 pub use status::{MemberStatus, ObservedStatus, Status};

@@ -4,7 +4,8 @@
 //! Each of them would book the same desks. A node keeps asking every address of its cluster at
 //! which no member answers, and [`rivals`] decides from the answers whether it may serve. The
 //! addresses are those of the members, of the configuration, and of the predecessors whose place
-//! the cluster has taken. A copy at other addresses is nobody's rival.
+//! the cluster has taken. A cluster at other addresses is no rival: [`relatives`] finds those, and
+//! [`takeover`] decides about them.
 
 mod addresses;
 mod ancestry;
@@ -12,8 +13,10 @@ mod announcing;
 mod asking;
 mod callers;
 mod problems;
+mod relatives;
 mod rivals;
 mod superseded;
+mod takeover;
 mod turn;
 mod unfence;
 
@@ -25,14 +28,18 @@ use tokio::time::Instant;
 
 use self::addresses::{AddressToAsk, Addresses, Claim};
 use self::asking::Heard;
+pub use self::relatives::Notice;
+use self::relatives::{Relatives, Source};
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
+use self::takeover::Start;
+pub(super) use self::takeover::load_takeover;
 use self::turn::{GIVE_WAY_TIMEOUT, ServingState};
 pub(super) use self::unfence::load_overruled;
 use super::Inner;
 use super::checks::DAY_MS;
 use crate::history::{History, MemberList};
-use crate::peer::announcement::{Announcement, Overruled, Standing, Superseded};
+use crate::peer::announcement::{Announcement, Overruled, Standing, Superseded, Takeover};
 use crate::types::{ClusterId, Member, NodeId};
 
 /// The pause between two rounds of questions.
@@ -85,6 +92,12 @@ pub(super) struct OtherClusters {
     /// When a cluster last served at the ancestor's addresses, and which.
     ancestor_served: Option<(Instant, ClusterId)>,
     has_heard_ancestor: bool,
+    relatives: Relatives,
+    takeover: Takeover,
+    /// `None` until this node has first asked the other members.
+    start: Option<Start>,
+    /// The relative elsewhere to which this node gives way, even before that is stored.
+    replaced_by: Option<ClusterId>,
 }
 
 /// A rival, as it was last heard at one address or from one caller.
@@ -106,6 +119,7 @@ impl OtherClusters {
         history: History,
         overruled: Vec<Overruled>,
         superseded: Option<Superseded>,
+        takeover: Takeover,
     ) -> Self {
         let now = Instant::now();
         Self {
@@ -127,6 +141,10 @@ impl OtherClusters {
             ancestor_asked_at: None,
             ancestor_served: None,
             has_heard_ancestor: false,
+            relatives: Relatives::default(),
+            takeover,
+            start: None,
+            replaced_by: None,
         }
     }
 
@@ -171,6 +189,9 @@ impl OtherClusters {
         let is_relative = own.is_some_and(|own| own.is_related_to(&theirs));
         if is_relative && target.is_ancestors && !theirs.is_drill {
             self.has_heard_ancestor = true;
+            if target.claim == Claim::None {
+                self.relatives.hear(Source::Answer, theirs.clone());
+            }
             if theirs.standing == Standing::Serving {
                 self.ancestor_served = Some((Instant::now(), cluster));
             }
@@ -211,7 +232,9 @@ impl OtherClusters {
         let mut winners = rivals.clone();
         winners.retain(|rival| rival.fences(own) && !self.is_overruled(rival, own));
 
-        let next = if winners.is_empty() && self.superseded_after(own.used_at_ms).is_none() {
+        let is_replaced =
+            self.replaced_by.is_some() || self.superseded_after(own.used_at_ms).is_some();
+        let next = if winners.is_empty() && !is_replaced {
             let mut awaited = rivals.clone();
             awaited.retain(|rival| !self.may_serve_beside(&rival.announcement));
             self.serving_state.next(own, &awaited, self.asked_at, is_in_step)
@@ -297,6 +320,7 @@ impl Inner {
     /// now on.
     pub(super) async fn ask_before_serving(&self) {
         let began = Instant::now();
+        self.note_start();
         self.others.lock().listening_since = Some(began);
         loop {
             self.look_for_other_clusters().await;
@@ -341,6 +365,7 @@ impl Inner {
             .map(|target| async { (&*target, self.ask_address(target, own.as_ref()).await) });
         let answers = join_all(questions).await;
 
+        self.heed_successors().await;
         if let Some(record) = self.end_round(began, &addresses, answers) {
             self.learn_superseded(record).await;
         }

@@ -16,7 +16,7 @@ use super::clones::{Clones, watch_own_address};
 use super::failover::{Failover, watch_leader};
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
-use super::other_clusters::{OtherClusters, load_overruled, load_superseded};
+use super::other_clusters::{OtherClusters, load_overruled, load_superseded, load_takeover};
 use super::probes;
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
@@ -89,6 +89,7 @@ impl Node {
         let history = History::load(&log).map_err(std::io::Error::from)?;
         snapshots.predecessors.lock().clone_from(&history.predecessors);
         let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
+        let takeover = load_takeover(&log).map_err(std::io::Error::from)?;
         let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
 
         // Start consensus.
@@ -147,7 +148,7 @@ impl Node {
             member_since: Mutex::new(Instant::now()),
             answers: Mutex::default(),
             monitor: Monitor::new(parts.id, parts.clock, parts.configured, &parts.tuning),
-            others: Mutex::new(OtherClusters::new(history, overruled, superseded)),
+            others: Mutex::new(OtherClusters::new(history, overruled, superseded, takeover)),
             clones,
             probes: Mutex::new(records),
             failover: Failover::new(&parts.tuning, patience),

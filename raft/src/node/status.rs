@@ -240,6 +240,7 @@ impl Inner {
             has_data: self.has_data(),
             overruled: self.overruled(),
             superseded: self.superseded(),
+            takeover: self.takeover(),
             notes: self.gossip.notes(),
             stall_ms: self.stall_ms.load(Ordering::Relaxed),
         }
@@ -335,6 +336,7 @@ impl Inner {
         if let Err(error) = self.learn_overruled(&report.overruled).await {
             tracing::warn!(%error, "cannot store which clusters the operator has overruled");
         }
+        self.learn_takeover(&report.takeover).await;
         if let Some(record) = report.superseded {
             self.learn_superseded(record).await;
         }

@@ -6,6 +6,7 @@
 //! An answer names no address. Both are JSON, so that builds with more or fewer fields read each
 //! other's.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::time::Duration;
 
@@ -71,6 +72,9 @@ pub(crate) struct Announcement {
     /// beside a live cluster, and nothing is lost if it gives way.
     #[serde(default)]
     pub(crate) is_successor: bool,
+    /// See [`Takeover::at_ms`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) took_over_at_ms: Option<u64>,
     /// The operator's latest decisions for this cluster.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) overruled: Vec<Overruled>,
@@ -181,6 +185,22 @@ pub(crate) struct Superseded {
     pub(crate) by: ClusterId,
     /// Its precedence; in a record of version 0.4, the time of its last write.
     pub(crate) written_at_ms: u64,
+}
+
+/// What a cluster remembers of takeovers, its own and those of others.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Takeover {
+    /// When this restored cluster became the real one, in milliseconds since the epoch.
+    pub(crate) at_ms: Option<u64>,
+    /// The restores that claimed this cluster's place while it served.
+    pub(crate) served_beside: BTreeSet<ClusterId>,
+}
+
+impl Takeover {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 /// The asking node's own announcement. It comes with a question to an address that this node's

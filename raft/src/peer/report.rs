@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec;
 use crate::history::History;
-use crate::peer::announcement::{Overruled, Standing, Superseded};
+use crate::peer::announcement::{Overruled, Standing, Superseded, Takeover};
 use crate::types::{FIRST_FORMAT, NodeId};
 
 /// The only version that sends no report.
@@ -76,6 +76,8 @@ pub(crate) struct NodeReport {
     pub(crate) overruled: Vec<Overruled>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) superseded: Option<Superseded>,
+    #[serde(default, skip_serializing_if = "Takeover::is_empty")]
+    pub(crate) takeover: Takeover,
     /// See [`Node::set_notes`](crate::Node::set_notes).
     #[serde(default)]
     pub(crate) notes: String,

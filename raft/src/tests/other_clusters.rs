@@ -2,6 +2,7 @@
 //! machines.
 
 mod descent;
+mod elsewhere;
 mod proof;
 
 use std::collections::{BTreeMap, BTreeSet};

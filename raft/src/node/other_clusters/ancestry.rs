@@ -65,6 +65,13 @@ impl Node {
 }
 
 impl Inner {
+    /// The cluster that this one was restored from, unless this one is a drill.
+    pub(super) fn real_ancestor(&self) -> Option<ClusterId> {
+        let history = &self.others.lock().history;
+        let is_drill = history.ancestor.as_ref()?.is_copy;
+        if is_drill { None } else { Some(history.predecessors.first()?.cluster) }
+    }
+
     /// The cluster's history, unless it is empty.
     pub(in crate::node) fn history(&self) -> Option<History> {
         Some(self.others.lock().history.clone()).filter(|history| !history.is_empty())

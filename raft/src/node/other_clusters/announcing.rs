@@ -29,7 +29,7 @@ impl Inner {
     }
 
     /// Whether this cluster was restored, and clients have used it since.
-    fn is_successor(&self) -> bool {
+    pub(super) fn is_successor(&self) -> bool {
         let Some(ancestor) = self.others.lock().history.ancestor.clone() else {
             return false;
         };
@@ -100,6 +100,7 @@ impl Inner {
             has_data,
             is_drill: ancestor.is_some_and(|ancestor| ancestor.is_copy),
             is_successor,
+            took_over_at_ms: others.takeover.at_ms,
             overruled: others.latest_decisions(),
         })
     }

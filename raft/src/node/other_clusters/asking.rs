@@ -49,6 +49,7 @@ pub(super) fn without_claim(cluster: ClusterId) -> Announcement {
         has_data: false,
         is_drill: false,
         is_successor: false,
+        took_over_at_ms: None,
         overruled: Vec::new(),
     }
 }
@@ -62,8 +63,9 @@ impl Inner {
         own: Option<&Announcement>,
     ) -> Heard {
         let deadline = Instant::now() + ADDRESS_TIMEOUT;
+        let has_claim = target.claim != Claim::None;
         let caller = match own {
-            Some(own) if target.claim != Claim::None => Some(AskingNode {
+            Some(own) if has_claim || own.took_over_at_ms.is_some() => Some(AskingNode {
                 node: self.id(),
                 announcement: own.clone(),
                 to: target.peer.clone(),
@@ -76,7 +78,9 @@ impl Inner {
         // The cached address of a name may have gone to another machine, on which this cluster has
         // no claim.
         let question = match &caller {
-            Some(caller) if !dns::is_stale(&target.peer) => caller.seal(&self.peers.keys.own()),
+            Some(caller) if has_claim && !dns::is_stale(&target.peer) => {
+                caller.seal(&self.peers.keys.own())
+            }
             _ => Bytes::new(),
         };
         let heard = timeout_at(deadline, self.send_question(target, question))
@@ -87,10 +91,12 @@ impl Inner {
         };
 
         // A relative may have another secret, so it is also called with the keys that it may share.
-        if let Some(caller) = caller
+        if let Some(mut caller) = caller
             && caller.announcement.cluster != theirs.cluster
             && caller.announcement.is_related_to(theirs)
         {
+            // Without a claim on the address, the call only tells of the takeover.
+            caller.is_reserved = has_claim;
             let _ = timeout_at(deadline, self.call_relative(caller, theirs)).await;
         }
 
@@ -115,9 +121,8 @@ impl Inner {
         heard.unwrap_or(Heard::Nothing)
     }
 
-    /// Claims a relative's address, once with each key that the node there may share with this one.
-    async fn call_relative(&self, mut caller: AskingNode, theirs: &Announcement) {
-        caller.is_reserved = true;
+    /// Calls a relative, once with each key that the node there may share with this one.
+    async fn call_relative(&self, caller: AskingNode, theirs: &Announcement) {
         let keys = self.keys_shared_with(theirs);
         let call = |key| self.peers.transport.ask(&caller.to, caller.seal(key));
         join_all(keys.iter().map(call)).await;

@@ -8,6 +8,7 @@
 use std::collections::BTreeSet;
 
 use super::Sighting;
+use super::relatives::Source;
 use super::rivals::Rival;
 use crate::history::Predecessor;
 use crate::node::Inner;
@@ -60,12 +61,6 @@ impl Inner {
             return;
         }
 
-        // An address that the caller has only inherited may since have gone to an unrelated
-        // cluster.
-        if caller.member_disk.is_none() && !caller.is_reserved {
-            return;
-        }
-
         // A restore at an address that its backup does not know learns only from the call that it
         // is in a member's place. Any other call for an unknown address may have been replayed by
         // the node there.
@@ -74,6 +69,15 @@ impl Inner {
         let keys = self.keys_shared_with(&caller.announcement);
         let is_proven =
             is_for_us && keys.iter().any(|key| AskingNode::is_sealed_with(question, key));
+
+        // An address that the caller has only inherited may since have gone to an unrelated
+        // cluster. A caller that has taken over elsewhere does not claim the address at all.
+        if caller.member_disk.is_none() && !caller.is_reserved {
+            if is_proven && caller.announcement.took_over_at_ms.is_some() {
+                self.others.lock().relatives.hear(Source::Call, caller.announcement);
+            }
+            return;
+        }
 
         let is_heard = is_proven || (is_ancestor && self.is_alone()) || self.trusts_callers();
         if !is_heard {

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::relatives::Relative;
 use super::turn::ServingState;
 use super::{OtherClusters, Sighting};
 use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::history::Ancestor;
 use crate::node::Inner;
-use crate::node::checks::name_nodes;
-use crate::peer::announcement::Announcement;
+use crate::node::checks::{DAY_MS, name_nodes};
+use crate::peer::announcement::{Announcement, SUCCESSOR_PRECEDENCE};
 use crate::types::{ClusterId, NodeId};
 
 /// How long the members may take to agree that a node was removed.
@@ -108,6 +109,34 @@ fn advice_when_serving(own: &Announcement, theirs: &Announcement, is_out_of_step
     }
 }
 
+/// Describes a relative at other addresses that claims the place of a cluster that serves on.
+fn describe_claimant(cluster: ClusterId) -> String {
+    format!(
+        "another cluster ({cluster}) was restored from this one and taken into use while this one \
+         served, so both can book the same desks. To keep the other, save this one's writes with \
+         `mesto backup FILE --local`, and stop it. To keep this one, stop the other, and run \
+         `mesto cluster unfence --rival {cluster}` on this machine"
+    )
+}
+
+/// Describes a relative that runs at other addresses, and does not claim this cluster's place.
+fn describe_running(theirs: &Announcement) -> String {
+    let cluster = theirs.cluster;
+    if theirs.gives_way {
+        return format!(
+            "another cluster ({cluster}) with the same origin runs elsewhere, and has given way. To \
+             end this alarm, stop its nodes. It may hold writes that this one lacks, which \
+             `mesto backup FILE --local` saves there"
+        );
+    }
+    format!(
+        "another cluster ({cluster}) with the same origin runs elsewhere, so both can book the same \
+         desks. Save the writes of one with `mesto backup FILE --local`, and stop it. To keep this \
+         one if you cannot stop the other, run \
+         `mesto cluster unfence --rival {cluster} --accept-double-bookings` on this machine"
+    )
+}
+
 impl Inner {
     /// Whether this node must ask the other addresses again before it serves, as after a pause of
     /// its process.
@@ -118,9 +147,63 @@ impl Inner {
     /// Returns the first of the problems that another cluster causes.
     pub(in crate::node) fn other_cluster(&self) -> Option<HealthProblem> {
         self.removed_majority()
+            .or_else(|| self.winner_elsewhere())
             .or_else(|| self.absent_winner())
             .or_else(|| self.rival_problem())
             .or_else(|| self.pause_problem())
+            .or_else(|| self.relative_problem())
+            .or_else(|| self.shipping_ancestor())
+    }
+
+    /// Reports the relative to which this node gives way, unless that is a rival at its addresses.
+    fn winner_elsewhere(&self) -> Option<HealthProblem> {
+        let others = self.others.lock();
+        let cluster = others.replaced_by.filter(|_| others.rival.is_none())?;
+        let message = format!(
+            "another cluster ({cluster}) has taken this one's place, so this node does not serve. \
+             To keep the other, save this one's last writes with `mesto backup FILE --local`, and \
+             stop this node for good. To keep this one and give up the other's bookings, stop the \
+             other, and run `mesto cluster unfence --rival {cluster}` on this machine"
+        );
+        Some(problem(Severity::Refusing, message))
+    }
+
+    /// Reports a relative at other addresses that claims this cluster's place, or that runs while
+    /// people use this cluster.
+    pub(super) fn relative_problem(&self) -> Option<HealthProblem> {
+        let (own, relatives) = self.relatives()?;
+        if let Some(claimant) = relatives.iter().find(|relative| relative.claims_place_of(&own)) {
+            return Some(problem(
+                Severity::Warning,
+                describe_claimant(claimant.announcement.cluster),
+            ));
+        }
+
+        let running = relatives.into_iter().find(Relative::runs)?;
+        let is_in_use = own.has_writes_to_lose() || own.took_over_at_ms.is_some();
+        is_in_use.then(|| problem(Severity::Warning, describe_running(&running.announcement)))
+    }
+
+    /// Reports for a day that the ancestor has shipped, since an idle cluster ships nothing.
+    fn shipping_ancestor(&self) -> Option<HealthProblem> {
+        let cluster = self.real_ancestor()?;
+        let shipped_ms = self.others.lock().relatives.shipped_without_notice_ms(cluster)?;
+        let ago_ms = self.monitor.now_ms().abs_diff(shipped_ms);
+        let is_dismissed = self.overruled().iter().any(|decision| {
+            decision.cluster == cluster
+                && decision.precedence() - SUCCESSOR_PRECEDENCE >= shipped_ms
+        });
+        if is_dismissed || ago_ms >= DAY_MS || !self.is_successor() {
+            return None;
+        }
+
+        let message = format!(
+            "the cluster that this one was restored from ({cluster}) wrote to the backup archive {} \
+             ago, so both may book the same desks. To keep this one, stop the other, and run \
+             `mesto cluster unfence --rival {cluster}` on this machine",
+            describe_ms(ago_ms)
+        );
+        Some(problem(Severity::Warning, message))
     }
 
     fn pause_problem(&self) -> Option<HealthProblem> {

@@ -9,6 +9,7 @@ use mesto_storage::Log;
 
 use super::OtherClusters;
 use super::asking::without_claim;
+use super::relatives::Relative;
 use super::rivals::Rival;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::errors::broken;
@@ -66,12 +67,20 @@ impl Node {
             let ours = inner.peers.identity.cluster().ok_or(ControlError::NotInitialized)?;
             let refuse = |why: String| Err(ControlError::Refused(why));
 
-            // The rival is one that this node sees, or the absent one that has superseded it.
+            // The rival is one that this node sees here or elsewhere, or an absent one: that which
+            // has superseded it, or its ancestor.
             let superseded = inner.superseded();
+            let ancestor = inner.real_ancestor();
             let seen = inner.others.lock().rivals();
-            let absent = superseded.map(|record| without_claim(record.by));
-            let mut known = seen.into_iter().map(|seen| seen.announcement).chain(absent);
-            let Some(theirs) = known.find(|theirs| theirs.cluster.to_string() == rival) else {
+            let relatives = inner.relatives().map(|(_, all)| all).unwrap_or_default();
+            let absent = superseded.map(|record| record.by).into_iter().chain(ancestor);
+            let mut known: Vec<Announcement> =
+                seen.into_iter().map(|seen| seen.announcement).collect();
+            known.extend(relatives.iter().map(Relative::as_of_now));
+            known.extend(absent.map(without_claim));
+
+            let Some(theirs) = known.into_iter().find(|theirs| theirs.cluster.to_string() == rival)
+            else {
                 return refuse(
                     "no cluster with that id is at this one's addresses; `mesto doctor` names the rival, if there is one".to_owned(),
                 );
@@ -98,6 +107,10 @@ impl Node {
                 return refuse(format!(
                     "{MAX_OVERRULED} clusters are overruled already: stop the rival instead"
                 ));
+            }
+
+            if ancestor == Some(theirs.cluster) {
+                self.take_over().await;
             }
             Ok(())
         })

@@ -1,0 +1,176 @@
+//! Related clusters at other addresses, such as a server and its restore on another machine.
+//!
+//! A restore asks its ancestor's addresses, and calls them once it has taken over. Single servers
+//! often cannot reach each other, so each also leaves a [`Notice`] in the backup archive. It is
+//! renewed while the two are in conflict, which shows that its cluster still runs.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use tokio::time::Instant;
+
+use super::ANCESTOR_TIME;
+use crate::node::{Inner, Node};
+use crate::peer::announcement::{Announcement, Standing};
+use crate::types::ClusterId;
+
+const MAX_HEARD: usize = 32;
+
+/// A cluster's announcement in written form, for relatives that cannot call it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Notice {
+    announcement: Announcement,
+    /// The writer's wall clock, in milliseconds since the epoch.
+    at_ms: u64,
+}
+
+impl Notice {
+    /// Whether both claim the same, so that this one need not replace the other.
+    #[must_use]
+    pub fn repeats(&self, other: &Self) -> bool {
+        let own = &self.announcement;
+        let other = &other.announcement;
+        own.took_over_at_ms == other.took_over_at_ms
+            && own.is_successor == other.is_successor
+            && own.overruled == other.overruled
+    }
+}
+
+/// How a relative was heard on the network.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Source {
+    /// It answered at an address of the ancestor, which may be anybody's by now.
+    Answer,
+    /// It called with proof.
+    Call,
+}
+
+#[derive(Clone)]
+pub(super) struct Relative {
+    pub(super) announcement: Announcement,
+    is_proven: bool,
+    runs_until: Instant,
+}
+
+impl Relative {
+    pub(super) fn runs(&self) -> bool {
+        Instant::now() < self.runs_until
+    }
+
+    /// Its announcement, as that of a cluster that does not serve if it has fallen silent.
+    pub(super) fn as_of_now(&self) -> Announcement {
+        let standing = if self.runs() { self.announcement.standing } else { Standing::Stalled };
+        Announcement { standing, ..self.announcement.clone() }
+    }
+
+    /// Whether the operator has decided for it, and against `own`.
+    pub(super) fn has_overruled(&self, own: &Announcement) -> bool {
+        self.announcement.overruled.iter().any(|decision| decision.cluster == own.cluster)
+    }
+
+    /// Whether it claims the place of `own`. A sibling does so only by the operator's decision,
+    /// because the notice of an abandoned restore stays in the archive.
+    pub(super) fn claims_place_of(&self, own: &Announcement) -> bool {
+        let theirs = &self.announcement;
+        let is_heir =
+            theirs.took_over_at_ms.is_some() && theirs.predecessors.contains(&own.cluster);
+        self.is_proven && theirs.replaces(own) && (is_heir || self.has_overruled(own))
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Relatives {
+    heard: BTreeMap<(ClusterId, Source), Relative>,
+    /// Those with a notice in the archive, each with its time.
+    archived: BTreeMap<ClusterId, (u64, Relative)>,
+    /// See [`Node::set_ancestor_shipped`].
+    ancestor_shipped_ms: Option<u64>,
+}
+
+impl Relatives {
+    pub(super) fn hear(&mut self, source: Source, announcement: Announcement) {
+        // A claim holds while its cluster is down, but an answer tells only that one runs.
+        self.heard.retain(|_, known| known.is_proven || known.runs());
+
+        let key = (announcement.cluster, source);
+        if self.heard.len() < MAX_HEARD || self.heard.contains_key(&key) {
+            let is_proven = source == Source::Call;
+            let runs_until = Instant::now() + ANCESTOR_TIME;
+            self.heard.insert(key, Relative { announcement, is_proven, runs_until });
+        }
+    }
+
+    /// When the `ancestor` last shipped, unless its notice tells better whether it runs.
+    pub(super) fn shipped_without_notice_ms(&self, ancestor: ClusterId) -> Option<u64> {
+        self.ancestor_shipped_ms.filter(|_| !self.archived.contains_key(&ancestor))
+    }
+}
+
+impl Node {
+    /// The notice to leave in the archive; `None` if this cluster has nothing to tell.
+    pub fn notice(&self) -> Option<Notice> {
+        let inner = &self.inner;
+        let has_news = self.has_taken_over()
+            || !inner.overruled().is_empty()
+            || inner.relative_problem().is_some();
+        if !has_news {
+            return None;
+        }
+
+        let announcement = inner.announcement(&inner.addresses()).filter(|own| !own.is_drill)?;
+        Some(Notice { announcement, at_ms: inner.monitor.now_ms() })
+    }
+
+    /// Takes all notices in the archive. A cluster whose notice is new counts as running for
+    /// `lifetime`.
+    pub fn set_notices(&self, notices: Vec<Notice>, lifetime: Duration) {
+        let now = Instant::now();
+        let now_ms = self.inner.monitor.now_ms();
+        let restored_at_ms = self.ancestor().map_or(0, |ancestor| ancestor.restored_at_ms);
+
+        let archived = &mut self.inner.others.lock().relatives.archived;
+        let before = std::mem::take(archived);
+        for Notice { announcement, at_ms } in notices {
+            // Only the first sight of a notice relies on the other cluster's clock.
+            let age = Duration::from_millis(now_ms.abs_diff(at_ms));
+            let runs_until = match before.get(&announcement.cluster) {
+                Some((known_ms, known)) if *known_ms == at_ms => known.runs_until,
+                Some(_) => now + lifetime,
+                None if at_ms > restored_at_ms => now + lifetime.saturating_sub(age),
+                None => now,
+            };
+            let cluster = announcement.cluster;
+            archived
+                .insert(cluster, (at_ms, Relative { announcement, is_proven: true, runs_until }));
+        }
+    }
+
+    /// Tells the node when the ancestor's archive last grew. That is the only sign of an
+    /// unreachable ancestor whose release leaves no notice.
+    pub fn set_ancestor_shipped(&self, at_ms: Option<u64>) {
+        self.inner.others.lock().relatives.ancestor_shipped_ms = at_ms;
+    }
+}
+
+impl Inner {
+    /// This cluster's announcement and its known relatives, the running ones first. `None` if it
+    /// knows no other cluster. A drill is nobody's relative.
+    pub(super) fn relatives(&self) -> Option<(Announcement, Vec<Relative>)> {
+        let mut all: Vec<Relative> = {
+            let known = &self.others.lock().relatives;
+            let archived = known.archived.values().map(|(_, relative)| relative);
+            known.heard.values().chain(archived).cloned().collect()
+        };
+        if all.is_empty() {
+            return None;
+        }
+
+        let own = self.announcement(&self.addresses()).filter(|own| !own.is_drill)?;
+        all.retain(|Relative { announcement: theirs, .. }| {
+            theirs.cluster != own.cluster && !theirs.is_drill && own.is_related_to(theirs)
+        });
+        all.sort_by_key(|relative| !relative.runs());
+        Some((own, all))
+    }
+}
