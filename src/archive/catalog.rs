@@ -3,6 +3,7 @@
 //! ```text
 //! CLUSTER/bases/INDEX-TIME-WRITTEN.base
 //! CLUSTER/log/2026-11-30T03/FIRST-LAST-TIME.PREVIOUS-HASH.log
+//! CLUSTER/notice/notice.json
 //! ```
 //!
 //! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It does
@@ -138,7 +139,7 @@ impl Base {
 #[derive(Clone)]
 pub(crate) struct Archive {
     pub(crate) location: Location,
-    store: Arc<dyn ArchiveStore>,
+    pub(super) store: Arc<dyn ArchiveStore>,
 }
 
 impl Archive {
@@ -167,11 +168,18 @@ impl Archive {
 
     /// The folders of one cluster, if this is the place that holds them.
     pub(super) fn folders_of(&self, cluster: &str) -> anyhow::Result<Vec<String>> {
+        Ok(self.split_folders(cluster)?.0)
+    }
+
+    /// The folders of one cluster, and those of all others.
+    pub(super) fn split_folders(
+        &self,
+        cluster: &str,
+    ) -> anyhow::Result<(Vec<String>, Vec<String>)> {
         let mut folders = self.store.folders("")?;
-        folders
-            .retain(|name| FolderName::parse(name).is_some_and(|folder| folder.cluster == cluster));
+        folders.retain(|name| FolderName::parse(name).is_some());
         folders.sort();
-        Ok(folders)
+        Ok(folders.into_iter().partition(|name| name.starts_with(cluster)))
     }
 
     /// The last index, and when the newest file was written. `None` if there is no file.

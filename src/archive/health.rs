@@ -58,6 +58,8 @@ pub(super) struct ArchiveHealth {
     pub(super) base_written_ms: u64,
     /// Whether the archive is on the file system of this node's data.
     pub(super) is_on_data_disk: bool,
+    /// Whether other clusters have folders in the same place. Only a leader looks.
+    pub(super) has_neighbours: bool,
     /// Applied indexes after `index`, each with the time when it was first seen.
     unshipped: VecDeque<(u64, Instant)>,
     /// For each task that fails, since when, and the latest cause.
@@ -264,6 +266,11 @@ impl BackupMetrics {
     pub(crate) fn is_working(&self) -> bool {
         let health = self.0.lock();
         health.has_caught_up && health.failing.iter().all(Option::is_none)
+    }
+
+    /// Whether this node, as the leader, has seen the folder of another cluster beside its own.
+    pub(crate) fn has_neighbours(&self) -> bool {
+        self.0.lock().has_neighbours
     }
 
     pub(crate) fn summary(&self) -> BackupSummary {

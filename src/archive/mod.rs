@@ -22,6 +22,7 @@ mod inventory;
 mod location;
 mod maintenance;
 mod marker;
+pub(crate) mod notices;
 mod peers;
 mod retention;
 mod s3;

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use mesto_booking::gate;
 use mesto_raft::Node;
 use mesto_service::Service;
-use tokio::sync::watch;
+use tokio::sync::{oneshot, watch};
 
 use super::settings::{Drill, LiveSettings};
 use super::supervisor::{CHECK_INTERVAL, supervise};
@@ -70,6 +70,8 @@ impl Backup {
             node.set_backup_problem(Some(format!("continuous backup cannot start: {error:#}")));
         }
 
+        store_state(node).await;
+
         // A sender that is gone means the same.
         let _ = stop.wait_for(|stop| *stop).await;
 
@@ -84,6 +86,21 @@ impl Backup {
         loop {
             self.differs.store(voters_may_differ(&service), Ordering::Relaxed);
             tokio::time::sleep(CHECK_INTERVAL).await;
+        }
+    }
+}
+
+/// Makes the applied state durable. After a crash, a node without a majority knows only that, and
+/// looks for a successor in the archive that it names.
+async fn store_state(node: &Node) {
+    let (done, written) = oneshot::channel();
+    node.state().persist(Box::new(|result| drop(done.send(result))));
+
+    // A state that cannot be written ends the node.
+    if let Ok(Ok(())) = written.await {
+        let node = node.clone();
+        if let Ok(Err(error)) = tokio::task::spawn_blocking(move || node.state().flush()).await {
+            tracing::warn!(%error, "cannot store the settings of the backup");
         }
     }
 }

@@ -24,6 +24,7 @@ mod listen;
 mod mail;
 mod metrics;
 mod notes;
+mod notices;
 mod outbound;
 mod reload;
 mod replica;

@@ -15,6 +15,7 @@ use mesto_service::{Service, data_keys::DataKeys, mail::MailQueue, replica::Repl
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
+use super::notices::Notices;
 use super::settings::{Drill, LiveSettings};
 use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, webhooks};
 use crate::archive::BackupMetrics;
@@ -104,6 +105,10 @@ impl Outbound {
         self.settings.current().origin.public_url.clone()
     }
 
+    pub(super) fn notices(&self) -> Notices {
+        Notices::new(self.backup.node.clone(), Arc::clone(&self.settings), self.backup_metrics())
+    }
+
     /// Starts the tasks that need the service.
     pub(super) fn serve(&mut self, service: &Arc<Service>) {
         let settings = || Arc::clone(&self.settings);
@@ -115,6 +120,7 @@ impl Outbound {
         service().set_configurator(settings());
         self.watchers = vec![
             tokio::spawn(Arc::clone(&self.drill).watch(settings())),
+            tokio::spawn(self.notices().run()),
             tokio::spawn(self.backup.clone().compare_settings(service())),
             tokio::spawn(mail().pass_on(node(), service())),
             tokio::spawn(super::handover::watch(node(), service(), self.backup_metrics())),

@@ -92,6 +92,8 @@ pub async fn serve(
     let newcomer_setup =
         joining::setup(&local.config, &reloader.started_with, &local.secrets, &local.folder)?;
     let peers = PeerServer::start(consensus, peer_listener, &local, newcomer_setup);
+    progress.step("looking in the backup archive for a cluster that has replaced this one");
+    outbound.notices().read_at_start().await;
     let membership = Membership::establish(&local, &progress).await?;
     warn_if_without_cluster(&membership);
 

@@ -99,7 +99,9 @@ impl Shipper {
             Some(root) => root.clone(),
             None => Archive::open(settings.location.clone(), &settings.s3)?,
         };
-        let mut folders = branching.root.insert(root).folders_of(&branching.cluster)?;
+        let (mut folders, neighbours) =
+            branching.root.insert(root).split_folders(&branching.cluster)?;
+        self.run.update(|health| health.has_neighbours = !neighbours.is_empty());
 
         // If this node's own folder has vanished, the archive must be listed again.
         let branch = &branching.branch;

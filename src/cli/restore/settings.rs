@@ -67,9 +67,13 @@ impl RestoredSettings {
         ];
         if !self.values.is_empty() {
             lines.push(
-                "restored settings stay off while the old cluster serves or its archive grows; for a drill, use --copy".to_owned(),
+                "restored settings stay off while the old cluster serves or its archive grows"
+                    .to_owned(),
             );
         }
+        lines.push(
+            "once it has run alone and somebody uses it, this cluster takes the old one's place; for a drill, use --copy".to_owned(),
+        );
         lines
     }
 }

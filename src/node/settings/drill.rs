@@ -2,7 +2,8 @@
 //! their webhooks.
 //!
 //! `mesto restore --copy` says so. Without it, the restored settings stay off while the old cluster
-//! shows signs of life: it serves at its addresses, or its archive grows.
+//! shows signs of life: it serves at its addresses, or its archive grows. A restore that has been
+//! alone, and is then used, takes over: its settings stay on whatever the old cluster does.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -46,6 +47,11 @@ pub(in crate::node) struct AncestorSigns {
     /// Whether the old cluster has been quiet for a day. This is then the real one, whatever runs
     /// at the old addresses later.
     is_gone: bool,
+    /// When its archive was last seen to grow.
+    shipped_at_ms: Option<u64>,
+    /// Set when this cluster first found itself alone. If anybody uses it after this index, it takes
+    /// over.
+    alone_after: Option<u64>,
 }
 
 impl AncestorSigns {
@@ -88,12 +94,22 @@ impl AncestorSigns {
         };
 
         match self.archive_end.replace(index) {
-            Some(known) if index > known => self.note_life(now_ms + lasts_ms, now_ms),
+            Some(known) if index > known => {
+                self.shipped_at_ms = Some(now_ms);
+                self.note_life(now_ms + lasts_ms, now_ms);
+            }
             None if index > ancestor.index && since_restore.contains(&written_ms) => {
                 self.note_life(written_ms + EARLY_WRITE_MS, now_ms);
             }
             _ => {}
         }
+    }
+
+    /// Notes that this cluster is alone at the index `applied`. Writes that it took beside the old
+    /// cluster were those of a drill, and do not count when that cluster goes down.
+    fn note_alone(&mut self, ancestor: &Ancestor, applied: u64) {
+        let has_seen_life = self.alive_until_ms > 0;
+        self.alone_after.get_or_insert(if has_seen_life { applied } else { ancestor.index });
     }
 
     /// Counts how long the old cluster has been quiet, and takes it for gone after a day.
@@ -113,14 +129,14 @@ impl AncestorSigns {
 /// When the old cluster's archive is read next.
 struct ArchiveSchedule {
     look_at: Instant,
-    /// The additional wait if the archive is in a bucket.
+    /// The additional wait if the archive is in a bucket, or the old cluster is gone.
     bucket_interval: Duration,
 }
 
 impl ArchiveSchedule {
-    fn advance(&mut self, location: &Location) {
+    fn advance(&mut self, location: &Location, is_gone: bool) {
         self.look_at = Instant::now() + LOOK_INTERVAL;
-        if matches!(location, Location::S3 { .. }) {
+        if is_gone || matches!(location, Location::S3 { .. }) {
             self.look_at += self.bucket_interval;
             self.bucket_interval = (4 * self.bucket_interval).min(BUCKET_INTERVAL_MAX);
         }
@@ -140,10 +156,14 @@ impl Drill {
         Arc::new(Self { node, notes, has_looked })
     }
 
-    /// The id of the old cluster, while it serves.
+    /// The id of the old cluster, while it serves and this one has not taken over.
     pub(super) fn serving_ancestor(&self) -> Option<String> {
         let ancestor = self.node.ancestor()?;
-        if self.node.ancestor_serves() { Some(ancestor.cluster) } else { None }
+        if self.node.ancestor_serves() && !self.node.has_taken_over() {
+            Some(ancestor.cluster)
+        } else {
+            None
+        }
     }
 
     /// Whether this node does not serve because of another cluster at its addresses, or because it
@@ -155,10 +175,16 @@ impl Drill {
         })
     }
 
+    /// Whether this is known to be no drill.
+    fn is_real(&self) -> bool {
+        self.node.has_taken_over() || self.notes.lock().ancestor.is_gone
+    }
+
     /// Whether this is a restored cluster that does not know yet whether it is alone.
     pub(in crate::node) fn is_starting(&self) -> bool {
-        let is_gone = self.notes.lock().ancestor.is_gone;
-        !is_gone && !self.has_looked.load(Ordering::Relaxed) && self.node.ancestor().is_some()
+        !self.is_real()
+            && !self.has_looked.load(Ordering::Relaxed)
+            && self.node.ancestor().is_some()
     }
 
     /// Returns which settings must stay off at this moment.
@@ -168,7 +194,7 @@ impl Drill {
         };
 
         let signs = self.notes.lock().ancestor.clone();
-        let may_be_alive = !signs.is_gone
+        let may_be_alive = !self.is_real()
             && (!self.has_looked.load(Ordering::Relaxed)
                 || self.node.ancestor_serves()
                 || signs.is_alive(SystemClock.now_ms()));
@@ -192,10 +218,8 @@ impl Drill {
 
         loop {
             let current = settings.current();
-            let is_gone = self.notes.lock().ancestor.is_gone;
             if let Some(ancestor) = self.node.ancestor()
                 && !ancestor.is_copy
-                && !is_gone
             {
                 self.look_at_addresses();
                 self.look_at_archive(&ancestor, &current, &mut schedule).await;
@@ -204,6 +228,7 @@ impl Drill {
                 let before_ms = checked_ms.replace(now_ms);
                 self.notes.lock().ancestor.note_time(before_ms, now_ms);
                 self.has_looked.store(true, Ordering::Relaxed);
+                self.take_over_if_used(&ancestor).await;
             }
 
             // Read again, because what was just seen of the old cluster may pause or resume a
@@ -219,6 +244,35 @@ impl Drill {
         }
     }
 
+    /// Takes over if somebody has used this cluster since it was first alone.
+    async fn take_over_if_used(&self, ancestor: &Ancestor) {
+        if self.node.has_taken_over() || self.gives_way() {
+            return;
+        }
+
+        let applied = *self.node.applied().borrow();
+        // A node that is not ready may still replay the writes of a drill.
+        if self.pause() == Pause::None && self.node.is_ready() {
+            self.notes.lock().ancestor.note_alone(ancestor, applied);
+        }
+
+        // The leader decides, because a member that has just joined has missed the earlier signs.
+        let alone_after = self.notes.lock().ancestor.alone_after;
+        let Some(index) = alone_after.filter(|_| self.node.vitals().leads) else {
+            return;
+        };
+        if self.node.is_used_after(index) {
+            tracing::info!(
+                old = ancestor.cluster,
+                "this restored cluster is in use, and takes over"
+            );
+            self.node.take_over().await;
+        } else {
+            // The next search need not read these entries again.
+            self.notes.lock().ancestor.alone_after = Some(index.max(applied));
+        }
+    }
+
     /// Notes whether the old cluster responds and serves at its addresses.
     fn look_at_addresses(&self) {
         self.notes.lock().ancestor.was_reachable |= self.node.has_heard_ancestor();
@@ -227,22 +281,20 @@ impl Drill {
         }
     }
 
-    /// Notes where the old cluster's archive ends, if a stored setting came with the restore and a
-    /// look is due.
+    /// Notes where the old cluster's archive ends, if a look is due.
     async fn look_at_archive(
         &self,
         ancestor: &Ancestor,
         current: &Effective,
         schedule: &mut ArchiveSchedule,
     ) {
-        let has_restored = current.oldest_index.is_some_and(|index| index <= ancestor.index);
         let Ok(Some(backup)) = current.config.backup.for_shipper() else {
             return;
         };
-        if !has_restored || Instant::now() < schedule.look_at {
+        if Instant::now() < schedule.look_at {
             return;
         }
-        schedule.advance(&backup.location);
+        schedule.advance(&backup.location, self.notes.lock().ancestor.is_gone);
 
         // An archive that cannot be read is no sign of life.
         if let Ok(Some(end)) = archive::end_of(&backup, &ancestor.cluster).await {
@@ -250,6 +302,10 @@ impl Drill {
             let next_look = schedule.look_at.saturating_duration_since(Instant::now());
             signs.note_archive(ancestor, end, SystemClock.now_ms(), next_look);
         }
+
+        // Of a cluster that can be reached, its answers tell better whether it still runs.
+        let signs = self.notes.lock().ancestor.clone();
+        self.node.set_ancestor_shipped(signs.shipped_at_ms.filter(|_| !signs.was_reachable));
     }
 }
 
@@ -292,6 +348,14 @@ mod tests {
         signs.note_archive(&ancestor(), (61, 0), NOW_MS, BUCKET_INTERVAL_MAX);
         signs.note_serving(NOW_MS);
         assert!(signs.is_alive(NOW_MS + 61 * MINUTE_MS));
+    }
+
+    #[test]
+    fn writes_beside_the_old_cluster_do_not_count_once_it_is_down() {
+        let mut signs = AncestorSigns::default();
+        signs.note_serving(NOW_MS);
+        signs.note_alone(&ancestor(), 70);
+        assert_eq!(signs.alone_after, Some(70));
     }
 
     #[test]

@@ -85,8 +85,6 @@ pub(in crate::node) struct Effective {
     /// The tables that are off because of a [`Pause`].
     pub(in crate::node) paused: Vec<&'static str>,
     pause: Pause,
-    /// The log index of the oldest stored value.
-    pub(super) oldest_index: Option<u64>,
 }
 
 /// The layers of one node's settings.
@@ -131,7 +129,6 @@ impl Effective {
             origin,
             paused,
             pause,
-            oldest_index: stored.config.values.values().map(|value| value.index).min(),
         })
     }
 

@@ -190,10 +190,14 @@ pub const KINDS: [(&str, Severity, &str); 39] = {
 
 /// The remedies that differ for a cluster of one node, which has no other member to copy from or to
 /// wait for.
-pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 5] = [
+pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 6] = [
     (
         "member_down",
         "Start the node. If its data is damaged or gone, move the data directory away, and run `mesto restore` with a backup.",
+    ),
+    (
+        "other_cluster",
+        "Keep the server that has the newest bookings, and point the site's name at it. On the other, save the data with `mesto backup FILE --local`, then stop and disable the service. If the alarm stays, run the `mesto cluster unfence` command that it names.",
     ),
     ("no_majority", "Check this machine's disk and its load."),
     ("writes_stalled", "Check this machine's disk."),

@@ -64,6 +64,15 @@ impl Bucket {
                 self.objects.insert(name.to_owned(), body);
                 [("etag", "\"1\"")].into_response()
             }
+            // Only whole objects are read.
+            "GET" => match self.objects.get(uri.path().trim_start_matches("/bucket/")) {
+                Some(bytes) => {
+                    let range = format!("bytes 0-{}/{}", bytes.len() - 1, bytes.len());
+                    let headers = [("content-range", &*range), ("etag", "\"1\"")];
+                    (StatusCode::PARTIAL_CONTENT, headers, bytes.clone()).into_response()
+                }
+                None => refuse(StatusCode::NOT_FOUND, "NoSuchKey"),
+            },
             // Bulk deletes are refused, as by some real servers.
             "DELETE" => {
                 self.objects.remove(uri.path().trim_start_matches("/bucket/"));

@@ -156,3 +156,29 @@ async fn a_bucket_without_bulk_deletes_is_pruned_one_by_one() {
     cluster.until("the oldest base is removed", is_pruned).await;
     assert!(bucket.lock().objects.contains_key(&base));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
+    let (mut old, bucket) = start(1, Bucket::default()).await;
+    old.person("anna").await;
+    old.shipped().await;
+    let file = old.folder().join("backup");
+    old.done(&["backup", super::text(&file)]);
+    old.kill(1);
+
+    let config = fs::read_to_string(old.config()).expect("our own file");
+    let (settings, _) = config.split_once("[[nodes]]").expect("it has a node");
+    let mut new = Cluster::prepare(1, settings.trim_start_matches("[raft]"));
+    new.set_access_key("first");
+    new.done(&["restore", super::text(&file)]);
+    new.spawn_for_s3(1);
+    new.ready().await;
+    new.space("house", 1).await;
+    new.until("it leaves a notice", || async { bucket.lock().names("notice.json").len() == 1 })
+        .await;
+    new.kill(1);
+
+    old.spawn_for_s3(1);
+    old.until("it replies", || async { bucket.lock().names("notice.json").len() == 2 }).await;
+    assert!(!old.answers(1, "/readyz").await);
+}

@@ -8,6 +8,7 @@ mod forwarding;
 mod handover;
 mod hung_mount;
 mod restore;
+mod takeover;
 
 use std::fs;
 use std::io::Write as _;

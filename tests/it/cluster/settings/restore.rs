@@ -28,7 +28,7 @@ impl Cluster {
         self.until("everything is shipped", is_shipped).await;
     }
 
-    async fn restored(source: &str) -> (Self, String) {
+    pub(super) async fn restored(source: &str) -> (Self, String) {
         let mut cluster = Self::prepare(1, "");
         let printed = cluster.typed(&format!("restore {source}"), "", 0);
         cluster.spawn(1);
@@ -66,8 +66,13 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
         cluster.finding(kind).await;
         cluster.book_one(&anna).await;
         cluster.typed("mail test anna@example.org", "", 1);
-        cluster.typed("cluster status --check", "", 0);
     }
+    // Without the flag, its bookings may be real ones that no backup has.
+    drill.finding("other_cluster").await;
+    for (cluster, code) in [(&old, 0), (&copy, 0), (&drill, 1)] {
+        cluster.typed("cluster status --check", "", code);
+    }
+
     // By the time that these have gone, the drills' emails would have too.
     for sent in 2..=4 {
         old.book_one(&anna).await;

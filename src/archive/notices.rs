@@ -1,0 +1,63 @@
+//! The notices that related clusters leave each other, each in its own folder of the archive.
+//!
+//! A notice is the one file that is replaced. It is not encrypted, because nodes cannot decrypt,
+//! and it tells only what the peer port tells anybody.
+
+use std::io::{self, Write as _};
+
+use anyhow::Context as _;
+use mesto_raft::Notice;
+
+use super::deadline::within_timeout;
+use super::{Archive, ArchiveSettings, FolderName};
+
+const FOLDER: &str = "notice";
+const FILE: &str = "notice/notice.json";
+/// Every notice is padded to this length, so that it can be replaced between a listing and a read.
+const FILE_BYTES: usize = 4_096;
+
+/// Reads the notices of all clusters but `own`. A damaged one is passed over.
+pub(crate) async fn read(settings: &ArchiveSettings, own: String) -> anyhow::Result<Vec<Notice>> {
+    within_timeout(settings, move |settings| {
+        let root = Archive::open(settings.location, &settings.s3)?.store;
+        let mut folders = root.folders("")?;
+        folders.retain(|name| FolderName::parse(name).is_some_and(|name| name.cluster != own));
+
+        let mut notices = Vec::new();
+        for folder in folders {
+            let listed = match root.list(&format!("{folder}/{FOLDER}"), "") {
+                // An unrelated cluster's folder may belong to another user.
+                Err(error) if is_denied(&error) => continue,
+                listed => listed?,
+            };
+            for file in listed.iter().filter(|file| file.name.ends_with(FILE)) {
+                let bytes = root.read(&file.name, 0..file.bytes.min(FILE_BYTES as u64))?;
+                notices.extend(serde_json::from_slice::<Notice>(&bytes).ok());
+            }
+        }
+        Ok(notices)
+    })
+    .await
+}
+
+fn is_denied(error: &anyhow::Error) -> bool {
+    error.downcast_ref().map(io::Error::kind) == Some(io::ErrorKind::PermissionDenied)
+}
+
+/// Leaves the notice of the cluster `own`. Fails until the shipper has made that cluster's folder.
+pub(crate) async fn write(
+    settings: &ArchiveSettings,
+    own: String,
+    notice: &Notice,
+) -> anyhow::Result<()> {
+    let text = format!("{:FILE_BYTES$}", serde_json::to_string(notice)?);
+    within_timeout(settings, move |ArchiveSettings { location, s3, .. }| {
+        let folders = Archive::open(location.clone(), &s3)?.folders_of(&own)?;
+        let folder = folders.first().context("this cluster has no folder yet")?;
+
+        let mut file = Archive::open(location.join(folder), &s3)?.store.create(FILE)?;
+        file.write_all(text.as_bytes())?;
+        file.finish()
+    })
+    .await
+}
