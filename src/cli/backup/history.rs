@@ -218,9 +218,12 @@ impl Span<'_> {
     /// addresses.
     fn is_copy_of(&self, other: &Self) -> bool {
         let moved_at = |span: &Self| span.name?.moved_at;
+        // A node that has gone back to its folder after `update-node` may not have written since.
+        let is_overtaken = other.indexes.1 > self.indexes.1 && other.times_ms.1 >= self.times_ms.1;
+
         self.is_same_cluster(other)
             && moved_at(other).is_none()
-            && moved_at(self).is_some_and(|index| other.written_to > index)
+            && moved_at(self).is_some_and(|index| other.written_to > index || is_overtaken)
             && self.times_ms.1 <= other.times_ms.1 + MOVED_LEAD_MS
     }
 }
@@ -281,6 +284,8 @@ mod tests {
             // good.
             (span(Some(INDEX_LEAP + 50), 90, (300, 400)), None),
             (span(moved, 90, (300, 2 * MOVED_LEAD_MS)), None),
+            // It has gone back, and only its addresses have changed since.
+            (span(Some(INDEX_LEAP + 50), 49, (300, 200)), Some(0)),
             (span(None, 90, (300, 400)), None),
         ] {
             assert_eq!(choose(&[original, other], None), chosen);
