@@ -33,7 +33,7 @@ use self::relatives::{Relatives, Source};
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
 use self::takeover::Start;
-pub(super) use self::takeover::load_takeover;
+pub(super) use self::takeover::{load_takeover, record_serving};
 use self::turn::{GIVE_WAY_TIMEOUT, ServingState};
 pub(super) use self::unfence::load_overruled;
 use super::Inner;

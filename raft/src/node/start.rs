@@ -16,7 +16,9 @@ use super::clones::{Clones, watch_own_address};
 use super::failover::{Failover, watch_leader};
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
-use super::other_clusters::{OtherClusters, load_overruled, load_superseded, load_takeover};
+use super::other_clusters::{
+    OtherClusters, load_overruled, load_superseded, load_takeover, record_serving,
+};
 use super::probes;
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
@@ -219,6 +221,7 @@ fn spawn_background_tasks(inner: &Arc<Inner>, tuning: &Tuning) -> Vec<JoinHandle
         tokio::spawn(watch_stalls(Arc::clone(inner))),
         tokio::spawn(watch_leader(Arc::clone(inner))),
         tokio::spawn(watch_addresses(Arc::clone(inner))),
+        tokio::spawn(record_serving(Arc::clone(inner))),
         tokio::spawn(watch_own_address(Arc::clone(inner))),
         tokio::spawn(finish_raises(Arc::clone(inner))),
         tokio::spawn(promote_newcomers(Arc::clone(inner))),

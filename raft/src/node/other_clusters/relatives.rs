@@ -65,7 +65,7 @@ impl Relative {
     }
 
     /// Whether the operator has decided for it, and against `own`.
-    pub(super) fn has_overruled(&self, own: &Announcement) -> bool {
+    fn has_overruled(&self, own: &Announcement) -> bool {
         self.announcement.overruled.iter().any(|decision| decision.cluster == own.cluster)
     }
 

@@ -6,16 +6,23 @@
 //!
 //! The record is log metadata that members pass on in their reports, like the cluster's history.
 
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use futures_util::future::BoxFuture;
 use mesto_storage::Log;
 
+use super::ROUND_INTERVAL;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::{Inner, Node};
-use crate::peer::announcement::{Announcement, Standing, Superseded, Takeover};
+use crate::peer::announcement::{
+    Announcement, SUCCESSOR_PRECEDENCE, Standing, Superseded, Takeover,
+};
 
 const TAKEOVER_META: &str = "takeover";
+const SERVED_AT_META: &str = "served_at";
+/// How often a node records that it serves.
+const SERVED_INTERVAL_MS: u64 = 60_000;
 /// How many restores are remembered, so that they fit one metadata value.
 const MAX_SERVED_BESIDE: usize = 64;
 
@@ -28,11 +35,34 @@ pub(in crate::node) fn load_takeover(log: &Log) -> Result<Takeover, MetaError> {
 #[derive(Clone, Copy)]
 pub(super) struct Start {
     at_ms: u64,
-    /// The time of the cluster's last write.
-    written_at_ms: u64,
+    /// When it last served or wrote. `None` on the disk of a release that did not record that.
+    served_at_ms: Option<u64>,
     last_index: u64,
     /// Whether another member served.
     was_serving: bool,
+}
+
+/// Records now and then that this node serves. An idle cluster writes nothing, so after a restart
+/// it could not otherwise tell since when it was down.
+pub(in crate::node) async fn record_serving(inner: Arc<Inner>) {
+    let mut recorded_ms = None;
+    loop {
+        tokio::time::sleep(ROUND_INTERVAL).await;
+
+        let now_ms = inner.monitor.now_ms();
+        let is_due = recorded_ms.is_none_or(|at_ms| now_ms.abs_diff(at_ms) >= SERVED_INTERVAL_MS);
+        let has_read_record = inner.others.lock().start.is_some();
+        if !is_due || !has_read_record || inner.own_standing() != Standing::Serving {
+            continue;
+        }
+
+        if inner.directory.is_lost() || put_meta(&inner.log, SERVED_AT_META, &now_ms).await.is_err()
+        {
+            // The disk has failed, which the node reports.
+            return;
+        }
+        recorded_ms = Some(now_ms);
+    }
 }
 
 impl Node {
@@ -88,9 +118,12 @@ impl Inner {
     /// To be called once the members have been asked, and before this node serves.
     pub(super) fn note_start(&self) {
         let mut seen = self.members().into_keys().filter_map(|id| self.observed_status(id));
+        let recorded_ms: Option<u64> = get_meta(&self.log, SERVED_AT_META).unwrap_or_default();
+        let written_at_ms = self.progress.now_ms.load(Ordering::Relaxed);
+
         let start = Start {
             at_ms: self.monitor.now_ms(),
-            written_at_ms: self.progress.now_ms.load(Ordering::Relaxed),
+            served_at_ms: recorded_ms.map(|at_ms| at_ms.max(written_at_ms)),
             last_index: self.report().last_index,
             was_serving: seen.any(|member| member.standing == Standing::Serving),
         };
@@ -108,10 +141,8 @@ impl Inner {
         };
         claimants.retain(|relative| relative.claims_place_of(&own));
 
-        let winner = claimants.iter().find(|claimant| {
-            claimant.has_overruled(&own) || self.was_down_for(&claimant.announcement, start)
-        });
-        let winner = winner.map(|winner| &winner.announcement);
+        let mut claims = claimants.iter().map(|claimant| &claimant.announcement);
+        let winner = claims.find(|theirs| self.must_give_way(&own, theirs, start));
         self.others.lock().replaced_by = winner.map(|theirs| theirs.cluster);
 
         match winner {
@@ -130,12 +161,24 @@ impl Inner {
         }
     }
 
-    /// Whether this cluster was down when the other took over, and has not been used since.
-    fn was_down_for(&self, theirs: &Announcement, start: Start) -> bool {
-        let downtime_ms = start.written_at_ms..start.at_ms;
-        theirs.took_over_at_ms.is_some_and(|at_ms| downtime_ms.contains(&at_ms))
+    /// A cluster that was serving gives way only to a decision that was made in that knowledge.
+    fn must_give_way(&self, own: &Announcement, theirs: &Announcement, start: Start) -> bool {
+        let mut decisions =
+            theirs.overruled.iter().filter(|decision| decision.cluster == own.cluster);
+        let is_overruled = decisions.any(|decision| {
+            let decided_at_ms = decision.precedence() - SUCCESSOR_PRECEDENCE;
+            decision.accepts_double_bookings || self.was_down_at(decided_at_ms, start)
+        });
+
+        let is_replaced = !self.takeover().served_beside.contains(&theirs.cluster)
+            && theirs.took_over_at_ms.is_some_and(|at_ms| self.was_down_at(at_ms, start));
+        is_overruled || is_replaced
+    }
+
+    /// Whether this cluster was down at that time, and has not been used since.
+    fn was_down_at(&self, at_ms: u64, start: Start) -> bool {
+        start.served_at_ms.is_some_and(|served_ms| (served_ms..start.at_ms).contains(&at_ms))
             && !start.was_serving
-            && !self.takeover().served_beside.contains(&theirs.cluster)
             && !self.is_used_after(start.last_index)
     }
 

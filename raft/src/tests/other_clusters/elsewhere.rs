@@ -87,6 +87,39 @@ async fn a_cluster_that_was_used_before_it_heard_of_the_takeover_serves_on() {
     assert_eq!(site.alarm(1), Some(Severity::Warning));
 }
 
+/// The old nodes serve, and machine 7 has taken over without reaching them.
+async fn unreached_drill() -> Site {
+    let mut site = Site::new(1, false).await;
+    site.cluster.cut_from(7, &OLD, true);
+    site.take_over_at(7).await;
+    site
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_idle_cluster_that_hears_of_a_takeover_only_after_a_restart_serves_on() {
+    let mut site = unreached_drill().await;
+    let notice = site.abandon(7).await;
+    site.cluster.clock.set(site.now_ms + 60_000);
+    sleep(Duration::from_secs(2)).await;
+
+    site.stop(&OLD).await;
+    site.start(&OLD).await;
+    site.show(1, &notice);
+    assert_eq!(site.ready_later().await, OLD);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_decision_that_takes_a_serving_cluster_for_stopped_does_not_stop_it() {
+    let mut site = unreached_drill().await;
+    let old = site.cluster.nodes[&1].status().cluster.expect("it has one");
+    site.cluster.nodes[&7].unfence(old, false).await.expect("it is not seen to serve");
+
+    let notice = site.abandon(7).await;
+    site.show(1, &notice);
+    assert_eq!(site.ready_later().await, OLD);
+    assert_eq!(site.alarm(1), Some(Severity::Warning));
+}
+
 #[tokio::test(start_paused = true)]
 async fn one_member_that_was_down_does_not_stop_the_others() {
     let mut site = Site::new(1, false).await;
