@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use tokio::time::Instant;
 
@@ -48,8 +49,12 @@ impl Inner {
 
     /// Whether this node has been out of step with a majority for longer than an election takes.
     pub(super) fn is_out_of_step(&self) -> bool {
+        self.out_of_step_for() > self.grace_period()
+    }
+
+    pub(super) fn out_of_step_for(&self) -> Duration {
         let since = self.fresh_at.lock().unwrap_or(*self.member_since.lock());
-        since.elapsed() > self.grace_period()
+        since.elapsed()
     }
 
     /// Reports the members whose state differs from this node's. Only the side with a majority

@@ -33,7 +33,8 @@ pub(super) struct Monitor {
     pub(super) clocks: Mutex<Clocks>,
     pub(super) max_skew_ms: u64,
     pub(super) skew_ms: AtomicI64,
-    grace_period: Duration,
+    /// [`Inner::grace_period`] while no timeout is raised.
+    pub(super) grace_period: Duration,
     /// The nodes of the configuration.
     pub(super) configured: BTreeMap<NodeId, Address>,
     /// Why continuous backup fails, if it does.

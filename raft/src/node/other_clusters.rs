@@ -310,10 +310,16 @@ impl Inner {
         }
     }
 
+    /// Whether this node has been without a majority for longer than an election takes. That time
+    /// does not grow with the timeouts, because rivals wait a fixed time for this cluster to stall.
+    fn has_lost_majority(&self) -> bool {
+        self.out_of_step_for() > self.monitor.grace_period
+    }
+
     /// Whether this node has recently confirmed its state with a majority.
     fn is_in_step(&self) -> bool {
         let has_been_fresh = self.fresh_at.lock().is_some();
-        has_been_fresh && !self.is_out_of_step()
+        has_been_fresh && !self.has_lost_majority()
     }
 
     /// Asks until this node may serve, or knows why not. Other nodes must be able to reach it from

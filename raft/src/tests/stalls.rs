@@ -9,6 +9,7 @@ use tokio::time::{Instant, advance, sleep};
 use super::failover::{is_unseated_by, settled, settled_with};
 use super::harness::Cluster;
 use crate::Tuning;
+use crate::peer::announcement::{Announcement, Standing};
 
 /// Stops all nodes at once, `count` times.
 async fn stall(count: u32, ms: u64) {
@@ -86,4 +87,21 @@ async fn reads_follow_the_configured_election_timeouts() {
 
     let follower = &cluster.nodes[&cluster.any_but(leader)];
     follower.read_barrier(Duration::from_secs(3)).await.expect("the read is confirmed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_minority_with_raised_timeouts_stops_claiming_to_serve_as_soon_as_any_other() {
+    let (mut cluster, _) = settled(3, 6).await;
+    cluster.nodes[&1].check_health().await;
+    stall(2, 1_500).await;
+    let standing = |cluster: &Cluster| {
+        let answer = cluster.nodes[&1].receiver().announce(&[]).expect("it runs");
+        serde_json::from_slice::<Announcement>(&answer).expect("an announcement").standing
+    };
+    assert_eq!(standing(&cluster), Standing::Serving);
+
+    cluster.kill(2).await;
+    cluster.kill(3).await;
+    sleep(Duration::from_millis(4_500)).await;
+    assert_eq!(standing(&cluster), Standing::Stalled);
 }

@@ -15,7 +15,7 @@ impl Inner {
             return Standing::Yielded;
         }
         let serving_state = self.others.lock().serving_state;
-        serving_state.standing(self.is_out_of_step(), self.is_in_step())
+        serving_state.standing(self.has_lost_majority(), self.is_in_step())
     }
 
     /// Whether this node's own state has data. Once it has, that is remembered.
