@@ -49,7 +49,7 @@ pub(in crate::node) struct AncestorSigns {
     is_gone: bool,
     /// When its archive was last seen to grow.
     shipped_at_ms: Option<u64>,
-    /// Set when this cluster first found itself alone. If anybody uses it after this index, it takes
+    /// Set while this cluster finds itself alone. If anybody uses it after this index, it takes
     /// over.
     alone_after: Option<u64>,
 }
@@ -110,6 +110,12 @@ impl AncestorSigns {
     fn note_alone(&mut self, ancestor: &Ancestor, applied: u64) {
         let has_seen_life = self.alive_until_ms > 0;
         self.alone_after.get_or_insert(if has_seen_life { applied } else { ancestor.index });
+    }
+
+    /// Notes that nobody has used this cluster up to `index`. If the old one is back, it has only
+    /// had an outage, and later writes here are those of a drill.
+    fn note_unused(&mut self, index: u64, is_alone: bool) {
+        self.alone_after = is_alone.then_some(index);
     }
 
     /// Counts how long the old cluster has been quiet, and takes it for gone after a day.
@@ -244,32 +250,31 @@ impl Drill {
         }
     }
 
-    /// Takes over if somebody has used this cluster since it was first alone.
+    /// Takes over if somebody has used this cluster while it was alone.
     async fn take_over_if_used(&self, ancestor: &Ancestor) {
-        if self.node.has_taken_over() || self.gives_way() {
+        // A node that is not ready may still be replaying its log.
+        if self.node.has_taken_over() || self.gives_way() || !self.node.is_ready() {
             return;
         }
 
         let applied = *self.node.applied().borrow();
-        // A node that is not ready may still replay the writes of a drill.
-        if self.pause() == Pause::None && self.node.is_ready() {
+        let is_alone = self.pause() == Pause::None;
+        if is_alone {
             self.notes.lock().ancestor.note_alone(ancestor, applied);
         }
 
-        // The leader decides, because a member that has just joined has missed the earlier signs.
-        let alone_after = self.notes.lock().ancestor.alone_after;
-        let Some(index) = alone_after.filter(|_| self.node.vitals().leads) else {
+        let Some(index) = self.notes.lock().ancestor.alone_after else {
             return;
         };
-        if self.node.is_used_after(index) {
+        if !self.node.is_used_after(index) {
+            self.notes.lock().ancestor.note_unused(index.max(applied), is_alone);
+        } else if self.node.vitals().leads {
+            // The leader decides, because a member that has just joined has missed the earlier signs.
             tracing::info!(
                 old = ancestor.cluster,
                 "this restored cluster is in use, and takes over"
             );
             self.node.take_over().await;
-        } else {
-            // The next search need not read these entries again.
-            self.notes.lock().ancestor.alone_after = Some(index.max(applied));
         }
     }
 
@@ -356,6 +361,17 @@ mod tests {
         signs.note_serving(NOW_MS);
         signs.note_alone(&ancestor(), 70);
         assert_eq!(signs.alone_after, Some(70));
+    }
+
+    #[test]
+    fn an_outage_of_the_old_cluster_does_not_make_later_writes_count() {
+        let mut signs = AncestorSigns::default();
+        signs.note_alone(&ancestor(), 70);
+        signs.note_serving(NOW_MS);
+        signs.note_unused(70, false);
+
+        signs.note_alone(&ancestor(), 90);
+        assert_eq!(signs.alone_after, Some(90));
     }
 
     #[test]
