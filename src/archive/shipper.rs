@@ -58,7 +58,8 @@ const BUCKET: Pace = Pace {
     check: Duration::from_millis(30_100),
     follow: Duration::from_secs(60),
     backoff: Duration::from_secs(30),
-    hang: Duration::from_secs(30),
+    // A slow request may take a minute, and then fails by itself.
+    hang: Duration::from_secs(90),
 };
 /// How often a follower that waits for no file makes sure that it can still reach a bucket.
 const ACCESS_INTERVAL: Duration = Duration::from_secs(3_600);
