@@ -138,6 +138,11 @@ impl Service {
     ) -> Result<Indexed<Vec<Secret>>, Failure> {
         let find = |view: &ReadView<'_>| (query::second_factor(view.store, caller.user), view.now);
         let (factor, now) = self.read(Some(caller), Consistency::Linearizable, find).await?.value;
+
+        // The codes of a confirmed factor are neither tested nor counted here. A session alone could
+        // otherwise guess them, or lock their owner out.
+        let is_on = factor.as_ref().is_some_and(|factor| factor.confirmed_at.is_some());
+        let factor = if is_on { None } else { factor };
         let limit_key = factor.as_ref().map(|factor| wrong_codes_key(caller.user, factor));
         if let Some(key) = &limit_key {
             self.failures_by_account.check(key, self.now_ms()).map_err(too_many)?;
@@ -160,6 +165,10 @@ impl Service {
                 Ok(command.into())
             })
             .await;
+
+        if is_on && matches!(issued, Err(Failure::NotFound(_))) {
+            return Err(Failure::refused(Refusal::SecondFactorOn, 0));
+        }
 
         // A replayed reply proves no code, so it must not clear the count.
         if let Some(key) = &limit_key {

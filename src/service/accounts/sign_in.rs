@@ -152,9 +152,6 @@ impl Service {
         let opened = self.open_session(&account, label, code.as_deref(), request).await;
         match &opened {
             Ok(_) => {
-                if let Some(code_key) = &code_key {
-                    self.failures_by_account.succeeded(code_key);
-                }
                 self.failures_by_account.succeeded(&keys.account_at_address);
             }
             Err(Failure::BadCode) => {
@@ -185,6 +182,13 @@ impl Service {
             // node generates now is unused, so a third attempt is never needed.
             let fresh = SecretRequest { dedup: self.node_key(), key: None, ..request };
             opened = self.try_to_open(account, label, code, fresh).await?;
+        }
+
+        // A replayed reply proves no code, so it must not bring more guesses.
+        if let Some(factor) = &account.factor
+            && !opened.is_replayed
+        {
+            self.failures_by_account.succeeded(&wrong_codes_key(account.user.id, factor));
         }
 
         let OpenedSession { session, token, index, .. } = opened;

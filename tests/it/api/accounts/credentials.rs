@@ -287,6 +287,36 @@ async fn codes_are_guessed_no_more_often_than_passwords() {
 }
 
 #[tokio::test]
+async fn a_session_cannot_guess_the_codes_of_a_confirmed_factor_or_lock_its_owner_out() {
+    let app = Fixture::with(Limits { failed_sign_ins_per_account: 3, ..Limits::default() });
+    let token = app.member("anna@example.com").await;
+    let (secret, _) = turn_on(&app, &token).await;
+    app.clock.advance_ms(MINUTE_MS);
+
+    let right = code(&app, &secret);
+    for guess in ["000000", "000001", "000002", &right] {
+        let confirm = post("/api/v1/me/totp/confirm").token(&token).json(&json!({"code": guess}));
+        app.send(confirm).await.is_problem(409, "second_factor_on");
+    }
+    assert_eq!(sign_in(&app, Some(&right)).await.status, StatusCode::CREATED);
+}
+
+#[tokio::test]
+async fn a_replayed_sign_in_brings_no_more_guesses_at_the_code() {
+    let app = Fixture::with(Limits { failed_sign_ins_per_account: 3, ..Limits::default() });
+    let token = app.member("anna@example.com").await;
+    let (secret, _) = turn_on(&app, &token).await;
+    app.clock.advance_ms(MINUTE_MS);
+
+    let body = credentials(Some(&code(&app, &secret)));
+    for _ in 0..3 {
+        app.succeeds(post("/api/v1/sessions").key("once").json(&body)).await;
+        sign_in(&app, Some("000000")).await.is_problem(401, "code_rejected");
+    }
+    sign_in(&app, Some("000000")).await.is_problem(429, "too_many_attempts");
+}
+
+#[tokio::test]
 async fn turning_off_a_second_factor_needs_a_recent_sign_in() {
     let app = Fixture::new();
     let token = app.member("anna@example.com").await;
