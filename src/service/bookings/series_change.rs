@@ -295,7 +295,11 @@ fn prepare(
     // Plan the parts and the dates.
     let text = text_of(view, &series, old.part_on(from_date).number);
     let mut model = view.details(&any_date, caller.actor());
-    model.booking.desk = old.part_on(from_date).template.desk;
+    let old_desk = old.part_on(from_date).template.desk;
+    // A desk that the series had not booked yet may have been deleted.
+    if query::desk(view.store, old_desk).is_some() {
+        model.booking.desk = old_desk;
+    }
     model.answers.clone_from(&text.answers);
     let answers =
         answers_of(view, caller, channel, &model, edit)?.filter(|new| *new != text.answers);

@@ -382,11 +382,11 @@ impl Planner<'_> {
         let mut booked_until = intent.until;
         let mut last_seen = intent.booked_until;
         for date in intent.dates_from(first) {
-            // A date without a time, whose desk is deleted, is not passed over: all later ones
-            // would be too, to the end of the calendar.
+            // A date without a time, whose desk is deleted, is passed over only before the change.
+            // After it, all later ones would be too, to the end of the calendar.
             let template = &intent.part_on(date).template;
             let has_begun =
-                interval_on(self.view, template, date).is_ok_and(|time| time.starts() <= now);
+                interval_on(self.view, template, date).map_or(date < self.from, |time| time.starts() <= now);
             if has_begun || intent.is_decided(date) || taken.contains(&date) {
                 continue;
             }

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use super::{calendar_of, people, rolling::days, to, weekly::series_path};
 use crate::api::{
     club::{Club, local, succeeded},
-    fixture::post,
+    fixture::{OPERATOR, delete, post},
 };
 
 /// A daily series from 3 March, which its attendee leaves after two days.
@@ -151,4 +151,22 @@ async fn the_last_day_of_the_calendar_comes_after_every_date_of_a_cancellation()
     assert_eq!(days(&succeeded(club.call("anna", rest).await)), ["03-03"]);
     let nothing = cancel(json!({"from": "9999-12-31"}));
     assert_eq!(days(&succeeded(club.call("anna", nothing).await)), ["03-03"]);
+}
+
+#[tokio::test]
+async fn a_series_whose_later_desk_was_deleted_goes_on_at_another() {
+    let (club, _) = daily_series().await;
+    let spare = club.add_desks(1).await.pop().expect("a new desk");
+    let body = json!({
+        "desk": club.desk, "starts_at": local("03-03", 14), "every": "day", "rolling": true,
+    });
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&body)).await);
+    succeeded(club.change_series(&series, json!({"from": "2026-03-20", "desk": spare})).await);
+    club.app.succeeds(delete(&format!("/api/v1/admin/desks/{spare}")).token(OPERATOR)).await;
+    club.roll_to("03-10").await;
+    club.roll_to("03-25").await;
+
+    let resume = json!({"desk": club.desk, "rolling": true, "until": "2026-12-31"});
+    let resumed = succeeded(club.change_series(&series, resume).await);
+    assert!(days(&resumed).contains(&"03-26".to_owned()), "{resumed}");
 }
