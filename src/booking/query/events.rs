@@ -122,6 +122,8 @@ fn is_by_person(store: &dyn Store, event: &Event) -> bool {
                 _ => false,
             })
         }
+        // The system acts for a person who has no account yet.
+        (EventKind::Identity(AccountEvent::Registered { .. }), _) => true,
         // A closing ends in the background, in the name of the administrator who began it.
         (EventKind::Identity(AccountEvent::MonthClosed { .. }), _) => false,
         (_, actor) => actor != Actor::System,

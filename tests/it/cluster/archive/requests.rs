@@ -173,7 +173,7 @@ async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
     new.done(&["restore", super::text(&file)]);
     new.spawn_for_s3(1);
     new.ready().await;
-    new.space("house", 1).await;
+    new.person("boris").await;
     new.until("it leaves a notice", || async { bucket.lock().names("notice.json").len() == 1 })
         .await;
     new.kill(1);
