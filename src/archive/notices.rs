@@ -16,23 +16,37 @@ const FILE: &str = "notice/notice.json";
 /// Every notice is padded to this length, so that it can be replaced between a listing and a read.
 const FILE_BYTES: usize = 4_096;
 
-/// Reads the notices of all clusters but `own`. A damaged one is passed over.
+impl Archive {
+    /// The notice of the cluster whose folder this is.
+    pub(crate) fn notice(&self) -> anyhow::Result<Option<Notice>> {
+        self.read_notice(FOLDER)
+    }
+
+    /// A damaged notice is passed over.
+    fn read_notice(&self, folder: &str) -> anyhow::Result<Option<Notice>> {
+        let listed = self.store.list(folder, "")?;
+        let Some(file) = listed.iter().find(|file| file.name.ends_with(FILE)) else {
+            return Ok(None);
+        };
+
+        let bytes = self.store.read(&file.name, 0..file.bytes.min(FILE_BYTES as u64))?;
+        Ok(serde_json::from_slice(&bytes).ok())
+    }
+}
+
+/// Reads the notices of all clusters but `own`.
 pub(crate) async fn read(settings: &ArchiveSettings, own: String) -> anyhow::Result<Vec<Notice>> {
     within_timeout(settings, move |settings| {
-        let root = Archive::open(settings.location, &settings.s3)?.store;
-        let mut folders = root.folders("")?;
+        let root = Archive::open(settings.location, &settings.s3)?;
+        let mut folders = root.store.folders("")?;
         folders.retain(|name| FolderName::parse(name).is_some_and(|name| name.cluster != own));
 
         let mut notices = Vec::new();
         for folder in folders {
-            let listed = match root.list(&format!("{folder}/{FOLDER}"), "") {
+            match root.read_notice(&format!("{folder}/{FOLDER}")) {
                 // An unrelated cluster's folder may belong to another user.
-                Err(error) if is_denied(&error) => continue,
-                listed => listed?,
-            };
-            for file in listed.iter().filter(|file| file.name.ends_with(FILE)) {
-                let bytes = root.read(&file.name, 0..file.bytes.min(FILE_BYTES as u64))?;
-                notices.extend(serde_json::from_slice::<Notice>(&bytes).ok());
+                Err(error) if is_denied(&error) => {}
+                notice => notices.extend(notice?),
             }
         }
         Ok(notices)

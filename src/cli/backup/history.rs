@@ -75,6 +75,18 @@ impl ArchiveFolder {
             )
         })?;
 
+        // The operator may have gone back to an earlier cluster, which need not have written since.
+        for earlier in &found[..chosen] {
+            if let Some(name) = spans[chosen].name
+                && earlier.archive.notice()?.is_some_and(|notice| notice.overrules(name.cluster))
+            {
+                bail!(
+                    "`mesto cluster unfence` has kept {} in place of a later cluster; name the folder to restore:{list}",
+                    earlier.archive.location
+                );
+            }
+        }
+
         say(&format!(
             "{location} has the archives of several clusters, or of copies of one:{list}"
         ));

@@ -385,8 +385,8 @@ impl Planner<'_> {
             // A date without a time, whose desk is deleted, is passed over only before the change.
             // After it, all later ones would be too, to the end of the calendar.
             let template = &intent.part_on(date).template;
-            let has_begun =
-                interval_on(self.view, template, date).map_or(date < self.from, |time| time.starts() <= now);
+            let has_begun = interval_on(self.view, template, date)
+                .map_or(date < self.from, |time| time.starts() <= now);
             if has_begun || intent.is_decided(date) || taken.contains(&date) {
                 continue;
             }

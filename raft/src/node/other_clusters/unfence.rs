@@ -88,7 +88,8 @@ impl Node {
             if theirs.serves_data() && !accepts_double_bookings {
                 return refuse(format!(
                     "the cluster {rival} serves and has accounts, or did when it last answered, so \
-                     both could book the same desks. Stop it, or give --accept-double-bookings"
+                     both could book the same desks. Stop it and wait until it counts as stopped, \
+                     or give --accept-double-bookings"
                 ));
             }
 

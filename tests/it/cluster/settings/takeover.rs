@@ -161,3 +161,27 @@ async fn a_copy_that_is_used_while_the_server_is_down_takes_nothing_over() {
     site.old.typed("doctor", "", 0);
     assert!(!site.has_notice());
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
+async fn a_restore_does_not_pick_the_cluster_that_the_operator_has_given_up() {
+    let mut site = Production::start(1).await;
+    site.old.kill_all();
+    let mut new = site.used_restore(1).await;
+    new.await_archive().await;
+    let rival = new.cluster_id().await;
+    new.kill_all();
+
+    site.old.start_all().await;
+    site.old.typed(&format!("cluster unfence --rival {rival} --accept-double-bookings"), "", 0);
+    let is_recorded = || async {
+        let all = files(site.archive.as_ref());
+        let notices = all.iter().filter(|file| file.ends_with("notice.json"));
+        notices.flat_map(fs::read_to_string).any(|text| text.contains("overruled"))
+    };
+    site.old.until("the decision is in the archive", is_recorded).await;
+    site.old.kill_all();
+
+    let printed = Cluster::prepare(1, "").typed(&format!("restore {}", site.archive), "", 1);
+    assert!(printed.contains("name the folder"), "{printed}");
+}
