@@ -387,7 +387,7 @@ impl Inner {
     ) -> Option<Superseded> {
         // These come before the lock, because the first two take it themselves.
         let own = self.announcement(addresses);
-        let listen_time = self.listen_time();
+        let listen_time = self.listen_time().max(self.time_to_hear_successor());
         let is_alone = self.is_alone();
         let is_in_step = self.is_in_step();
 

@@ -173,10 +173,15 @@ impl Inner {
     pub(super) fn relative_problem(&self) -> Option<HealthProblem> {
         let (own, relatives) = self.relatives()?;
         if let Some(claimant) = relatives.iter().find(|relative| relative.claims_place_of(&own)) {
-            return Some(problem(
-                Severity::Warning,
-                describe_claimant(claimant.announcement.cluster),
-            ));
+            let theirs = &claimant.announcement;
+            return Some(if self.serves_beside(&own, theirs) {
+                problem(Severity::Warning, describe_claimant(theirs.cluster))
+            } else {
+                // The next round decides, and no booking may come before it.
+                let message =
+                    format!("another cluster ({}) claims this one's place", theirs.cluster);
+                problem(Severity::Refusing, message)
+            });
         }
 
         let running = relatives.into_iter().find(Relative::runs)?;

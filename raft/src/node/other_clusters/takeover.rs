@@ -8,11 +8,12 @@
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use mesto_storage::Log;
 
-use super::ROUND_INTERVAL;
+use super::{ANCESTOR_INTERVAL, PAUSE_TIME, ROUND_INTERVAL};
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::{Inner, Node};
 use crate::peer::announcement::{
@@ -23,6 +24,8 @@ const TAKEOVER_META: &str = "takeover";
 const SERVED_AT_META: &str = "served_at";
 /// How often a node records that it serves.
 const SERVED_INTERVAL_MS: u64 = 60_000;
+/// No restore takes over in less time.
+const MIN_TAKEOVER_MS: u64 = 3_000;
 /// How many restores are remembered, so that they fit one metadata value.
 const MAX_SERVED_BESIDE: usize = 64;
 
@@ -31,7 +34,7 @@ pub(in crate::node) fn load_takeover(log: &Log) -> Result<Takeover, MetaError> {
     Ok(text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default())
 }
 
-/// How a node found its cluster when it started.
+/// How a node found its cluster when it started, or woke from a suspension.
 #[derive(Clone, Copy)]
 pub(super) struct Start {
     at_ms: u64,
@@ -40,6 +43,8 @@ pub(super) struct Start {
     last_index: u64,
     /// Whether another member served.
     was_serving: bool,
+    /// When this process last looked for a successor.
+    looked_at_ms: u64,
 }
 
 /// Records now and then that this node serves. An idle cluster writes nothing, so after a restart
@@ -124,14 +129,56 @@ impl Inner {
         let start = Start {
             at_ms: self.monitor.now_ms(),
             served_at_ms: recorded_ms.map(|at_ms| at_ms.max(written_at_ms)),
+            looked_at_ms: self.monitor.now_ms(),
             last_index: self.report().last_index,
             was_serving: seen.any(|member| member.standing == Standing::Serving),
         };
         self.others.lock().start.get_or_insert(start);
     }
 
+    /// How long a starting node listens for the call of a restore that has taken over meanwhile. One
+    /// booking before that call would keep both clusters serving.
+    pub(super) fn time_to_hear_successor(&self) -> Duration {
+        // Several nodes take longer to restore, and a quick restart of all should stay quick.
+        let least_ms = if self.is_alone() { MIN_TAKEOVER_MS } else { 2 * SERVED_INTERVAL_MS };
+
+        let was_down = self.others.lock().start.is_some_and(|start| {
+            let down_ms = start.served_at_ms.map(|at_ms| start.at_ms.saturating_sub(at_ms));
+            !start.was_serving && down_ms >= Some(least_ms)
+        });
+        if was_down { ANCESTOR_INTERVAL + 2 * ROUND_INTERVAL } else { Duration::ZERO }
+    }
+
+    /// Counts a suspension of a single server as downtime. Only the wall clock may show it.
+    fn note_suspension(&self) {
+        let now_ms = self.monitor.now_ms();
+        let is_alone = self.is_alone();
+        let applied = *self.progress.applied.borrow();
+
+        let mut others = self.others.lock();
+        let was_taken = others.serving_state.is_taken();
+        let Some(start) = &mut others.start else {
+            return;
+        };
+        let looked_at_ms = std::mem::replace(&mut start.looked_at_ms, now_ms);
+        let gap = Duration::from_millis(now_ms.saturating_sub(looked_at_ms));
+        if is_alone && was_taken && gap > PAUSE_TIME {
+            start.served_at_ms = Some(looked_at_ms);
+            start.at_ms = now_ms;
+            start.last_index = applied;
+            start.was_serving = false;
+        }
+    }
+
+    /// Whether this node is known not to give way to a relative that claims its place.
+    pub(super) fn serves_beside(&self, own: &Announcement, theirs: &Announcement) -> bool {
+        let start = self.others.lock().start;
+        start.is_some_and(|start| !self.must_give_way(own, theirs, start))
+    }
+
     /// Gives way to a relative that claims this cluster's place, if that is safe.
     pub(super) async fn heed_successors(&self) {
+        self.note_suspension();
         let Some(start) = self.others.lock().start else {
             return;
         };

@@ -178,3 +178,13 @@ fn a_notice_and_the_record_of_takeovers_keep_their_bytes() {
         serde_json::from_str(stored).expect("a record");
     assert_eq!(serde_json::to_string(&record).expect("plain data"), stored);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_cluster_that_was_down_for_minutes_never_serves_before_its_successor_calls() {
+    let mut site = Site::taken_over().await;
+    site.cluster.clock.set(site.now_ms + 300_000);
+    sleep(Duration::from_millis(2_300)).await;
+
+    site.start(&OLD).await;
+    assert_eq!(OLD.map(|id| site.alarm(id)), [Some(Severity::Refusing); 3]);
+}

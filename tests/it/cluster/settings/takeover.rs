@@ -185,3 +185,18 @@ async fn a_restore_does_not_pick_the_cluster_that_the_operator_has_given_up() {
     let printed = Cluster::prepare(1, "").typed(&format!("restore {}", site.archive), "", 1);
     assert!(printed.contains("name the folder"), "{printed}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
+async fn a_suspended_server_gives_way_when_it_wakes() {
+    let site = Production::start(1).await;
+    site.old.pause(1, true);
+    // A shorter pause counts as a stall.
+    let suspension = tokio::time::sleep(std::time::Duration::from_secs(5));
+    let (new, ()) = tokio::join!(site.used_restore(1), suspension);
+
+    site.old.pause(1, false);
+    site.old.finding("other_cluster").await;
+    site.old.until("it gives way", || async { !site.old.answers(1, "/readyz").await }).await;
+    site.assert_books_emails_and_ships(&new).await;
+}
