@@ -175,6 +175,9 @@ async fn volumes_that_are_mounted_under_running_nodes_stay_whole() {
         fs::rename(place(&cluster, id, "volume"), cluster.data(id)).expect("our own folder");
         assert!(!cluster.reap(id).success());
         assert!(cluster.logged(id).contains("a volume was mounted over it"));
+    }
+    // Only now, or a majority would let the other empty node join before its volume is back.
+    for id in [1, 2] {
         cluster.spawn(id);
     }
     await_voters(&cluster, 3).await;
