@@ -19,7 +19,7 @@ const MAX_FACTOR: u32 = 20;
 /// The shortest election timeout grows to about this many stalls. A call and its answer can each
 /// meet one.
 const STALLS_PER_TIMEOUT: u32 = 3;
-/// The factor rises at once, and falls by one in this time.
+/// The factor rises at once, and is halved in this time.
 const DECAY_TIME: Duration = Duration::from_secs(5);
 
 pub(crate) struct Patience {
@@ -92,7 +92,7 @@ impl Patience {
         let needed = self.factor_for(stall);
         let mut state = self.state.lock();
         if needed >= state.factor || state.held_at.elapsed() >= DECAY_TIME {
-            state.factor = needed.max(state.factor - 1);
+            state.factor = needed.max(state.factor / 2);
             state.held_at = Instant::now();
         }
     }

@@ -98,7 +98,9 @@ impl Failover {
     /// heartbeats.
     fn answer_time(&self) -> Option<Duration> {
         let longest_gap = self.heartbeats.lock().longest_gap()?;
-        Some(self.least_answer_time.max(2 * longest_gap))
+
+        // The gaps include the stalls already, so they must not grow by the factor too.
+        Some(self.least_answer_time.max(2 * longest_gap / self.patience.factor()))
     }
 
     /// Waits until the leader has been silent for long enough, unless it speaks meanwhile.
@@ -138,7 +140,7 @@ impl Inner {
         if self.is_faulty(leader) {
             return Err(PeerRefusal::Faulty);
         }
-        self.failover.heartbeats.lock().note(vote, self.patience().now());
+        self.failover.heartbeats.lock().note(vote, self.patience());
         Ok(())
     }
 

@@ -66,6 +66,8 @@ async fn a_dead_leader_is_replaced_as_fast_with_raised_timeouts() {
 #[tokio::test(start_paused = true)]
 async fn a_silent_leader_is_still_replaced_with_raised_timeouts() {
     let (cluster, leader) = settled(3, 4).await;
+    // This gap between heartbeats must not be multiplied later.
+    assert!(!is_unseated_by(&cluster, leader, 140).await);
     stall(2, 450).await;
 
     cluster.cut(leader, true);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use crate::patience::SlowInstant;
+use crate::patience::{Patience, SlowInstant};
 use crate::types::Vote;
 
 /// A gap is remembered for between one and two of these.
@@ -39,7 +39,8 @@ impl Heartbeats {
     }
 
     /// Records a heartbeat of the leader that has this vote.
-    pub(super) fn note(&mut self, vote: Vote, reading: SlowInstant) {
+    pub(super) fn note(&mut self, vote: Vote, patience: &Patience) {
+        let reading = patience.now();
         let now = Instant::now();
         let gap = self.silent_for(reading);
         self.last_at = now;
@@ -53,7 +54,7 @@ impl Heartbeats {
 
         // A gap across an outage or a change of leader says nothing about this leader's rhythm.
         if gap < self.outage && self.leader.is_some_and(|(known, _)| known == vote) {
-            self.longest_in_window = self.longest_in_window.max(gap);
+            self.longest_in_window = self.longest_in_window.max(patience.scale(gap));
         } else {
             self.leader = Some((vote, now));
         }
@@ -67,8 +68,8 @@ impl Heartbeats {
         reading - self.last_reading
     }
 
-    /// The longest recent gap between two heartbeats. `None` until the leader has been heard for as
-    /// long as an outage takes.
+    /// The longest recent gap between two heartbeats, in real time. `None` until the leader has
+    /// been heard for as long as an outage takes.
     pub(super) fn longest_gap(&self) -> Option<Duration> {
         let (_, since) = self.leader?;
         (self.last_at - since >= self.outage)
