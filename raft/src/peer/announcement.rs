@@ -187,7 +187,7 @@ pub(crate) struct Superseded {
     pub(crate) written_at_ms: u64,
 }
 
-/// What a cluster remembers of takeovers, its own and those of others.
+/// A cluster's record of takeovers, its own and those of others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Takeover {

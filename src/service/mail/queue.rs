@@ -49,7 +49,7 @@ const MAX_FORWARDS: usize = 8;
 /// the others from forwarding emails to this node.
 const OUTAGE_MEMORY: Duration = Duration::from_secs(60);
 
-/// What a running queue needs from its node.
+/// The interface of a running queue to its node.
 pub trait QueueHost: Send + Sync {
     /// The base of the links, or `None` while new emails are to stay in the queue.
     fn public_url(&self) -> Option<String>;
