@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 
 macro_rules! limited {
     ($($variant:ident = $name:literal, $words:literal;)*) => {
-        /// What a [`Refusal::Full`] counts. Variants are stored by position, so a new one goes at
-        /// the end.
+        /// The thing that a [`Refusal::Full`] counts. Variants are stored by position, so a new
+        /// one goes at the end.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Limited {
             $($variant,)*

@@ -106,7 +106,7 @@ fn answer_to(call: usize) -> Bytes {
     format!("answer {call}").into()
 }
 
-/// What the peer has seen and done.
+/// The record of what the peer has seen and done.
 #[derive(Default)]
 struct PeerLog {
     received: Vec<usize>,
