@@ -14,10 +14,15 @@
 //! one; the steps themselves are in `node/read.rs`. A read cannot join a round that is under way,
 //! whose index may lack a write that was acknowledged just before the read. It waits for the next
 //! round, which begins as soon as the [window](crate::window) has room.
+//!
+//! On a fast link a round ends before the next read arrives, so the window alone would give nearly
+//! every read a round of its own. While reads overlap, rounds are therefore paced by time, and
+//! their cost does not grow with the number of reads. A lone read never waits for that.
 
 use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
+use tokio::time::{Instant, sleep_until};
 
 use crate::window::{self, Load};
 
@@ -25,6 +30,9 @@ use crate::window::{self, Load};
 const MAX_WAITING: usize = 16 * 1024;
 /// How many rounds overlap on loopback.
 const BASE_SLOTS: usize = 2;
+/// The least time between two rounds on a fast link, while reads overlap. tokio's timers round up to
+/// the next millisecond.
+const PACE: Duration = Duration::from_millis(1);
 
 /// Why there is no read index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -64,19 +72,25 @@ impl Barrier {
 /// `round` runs one round. `round_trip` returns how long one takes, which decides how many may
 /// overlap.
 pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
-    round_trip: impl Fn() -> Duration,
+    round_trip: impl Fn() -> Duration + Clone,
     round: impl Fn() -> Round,
 ) -> (Barrier, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(MAX_WAITING);
 
     let slots = move || window::slots(BASE_SLOTS, round_trip());
-    let start_round = move |first, waiting: &mut mpsc::Receiver<Reader>| {
+    let window_slots = slots.clone();
+    let start_round = move |first, waiting: &mut mpsc::Receiver<Reader>, in_flight: Load| {
         // The readers are collected before the round begins. One that arrives later must wait for
         // the next.
         let mut readers = vec![first];
         while let Ok(reader) = waiting.try_recv() {
             readers.push(reader);
         }
+
+        // Between distant nodes the window already limits the rate of rounds.
+        let is_busy = readers.len() > 1 || in_flight.slots > 0;
+        let is_paced = is_busy && slots() == BASE_SLOTS;
+        let began = Instant::now();
 
         let confirmation = round();
         let answer_readers = async move {
@@ -85,11 +99,17 @@ pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
                 // This fails only if the read has stopped waiting.
                 let _ = reader.send(index);
             }
+            if is_paced {
+                sleep_until(began + PACE).await;
+            }
         };
-        Some((Load { slots: 1, bytes: 0 }, answer_readers))
+
+        // A paced round fills the window, so that the next reads gather.
+        let slots = if is_paced { BASE_SLOTS } else { 1 };
+        Some((Load { slots, bytes: 0 }, answer_readers))
     };
 
-    let task = window::send_in_batches(receiver, slots, start_round);
+    let task = window::send_in_batches(receiver, window_slots, start_round);
     (Barrier { waiting: sender }, task)
 }
 
@@ -99,6 +119,37 @@ mod tests {
     use std::sync::atomic::{AtomicU64, Ordering};
 
     use super::*;
+
+    /// Lets each client read 100 times without a pause. Returns the number of rounds, which take no
+    /// time themselves, and the simulated time of all reads.
+    async fn read_in_loops(clients: usize) -> (u64, Duration) {
+        let rounds = Arc::new(AtomicU64::new(0));
+        let counter = Arc::clone(&rounds);
+        let round = move || std::future::ready(Ok(counter.fetch_add(1, Ordering::SeqCst)));
+        let (barrier, run) = barrier(Duration::default, round);
+        tokio::spawn(run);
+
+        let began = Instant::now();
+        let client = async |_| {
+            for _ in 0..100 {
+                barrier.index().await.expect("it runs").expect("an index");
+            }
+        };
+        futures_util::future::join_all((0..clients).map(client)).await;
+        (rounds.load(Ordering::SeqCst), began.elapsed())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_lone_client_is_never_paced() {
+        assert_eq!(read_in_loops(1).await, (100, Duration::ZERO));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_rate_of_rounds_does_not_grow_with_the_clients() {
+        for clients in [2, 20] {
+            assert_eq!(read_in_loops(clients).await, (100, 99 * PACE));
+        }
+    }
 
     #[tokio::test(start_paused = true)]
     async fn reads_share_rounds_and_never_join_one_that_began_before_them() {
