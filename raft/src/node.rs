@@ -4,7 +4,7 @@
 //! local read linearizable; [`Node::state`] is the applied state. Everything else is for operators:
 //! bootstrap, membership, hand-over, status.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::time::Duration;
@@ -134,6 +134,8 @@ pub(crate) struct Inner {
     forward_queue: Queue,
     /// Where reads wait for a read index; `None` once the node is stopping.
     barrier: RwLock<Option<Barrier>>,
+    /// The voters that last confirmed a read index of this node.
+    last_quorum: Mutex<BTreeSet<NodeId>>,
     sync_timeout: Duration,
     /// The local state has every write that was acknowledged before this moment.
     fresh_at: Mutex<Option<Instant>>,

@@ -27,6 +27,9 @@ use crate::peer::wire::MessageKind;
 use crate::read_barrier::{NoIndex, ReadIndex};
 use crate::types::{NodeId, Vote, is_quorum};
 
+/// How much longer than a round trip the usual voters have to confirm, before all are asked.
+const HEDGE_DELAY: Duration = Duration::from_millis(2);
+
 impl Node {
     /// Prepares a linearizable read. When this returns, the local state has every write that was
     /// acknowledged anywhere before the call. Returns the read index.
@@ -168,7 +171,7 @@ impl Inner {
         }
     }
 
-    /// Sends the other voters a heartbeat with `vote`, and returns whether a quorum accepts it.
+    /// Sends other voters a heartbeat with `vote`, and returns whether a quorum accepts it.
     ///
     /// That proves that no later leader was elected before this call. Any two quorums share a
     /// voter, and one that has voted in a later term refuses the heartbeat.
@@ -176,7 +179,7 @@ impl Inner {
         let membership = self.membership();
         let heartbeat = Append::heartbeat(vote);
 
-        // All voters are asked at once. A call yields its voter if that has accepted.
+        // A call yields its voter if that has accepted.
         let ask = async |voter: NodeId| {
             let to = (voter, membership.get_node(&voter)?);
             let kind = MessageKind::AppendEntries;
@@ -184,24 +187,38 @@ impl Inner {
                 self.peers.call(Lane::Confirmation, kind, to, &heartbeat, self.small_timeout());
             matches!(call.await, Ok(AppendAnswer::Success)).then_some(voter)
         };
-        let others = membership.voter_ids().filter(|voter| *voter != self.id());
-        let mut answers: FuturesUnordered<_> = others.map(ask).collect();
 
-        // Stop at the first quorum, so that a slow voter delays no read. While the membership
-        // changes there are two groups of voters, and a majority of each is needed.
+        // The voters that formed the last quorum are asked first, and the spare ones only if one of
+        // those fails or is late.
+        let others = membership.voter_ids().filter(|voter| *voter != self.id());
+        let (usual, mut spare): (Vec<_>, Vec<_>) =
+            others.partition(|voter| self.last_quorum.lock().contains(voter));
+        let mut answers: FuturesUnordered<_> = usual.into_iter().map(&ask).collect();
+        let round_trip = self.peers.round_trips.to_majority(membership.voter_ids());
+        let hedge_at = Instant::now() + round_trip + HEDGE_DELAY;
+
+        // While the membership changes there are two groups of voters, and a majority of each is
+        // needed.
         let groups = membership.membership().get_joint_config();
         let mut confirmed = BTreeSet::from([self.id()]);
         while !is_quorum(groups, |voter| confirmed.contains(voter)) {
-            match answers.next().await {
-                Some(Some(voter)) => {
-                    confirmed.insert(voter);
-                }
-                // This voter has refused, or has not answered.
-                Some(None) => {}
-                // Every call has ended.
-                None => return false,
+            if answers.is_empty() && spare.is_empty() {
+                return false;
+            }
+
+            let accepting = tokio::select! {
+                biased;
+                answer = answers.next() => answer.flatten(),
+                () = tokio::time::sleep_until(hedge_at), if !spare.is_empty() => None,
+            };
+            if let Some(voter) = accepting {
+                confirmed.insert(voter);
+            } else {
+                answers.extend(spare.drain(..).map(&ask));
             }
         }
+
+        *self.last_quorum.lock() = confirmed;
         true
     }
 }

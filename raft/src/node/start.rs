@@ -145,6 +145,7 @@ impl Node {
             log_queue,
             forward_queue,
             barrier: RwLock::new(Some(barrier)),
+            last_quorum: Mutex::default(),
             sync_timeout: Duration::from_millis(parts.tuning.sync_timeout_ms),
             fresh_at: Mutex::new(None),
             member_since: Mutex::new(Instant::now()),
