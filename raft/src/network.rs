@@ -1,7 +1,8 @@
 //! openraft's network traits: one client for each peer and lane, over [`Peers`].
 
 mod bandwidth;
-mod commit_index;
+mod followers;
+mod pacing;
 mod replication;
 mod snapshot_transfer;
 
@@ -23,10 +24,9 @@ use openraft::raft::{
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use tokio::sync::Notify;
 
 use self::bandwidth::Bandwidth;
-use self::commit_index::merge_commits;
+pub(crate) use self::followers::Followers;
 use self::snapshot_transfer::WRITE_PAUSES;
 use crate::blocking::Blocking;
 use crate::log_compaction::LogRetention;
@@ -36,8 +36,11 @@ use crate::peer::consensus::{
 };
 use crate::peer::transport::Lane;
 use crate::peer::wire::MessageKind;
-use crate::state_machine::SnapshotData;
+use crate::state_machine::{ApplyProgress, SnapshotData};
 use crate::types::{Member, NodeId, Types, Vote};
+
+/// The pause between two heartbeats to a read-only member, which holds no elections.
+const READ_ONLY_HEARTBEAT_PAUSE: Duration = Duration::from_millis(500);
 
 /// The follower's answer to an append, or the reason why there is none.
 type Appended = Result<AppendResult<Types>, RPCError<Types>>;
@@ -53,8 +56,8 @@ pub(crate) struct Network {
     /// How long a heartbeat may take. A heartbeat's interval would be too short for distant peers.
     pub(crate) heartbeat_timeout: Duration,
     pub(crate) blocking: Blocking,
-    /// Notified when a follower needs the commit index for a read.
-    pub(crate) commit_wanted: Arc<Notify>,
+    pub(crate) followers: Arc<Followers>,
+    pub(crate) progress: Arc<ApplyProgress>,
     /// Tracks the members that are sent snapshots, so that the log keeps the entries they need
     /// next.
     pub(crate) retention: LogRetention,
@@ -103,6 +106,10 @@ impl RaftNetworkFactory<Types> for Network {
 impl PeerConnection {
     fn scale(&self, timeout: Duration) -> Duration {
         self.network.peers.patience.scale(timeout)
+    }
+
+    fn is_read_only(&self) -> bool {
+        self.network.progress.is_read_only(self.target)
     }
 
     fn append_timeout(&self) -> Duration {
@@ -173,7 +180,14 @@ impl RaftNetworkV2<Types> for PeerConnection {
         rpc: AppendEntriesRequest<Types>,
         _option: RPCOption,
     ) -> Appended {
-        self.append(rpc, self.scale(self.network.heartbeat_timeout)).await
+        let answer = self.append(rpc, self.scale(self.network.heartbeat_timeout)).await?;
+
+        // openraft has one interval for all members, but sends the next heartbeat only after this
+        // one has ended.
+        if answer.is_ok() && self.is_read_only() {
+            tokio::time::sleep(READ_ONLY_HEARTBEAT_PAUSE).await;
+        }
+        Ok(answer)
     }
 
     fn stream_append<'s, S>(
@@ -188,9 +202,10 @@ impl RaftNetworkV2<Types> for PeerConnection {
             return stream_append_sequential(self, input, option);
         }
 
-        let wanted = Arc::clone(&self.network.commit_wanted);
-        let requests = Box::pin(merge_commits(input, wanted));
-        let answers = replication::replicate(self, requests);
+        let client = &*self;
+        let wanted = client.network.followers.watch_wanted(client.target);
+        let requests = Box::pin(pacing::pace(input, wanted, || client.is_read_only()));
+        let answers = replication::replicate(client, requests);
         Box::pin(async { Ok(answers) })
     }
 

@@ -16,7 +16,7 @@ use mesto_storage::{
 use openraft::Raft;
 use openraft::async_runtime::watch::WatchReceiver;
 use parking_lot::{Mutex, RwLock};
-use tokio::sync::{Notify, watch};
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
@@ -66,6 +66,7 @@ use crate::gate;
 use crate::group_commit::Queue;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
+use crate::network::Followers;
 use crate::patience::Patience;
 use crate::peer::client::Peers;
 use crate::peer::transport::{Receive, Transport};
@@ -123,8 +124,7 @@ pub(crate) struct Inner {
     pub(crate) state: State,
     pub(crate) progress: Arc<ApplyProgress>,
     peers: Peers,
-    /// Notified when a follower needs the commit index at once, for a read.
-    pub(crate) commit_wanted: Arc<Notify>,
+    followers: Arc<Followers>,
     /// Tracks the members that are sent snapshots, so that the log keeps the entries they need
     /// next.
     pub(crate) retention: LogRetention,

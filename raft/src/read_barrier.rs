@@ -65,6 +65,12 @@ impl Barrier {
         self.waiting.try_send(sender).ok()?;
         receiver.await.ok()
     }
+
+    /// Has a round begin, without waiting for its result.
+    pub(crate) fn request_round(&self) {
+        // If the queue is full, a round begins anyway.
+        let _ = self.waiting.try_send(oneshot::channel().0);
+    }
 }
 
 /// Makes a barrier, and the task that runs its rounds until every [`Barrier`] is gone.

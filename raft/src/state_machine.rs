@@ -35,6 +35,7 @@ use tokio::sync::watch;
 pub(crate) use self::applied_record::AppliedRecord;
 use self::snapshots::Snapshot;
 pub(crate) use self::snapshots::{Filled, SnapshotData, SnapshotFile, Snapshots, snapshot_name};
+use crate::admissions::LearnerRole;
 use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
@@ -42,7 +43,8 @@ use crate::health::divergence::{CHECKPOINT_ENTRIES, Digests};
 use crate::identity::OwnCluster;
 use crate::log_store::completed;
 use crate::types::{
-    Command, Entry, LogId, Members, Reply, SnapshotMeta, StoredLogId, StoredMembership, Types,
+    Command, Entry, LogId, Members, NodeId, Reply, SnapshotMeta, StoredLogId, StoredMembership,
+    Types,
 };
 
 /// A batch ends with the command that brings it to this many bytes. A long command is much work: a
@@ -65,6 +67,10 @@ pub(crate) struct ApplyProgress {
 }
 
 impl ApplyProgress {
+    pub(crate) fn is_read_only(&self, member: NodeId) -> bool {
+        self.record.lock().admissions.role(member) == Some(LearnerRole::ReadOnly)
+    }
+
     /// Publishes the last commit of `state`, whose record is `record`.
     fn publish(&self, state: &State, record: &AppliedRecord) {
         let (index, now_ms, digest) = state.read(|view| {

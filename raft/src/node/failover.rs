@@ -112,7 +112,9 @@ impl Failover {
 /// Watches the leader's heartbeats, and tries to replace it whenever they stop.
 pub(super) async fn watch_leader(inner: Arc<Inner>) {
     let failover = &inner.failover;
-    loop {
+
+    // A read-only member gets few heartbeats, and never becomes a voter.
+    while !inner.progress.is_read_only(inner.id()) {
         failover.await_silence().await;
         let silent_for = failover.silent_for();
 

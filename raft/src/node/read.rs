@@ -67,7 +67,18 @@ impl Node {
     /// Waits until this node has applied the log up to `index`, for at most `deadline`. Like
     /// every deadline of a node, that is extended while machines stall.
     pub async fn wait_applied(&self, index: u64, deadline: Duration) -> Result<(), ReadError> {
-        let end = Instant::now() + self.inner.patience().extend(deadline);
+        let inner = &self.inner;
+        let end = Instant::now() + inner.patience().extend(deadline);
+
+        // The leader holds entries back from a read-only member until it asks for a read index.
+        let is_behind = *inner.progress.applied.borrow() < index;
+        if is_behind
+            && inner.progress.is_read_only(inner.id())
+            && let Some(barrier) = &*inner.barrier.read()
+        {
+            barrier.request_round();
+        }
+
         self.wait_applied_until(index, end).await
     }
 
@@ -130,19 +141,21 @@ impl Inner {
     }
 
     /// Answers a follower's request for the read index.
-    pub(super) async fn read_index_for_peer(&self) -> ReadIndex {
+    pub(super) async fn read_index_for_peer(&self, follower: NodeId) -> ReadIndex {
         if !matches!(self.route(), Destination::Here) {
             return Err(NoIndex::NotLeader);
         }
 
+        // The follower will wait until it has applied the read index, so its entries and the commit
+        // index must not be held back. Most of them can travel during the round.
+        self.followers.want(follower, *self.progress.applied.borrow());
+
         // The request waits at the barrier too, so it shares a round with this node's own reads.
         let barrier = self.barrier.read().clone().ok_or(NoIndex::NotLeader)?;
-        let index = barrier.index().await.ok_or(NoIndex::Lost)?;
+        let index = barrier.index().await.ok_or(NoIndex::Lost)??;
 
-        // The follower now waits until it has applied that index, for which it must hear that the
-        // index is committed. That news would otherwise wait to travel with the next entries.
-        self.commit_wanted.notify_waiters();
-        index
+        self.followers.want(follower, index);
+        Ok(index)
     }
 
     /// Returns the read index of this node as the leader, confirmed by a quorum after this call.

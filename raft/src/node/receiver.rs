@@ -194,7 +194,7 @@ impl Receiver {
                 let batch: ProposeBatch = read(body)?;
                 Ok(codec::encode(&node.propose_for_peer(batch.commands).await))
             }
-            MessageKind::ReadIndex => Ok(codec::encode(&node.read_index_for_peer().await)),
+            MessageKind::ReadIndex => Ok(codec::encode(&node.read_index_for_peer(from).await)),
             MessageKind::Status => Ok(report::encode(body, &node.own_status(), || node.report())),
             MessageKind::Control => {
                 let control: ControlRequest = read(body)?;

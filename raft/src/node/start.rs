@@ -8,7 +8,6 @@ use futures_util::future::BoxFuture;
 use mesto_storage::{Log, State};
 use openraft::Raft;
 use parking_lot::{Mutex, RwLock};
-use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
@@ -35,7 +34,7 @@ use crate::identity::{Identity, set_state_format};
 use crate::log_compaction::LogRetention;
 use crate::log_store::{LogStore, get_vote};
 use crate::log_throttle::LogThrottle;
-use crate::network::Network;
+use crate::network::{Followers, Network};
 use crate::peer::client::Peers;
 use crate::peer::messages::ForwardOutcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
@@ -95,7 +94,7 @@ impl Node {
         let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
 
         // Start consensus.
-        let commit_wanted = Arc::new(Notify::new());
+        let followers = Arc::new(Followers::default());
         let retention = LogRetention::default();
         let network = Network {
             peers: peers.clone(),
@@ -103,7 +102,8 @@ impl Node {
             append_timeout: Duration::from_millis(parts.tuning.append_timeout_ms),
             heartbeat_timeout: parts.tuning.heartbeat_timeout(),
             blocking: parts.blocking,
-            commit_wanted: Arc::clone(&commit_wanted),
+            followers: Arc::clone(&followers),
+            progress: Arc::clone(&progress),
             retention: retention.clone(),
         };
         let log_store =
@@ -140,7 +140,7 @@ impl Node {
             state,
             progress: Arc::clone(&progress),
             peers,
-            commit_wanted,
+            followers,
             retention,
             log_queue,
             forward_queue,

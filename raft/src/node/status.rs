@@ -10,7 +10,6 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
 use super::{Inner, Node};
-use crate::admissions::LearnerRole;
 use crate::health::clocks::ClockReading;
 use crate::health::{MemberFault, Severity};
 use crate::peer::announcement::Standing;
@@ -141,13 +140,12 @@ impl Inner {
 
         let membership = metrics.membership_config.membership();
         let voters: Vec<NodeId> = membership.voter_ids().collect();
-        let admissions = self.progress.record.lock().admissions.clone();
         let members = membership.nodes().map(|(id, member)| MemberStatus {
             id: *id,
             member: member.clone(),
             fault: self.member_fault(*id),
             voter: voters.contains(id),
-            read_only: admissions.role(*id) == Some(LearnerRole::ReadOnly),
+            read_only: self.progress.is_read_only(*id),
             seen: if *id == us { Some(own.clone()) } else { self.observed_status(*id) },
         });
 
