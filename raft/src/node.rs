@@ -47,6 +47,7 @@ mod start;
 mod status;
 mod steps;
 mod tasks;
+mod ticks;
 mod transfer;
 mod tuning;
 mod upgrade;
@@ -137,6 +138,7 @@ pub(crate) struct Inner {
     /// The voters that last confirmed a read index of this node.
     last_quorum: Mutex<BTreeSet<NodeId>>,
     sync_timeout: Duration,
+    started_at: Instant,
     /// The local state has every write that was acknowledged before this moment.
     fresh_at: Mutex<Option<Instant>>,
     /// Since when this process has belonged to a cluster.

@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use parking_lot::Mutex;
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 
 use super::checks::name_nodes;
 use super::{Inner, Node};
@@ -72,7 +72,7 @@ pub(super) async fn watch_own_address(inner: Arc<Inner>) {
     let mut pause = FIRST_PAUSE;
     loop {
         inner.check_own_address().await;
-        sleep(pause).await;
+        inner.tick(pause).await;
         pause = (2 * pause).min(LONGEST_PAUSE);
     }
 }

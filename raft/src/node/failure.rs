@@ -1,14 +1,16 @@
 //! Detects fatal failures of consensus or the disk, which stop the node.
 
+use std::pin::pin;
 use std::time::Duration;
 
+use futures_util::FutureExt;
 use mesto_storage::LogStats;
 use openraft::async_runtime::watch::WatchReceiver;
 
 use super::Node;
 
-/// How often the node checks for a failure.
-const FAILURE_INTERVAL: Duration = Duration::from_millis(50);
+/// How often the node checks for a failure that does not end consensus.
+const FAILURE_INTERVAL: Duration = Duration::from_millis(250);
 
 impl Node {
     /// Returns a description of the failure once consensus or the store has stopped because of one.
@@ -22,10 +24,12 @@ impl Node {
     }
 
     async fn await_failure(&self) -> String {
-        // Every step of consensus changes its metrics, so waiting for a change would wake the
-        // caller for each of them.
         let metrics = self.inner.raft.metrics();
         let mut watchdog = SyncWatchdog::new(self.inner.sync_timeout);
+
+        // The server's metrics rarely change, and their sender goes when consensus ends.
+        let mut server = self.inner.raft.server_metrics();
+        let mut ended = pin!(async { while server.changed().await.is_ok() {} }.fuse());
 
         loop {
             if let Some(reason) = self.inner.stop_without_directory().await {
@@ -51,7 +55,11 @@ impl Node {
                 return "the disk does not answer: a sync of the log takes too long".to_owned();
             }
 
-            tokio::time::sleep(FAILURE_INTERVAL).await;
+            tokio::select! {
+                biased;
+                () = self.inner.tick(FAILURE_INTERVAL) => {}
+                () = &mut ended => {}
+            }
         }
     }
 }

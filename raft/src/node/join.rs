@@ -377,7 +377,7 @@ impl Inner {
 /// Makes voters of the nodes that have joined with a token and caught up.
 pub(super) async fn promote_newcomers(inner: Arc<Inner>) {
     loop {
-        tokio::time::sleep(PROMOTE_INTERVAL).await;
+        inner.tick(PROMOTE_INTERVAL).await;
         let joining = inner.progress.record.lock().admissions.joining();
         for id in joining {
             if inner.raft.is_leader() {

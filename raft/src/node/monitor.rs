@@ -267,7 +267,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
             let _ = inner.hand_over(None).await;
         }
 
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        inner.tick(CHECK_INTERVAL).await;
     }
 }
 

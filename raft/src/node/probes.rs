@@ -12,6 +12,7 @@
 
 mod records;
 
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -19,7 +20,7 @@ use bytes::Bytes;
 use futures_util::future::{BoxFuture, join_all};
 use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt as _, StreamExt as _};
-use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
+use tokio::time::Instant;
 
 pub(super) use self::records::Records;
 use super::{Inner, Node};
@@ -67,18 +68,17 @@ impl Node {
 /// Sends the probes that are due and judges their results, step after step.
 pub(super) async fn run(inner: Arc<Inner>) {
     let timing = inner.probes.lock().timing;
-    let step = timing.interval / STEPS_PER_PROBE;
-    let mut steps = interval(step.max(Duration::from_millis(1)));
-    steps.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let step = (timing.interval / STEPS_PER_PROBE).max(Duration::from_millis(1));
     let mut pending = FuturesUnordered::new();
 
     for number in 0_u64.. {
         // Drive the probes that are under way until the next step is due.
+        let mut next_step = pin!(inner.tick(step));
         loop {
             tokio::select! {
                 biased;
                 Some(()) = pending.next() => {}
-                _ = steps.tick() => break,
+                () = &mut next_step => break,
             }
         }
 
@@ -193,7 +193,7 @@ impl Inner {
     /// consensus thread, so a hung disk can silence it. This runs on another thread.
     pub(super) async fn announce_hung_disk(&self) -> std::convert::Infallible {
         loop {
-            sleep(HUNG_DISK_INTERVAL).await;
+            self.tick(HUNG_DISK_INTERVAL).await;
             if self.probes.lock().has_hung_disk() {
                 self.announce_condition().await;
             }

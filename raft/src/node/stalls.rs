@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use tokio::time::{Instant, sleep_until};
+use tokio::time::Instant;
 
 use super::Inner;
 use crate::types::NodeId;
@@ -36,14 +36,15 @@ impl Stalls {
     }
 }
 
-/// Measures stalls and adapts the timeouts, once in each heartbeat's interval.
+/// Measures stalls, adapts the timeouts and has a leader send heartbeats, at the heartbeats' interval.
 pub(super) async fn watch_stalls(inner: Arc<Inner>) {
     let patience = inner.patience();
     let mut stalls = Stalls::default();
 
     loop {
-        let due = Instant::now() + patience.heartbeat;
-        sleep_until(due).await;
+        let tick = inner.tick(patience.heartbeat);
+        let due = tick.deadline();
+        tick.await;
         let delay = due.elapsed();
         if patience.is_stall(delay) {
             stalls.0.push_back((Instant::now(), delay));
@@ -60,12 +61,9 @@ pub(super) async fn watch_stalls(inner: Arc<Inner>) {
             tracing::info!("timeouts are back to normal");
         }
 
-        // openraft's heartbeats would slow down with its clock, and a dead leader would be noticed
-        // late. So they are sent from here for as long as the clock is slow.
-        if factor != before {
-            inner.raft.runtime_config().tick(factor == 1);
-        }
-        if factor > 1 && inner.raft.is_leader() {
+        // openraft's own timer would slow down with its clock, and a dead leader would be noticed
+        // late.
+        if inner.raft.is_leader() {
             // This fails only if consensus has ended, which ends the node.
             let _ = inner.raft.trigger().heartbeat().await;
         }

@@ -147,6 +147,7 @@ impl Node {
             barrier: RwLock::new(Some(barrier)),
             last_quorum: Mutex::default(),
             sync_timeout: Duration::from_millis(parts.tuning.sync_timeout_ms),
+            started_at: Instant::now(),
             fresh_at: Mutex::new(None),
             member_since: Mutex::new(Instant::now()),
             answers: Mutex::default(),

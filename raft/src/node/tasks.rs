@@ -33,7 +33,7 @@ pub(super) async fn compact_log(inner: Arc<Inner>, keep_entries: u64, hold_entri
             changed = snapshots.changed() => if changed.is_err() {
                 return;
             },
-            () = tokio::time::sleep(COMPACTION_INTERVAL) => {}
+            () = inner.tick(COMPACTION_INTERVAL) => {}
         }
 
         let Some(snapshot) = *snapshots.borrow_and_update() else {
@@ -79,7 +79,7 @@ fn next_purge(inner: &Inner, snapshot: u64, keep_entries: u64, hold_entries: u64
 pub(super) async fn track_staleness(inner: Arc<Inner>) {
     let mut applied = inner.progress.applied.subscribe();
     loop {
-        tokio::time::sleep(FRESHNESS_INTERVAL).await;
+        inner.tick(FRESHNESS_INTERVAL).await;
 
         let began = Instant::now();
         let Some(barrier) = inner.barrier.read().clone() else {
@@ -109,7 +109,7 @@ pub(super) async fn track_staleness(inner: Arc<Inner>) {
 /// how much of its log is committed.
 pub(super) async fn flush_periodically(inner: Arc<Inner>) {
     loop {
-        tokio::time::sleep(PERSIST_INTERVAL).await;
+        inner.tick(PERSIST_INTERVAL).await;
         if completed(|done| inner.state.persist(done)).await.is_err() {
             // The state has failed, which ends the node.
             return;
@@ -122,7 +122,11 @@ pub(super) async fn flush_periodically(inner: Arc<Inner>) {
 pub(super) async fn poll_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
-        let _ = tokio::time::timeout(STATUS_INTERVAL, inner.monitor.poll_now.notified()).await;
+        tokio::select! {
+            biased;
+            () = inner.monitor.poll_now.notified() => {}
+            () = inner.tick(STATUS_INTERVAL) => {}
+        }
     }
 }
 
@@ -130,9 +134,14 @@ pub(super) async fn poll_status(inner: Arc<Inner>) {
 /// after a quiet minute, or after an election, would wait two more round trips for a handshake.
 pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
     loop {
-        tokio::time::sleep(IDLE_TIME / 3).await;
+        inner.tick(IDLE_TIME / 3).await;
 
         let membership = inner.membership();
+        if inner.progress.is_read_only(inner.id()) {
+            // Only a leader uses these connections.
+            return;
+        }
+
         let mut calls = Vec::new();
         for (id, member) in membership.nodes().filter(|(id, _)| **id != inner.id()) {
             for lane in Lane::PIPELINED {
@@ -153,7 +162,7 @@ pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
 /// Looks for other clusters at this one's addresses, round after round.
 pub(super) async fn watch_addresses(inner: Arc<Inner>) {
     loop {
-        tokio::time::sleep(ROUND_INTERVAL).await;
+        inner.tick(ROUND_INTERVAL).await;
         inner.look_for_other_clusters().await;
     }
 }

@@ -110,6 +110,8 @@ impl Tuning {
         let config = Config {
             cluster_name: self.cluster_name.clone(),
             heartbeat_interval: self.heartbeat_ms,
+            // `stalls.rs` triggers the heartbeats.
+            enable_tick: false,
             // The health monitor lets a node stand once its clock is known to be right.
             enable_elect: false,
             // A follower whose disk was put back from a copy is sent what it lost, instead of being

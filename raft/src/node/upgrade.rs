@@ -101,7 +101,7 @@ fn obstacles(
 /// Finishes a raise of the format that a bootstrap or an earlier leader began.
 pub(super) async fn finish_raises(inner: Arc<Inner>) {
     loop {
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        inner.tick(CHECK_INTERVAL).await;
         if inner.raft.is_leader() {
             // If it fails, another node leads and does it.
             let _ = inner.commit_format().await;

@@ -52,7 +52,7 @@ pub(super) struct Start {
 pub(in crate::node) async fn record_serving(inner: Arc<Inner>) {
     let mut recorded_ms = None;
     loop {
-        tokio::time::sleep(ROUND_INTERVAL).await;
+        inner.tick(ROUND_INTERVAL).await;
 
         let now_ms = inner.monitor.now_ms();
         let is_due = recorded_ms.is_none_or(|at_ms| now_ms.abs_diff(at_ms) >= SERVED_INTERVAL_MS);
