@@ -21,6 +21,7 @@ use crate::peer::messages::{
     ControlAnswer, ControlRequest, ForwardOutcome, Introduction, PeerStatus, ProposeBatch,
     TracedCommand,
 };
+use crate::peer::poll::PollAnswer;
 use crate::peer::wire::{self, ClusterKey, MessageKind};
 use crate::segment::{LogSegment, with_checksum};
 use crate::state_machine::AppliedRecord;
@@ -171,6 +172,7 @@ fn raft_message(bytes: &[u8]) -> Result<(), String> {
         }
         6 => {
             drop(crate::peer::report::decode::<PeerStatus>(body));
+            drop(codec::decode::<PollAnswer>(body).map(|answer| answer.complete(None)));
             again::<PeerStatus>(body)
         }
         7 => again::<Vec<ForwardOutcome>>(body),

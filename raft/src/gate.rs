@@ -55,3 +55,6 @@ pub(crate) const LIMITS_REPLACEMENTS: Gate = Gate(10);
 /// Whether the state keeps the id of one disk for good, by which restored clusters recognise each
 /// other.
 pub(crate) const KEEPS_FIRST_DISK: Gate = Gate(10);
+
+/// Whether a status poll leaves out a report that has not changed, and tells the member's staleness.
+pub(crate) const HAS_SHORT_POLLS: Gate = Gate(11);

@@ -24,6 +24,7 @@ use openraft::raft::{
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use tokio::time::Instant;
 
 use self::bandwidth::Bandwidth;
 pub(crate) use self::followers::Followers;
@@ -180,11 +181,17 @@ impl RaftNetworkV2<Types> for PeerConnection {
         rpc: AppendEntriesRequest<Types>,
         _option: RPCOption,
     ) -> Appended {
+        let vote = rpc.vote;
+        let sent_at = Instant::now();
         let answer = self.append(rpc, self.scale(self.network.heartbeat_timeout)).await?;
+        if answer.is_err() {
+            return Ok(answer);
+        }
+        self.network.followers.note_accepted(self.target, vote, sent_at);
 
         // openraft has one interval for all members, but sends the next heartbeat only after this
         // one has ended.
-        if answer.is_ok() && self.is_read_only() {
+        if self.is_read_only() {
             tokio::time::sleep(READ_ONLY_HEARTBEAT_PAUSE).await;
         }
         Ok(answer)

@@ -30,6 +30,7 @@ mod divergence;
 mod errors;
 mod failover;
 mod failure;
+mod freshness;
 mod gossip;
 mod inspect;
 mod join;
@@ -187,12 +188,6 @@ impl Node {
     /// The last applied index, and a wake-up for every change of it.
     pub fn applied(&self) -> watch::Receiver<u64> {
         self.inner.progress.applied.subscribe()
-    }
-
-    /// How old this node's state may be: it holds everything that was acknowledged anywhere up to
-    /// that long ago. `None` before that was ever established.
-    pub fn staleness(&self) -> Option<Duration> {
-        self.inner.fresh_at.lock().map(|at| at.elapsed())
     }
 
     /// Whether others have said that this node was removed from the cluster.

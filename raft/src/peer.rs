@@ -10,6 +10,7 @@ pub(crate) mod join;
 pub(crate) mod listener;
 pub(crate) mod messages;
 pub(crate) mod pipeline;
+pub(crate) mod poll;
 pub(crate) mod report;
 pub(crate) mod round_trips;
 pub(crate) mod tls;

@@ -159,14 +159,28 @@ impl Service {
                 self.replica.read_barrier(self.read_deadline()).await?;
             }
             Consistency::Local { max_staleness_ms: Some(bound_ms) } => {
-                let bound = Duration::from_millis(bound_ms);
-                if self.replica.staleness().is_none_or(|age| age > bound) {
-                    return Err(ReadError::TooStale.into());
-                }
+                self.ensure_fresh(Duration::from_millis(bound_ms)).await?;
             }
             Consistency::Local { max_staleness_ms: None } => {}
         }
         Ok(())
+    }
+
+    /// Fails unless this node's state is at most `bound` old.
+    async fn ensure_fresh(&self, bound: Duration) -> Result<(), ReadError> {
+        /// A staler node is cut off or behind, and refuses without trying.
+        const MAX_IDLE_STALENESS: Duration = Duration::from_secs(1);
+
+        let is_within = |limit| self.replica.staleness().is_some_and(|age| age <= limit);
+        if is_within(bound) {
+            return Ok(());
+        }
+
+        // An idle node learns only twice a second that it is up to date. A read barrier tells it now.
+        if is_within(MAX_IDLE_STALENESS) {
+            let _ = self.replica.read_barrier(bound).await;
+        }
+        if is_within(bound) { Ok(()) } else { Err(ReadError::TooStale) }
     }
 
     /// A linearizable read that requires the admin role in the state that it reads.

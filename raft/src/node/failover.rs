@@ -187,7 +187,7 @@ impl Inner {
                 biased;
                 probed = probe => match probed {
                     // A process that was restarted at once answers, but no longer leads.
-                    Ok((status, _)) => status.state == state_name(true, ServerState::Follower),
+                    Ok(polled) => polled.status.state == state_name(true, ServerState::Follower),
                     Err(error) => matches!(error, CallError::Unreachable(_)),
                 },
                 () = self.patience().sleep(wait) => answer_time.is_some(),

@@ -93,17 +93,9 @@ impl Node {
 }
 
 impl Inner {
-    /// Records that this node has applied everything that was acknowledged before `at`. Reads and
-    /// writes call this before they respond, so that other clusters hear that this one serves as
-    /// soon as any client has seen it.
-    pub(super) fn note_fresh(&self, at: Instant) {
-        let mut fresh_at = self.fresh_at.lock();
-        *fresh_at = (*fresh_at).max(Some(at));
-    }
-
     /// Waits at the barrier for the result of the next round. An outer error ends the read, while
     /// a round without an index may be repeated.
-    async fn await_round(&self, end: Instant) -> Result<ReadIndex, ReadError> {
+    pub(super) async fn await_round(&self, end: Instant) -> Result<ReadIndex, ReadError> {
         // A node that is stopping has no barrier.
         let barrier = self.barrier.read().clone().ok_or(ReadError::NoLeader)?;
 

@@ -195,7 +195,7 @@ impl Receiver {
                 Ok(codec::encode(&node.propose_for_peer(batch.commands).await))
             }
             MessageKind::ReadIndex => Ok(codec::encode(&node.read_index_for_peer(from).await)),
-            MessageKind::Status => Ok(report::encode(body, &node.own_status(), || node.report())),
+            MessageKind::Status => Ok(node.answer_status(body)),
             MessageKind::Control => {
                 let control: ControlRequest = read(body)?;
                 Ok(codec::encode(&node.control_as_leader(control).await))

@@ -13,6 +13,7 @@ use tokio::time::Instant;
 
 use super::clones::{Clones, watch_own_address};
 use super::failover::{Failover, watch_leader};
+use super::freshness::keep_fresh;
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
 use super::other_clusters::{
@@ -24,7 +25,7 @@ use super::receiver::Receiver;
 use super::stalls::watch_stalls;
 use super::tasks::{
     compact_log, flush_periodically, keep_pipelines_open, log_leader_changes, poll_status,
-    track_staleness, watch_addresses,
+    watch_addresses,
 };
 use super::upgrade::finish_raises;
 use super::{Inner, Node, NodeParts, StartError, Tuning};
@@ -214,7 +215,7 @@ fn spawn_background_tasks(inner: &Arc<Inner>, tuning: &Tuning) -> Vec<JoinHandle
     let keep_entries = tuning.keep_log_entries;
     let hold_entries = tuning.hold_log_entries;
     vec![
-        tokio::spawn(track_staleness(Arc::clone(inner))),
+        tokio::spawn(keep_fresh(Arc::clone(inner))),
         tokio::spawn(poll_status(Arc::clone(inner))),
         tokio::spawn(keep_pipelines_open(Arc::clone(inner))),
         tokio::spawn(flush_periodically(Arc::clone(inner))),

@@ -10,12 +10,14 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
 use super::{Inner, Node};
+use crate::codec;
 use crate::health::clocks::ClockReading;
 use crate::health::{MemberFault, Severity};
 use crate::peer::announcement::Standing;
 use crate::peer::client::CallError;
 use crate::peer::messages::PeerStatus;
-use crate::peer::report::{Build, NodeReport};
+use crate::peer::poll::{PollAnswer, Polled};
+use crate::peer::report::{self, Build, NodeReport};
 use crate::types::{Member, NodeId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -180,6 +182,18 @@ impl Inner {
         !is_abandoned && metrics.borrow_watched().running_state.is_ok()
     }
 
+    /// Answers a `Status` message in the form that its body asks for.
+    pub(super) fn answer_status(&self, body: &[u8]) -> Vec<u8> {
+        let Ok(known) = codec::decode(body) else {
+            return report::encode(body, &self.own_status(), || self.report());
+        };
+
+        // The staleness is taken first, so that the applied index covers it.
+        self.refresh_as_leader();
+        let staleness = self.staleness();
+        codec::encode(&PollAnswer::new(known, staleness, &self.own_status(), self.report()))
+    }
+
     /// Returns the status that this node reports to its peers.
     pub(crate) fn own_status(&self) -> PeerStatus {
         let metrics = self.raft.metrics();
@@ -308,12 +322,15 @@ impl Inner {
         let answer = self.peers.status((id, member), self.poll_timeout()).await;
 
         let answer = match answer {
-            Ok((status, report)) => {
+            Ok(Polled { status, report, staleness, .. }) => {
                 if let Some(report) = &report {
                     self.learn_from_report(report).await;
                 }
                 self.record_clock(id, began, report.as_ref());
                 self.compare_status(id, position, &status, report.as_ref());
+                if let Some(fresh_at) = staleness.and_then(|age| began.checked_sub(age)) {
+                    self.inherit_freshness(id, status.applied, fresh_at);
+                }
                 Ok(ObservedStatus::new(status, report))
             }
             Err(error) => Err(error),

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use openraft::async_runtime::watch::WatchReceiver;
-use tokio::time::Instant;
 
 use super::Inner;
 use super::other_clusters::ROUND_INTERVAL;
@@ -17,8 +16,6 @@ use crate::peer::wire::MessageKind;
 
 /// The longest time for which applied entries are only in memory, however few they are.
 const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
-/// How often this node establishes how fresh its state is.
-const FRESHNESS_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the other nodes are asked for their status.
 const STATUS_INTERVAL: Duration = Duration::from_millis(500);
 /// How often this node checks whether more of the log can be purged. It also checks after each
@@ -72,36 +69,6 @@ fn next_purge(inner: &Inner, snapshot: u64, keep_entries: u64, hold_entries: u64
     let purged = metrics.purged.as_ref().map(|id| id.index);
     compaction_limit(snapshot, keep_entries, held, last, hold_entries)
         .filter(|upto| Some(*upto) > purged)
-}
-
-/// Establishes again and again how fresh the local state is: a read index that began at some moment
-/// and was applied proves that everything acknowledged before that moment is here.
-pub(super) async fn track_staleness(inner: Arc<Inner>) {
-    let mut applied = inner.progress.applied.subscribe();
-    loop {
-        inner.tick(FRESHNESS_INTERVAL).await;
-
-        let began = Instant::now();
-        let Some(barrier) = inner.barrier.read().clone() else {
-            // The node is stopping.
-            return;
-        };
-        let Ok(Some(Ok(index))) =
-            tokio::time::timeout(inner.small_timeout(), barrier.index()).await
-        else {
-            continue;
-        };
-        drop(barrier);
-
-        let reached = tokio::time::timeout(
-            inner.small_timeout(),
-            applied.wait_for(|applied| *applied >= index),
-        )
-        .await;
-        if matches!(reached, Ok(Ok(_))) {
-            inner.note_fresh(began);
-        }
-    }
 }
 
 /// Flushes the applied state now and then, even if there is too little to trigger a flush. A node

@@ -19,7 +19,8 @@ use crate::health::divergence::Divergence;
 use crate::identity::Identity;
 use crate::patience::Patience;
 use crate::peer::incoming_calls::{IncomingCalls, Reachability};
-use crate::peer::messages::{Introduction, PeerStatus};
+use crate::peer::messages::Introduction;
+use crate::peer::poll::{PollAnswer, Polled};
 use crate::peer::report::{self, NodeReport};
 use crate::peer::round_trips::RoundTrips;
 use crate::peer::transport::{Lane, Transport, TransportError};
@@ -58,6 +59,8 @@ pub(crate) struct Peers {
     /// Addresses at which members are called in place of their recorded ones, each with the time at
     /// which it expires.
     redirects: Arc<Mutex<BTreeMap<NodeId, (String, Instant)>>>,
+    /// The last status of each member.
+    statuses: Arc<Mutex<BTreeMap<NodeId, Polled>>>,
     removed_at: Arc<OnceLock<Instant>>,
     /// A call that takes this long counts as delayed.
     delay_limit: Duration,
@@ -82,6 +85,7 @@ impl Peers {
             round_trips: Arc::default(),
             patience,
             redirects: Arc::default(),
+            statuses: Arc::default(),
             removed_at: Arc::default(),
             delay_limit,
             delayed_calls: Arc::default(),
@@ -148,15 +152,28 @@ impl Peers {
         &self,
         to: (NodeId, &Member),
         timeout: Duration,
-    ) -> Result<(PeerStatus, Option<NodeReport>), CallError> {
+    ) -> Result<Polled, CallError> {
         let route = self.route_to(to)?;
-        let began = Instant::now();
-        let answer = self
-            .send(Lane::Heartbeat, MessageKind::Status, route, report::request(), timeout)
-            .await?;
+        let is_short = gate::HAS_SHORT_POLLS.is_enabled(route.from.format);
+        let known = self.statuses.lock().get(&to.0).cloned();
+        let tag = known.as_ref().map(|known| known.tag).unwrap_or_default();
+        let request = if is_short { codec::encode(&tag) } else { report::request() };
 
+        let began = Instant::now();
+        let answer =
+            self.send(Lane::Heartbeat, MessageKind::Status, route, request, timeout).await?;
         self.round_trips.record(to.0, began.elapsed());
-        report::decode(&answer).ok_or_else(|| lost(&to.1.peer))
+
+        let polled = if is_short {
+            codec::decode::<PollAnswer>(&answer).ok().and_then(|answer| answer.complete(known))
+        } else {
+            Polled::decode(&answer)
+        };
+        let polled = polled.ok_or_else(|| lost(&to.1.peer))?;
+        if polled.tag != tag {
+            self.statuses.lock().insert(to.0, polled.clone());
+        }
+        Ok(polled)
     }
 
     /// Asks the node at `address` for its identity. This works without a cluster.

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use super::harness::{Cluster, PROBES, address, place};
+use super::harness::{Cluster, NEWEST, address, place};
 use crate::runtime::seed_this_thread;
 use crate::types::NodeId;
 use crate::{ProposeError, Tuning};
@@ -22,7 +22,7 @@ pub(super) async fn settled_with(size: u64, seed: u64, tuning: Tuning) -> (Clust
 }
 
 pub(super) async fn settle(mut cluster: Cluster, size: u64, seed: u64) -> (Cluster, NodeId) {
-    cluster.app = PROBES;
+    cluster.app = NEWEST;
     for id in 1..=size {
         cluster.start(id).await;
     }

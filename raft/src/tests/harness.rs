@@ -45,6 +45,10 @@ pub(crate) const CALLS_BACK: Register =
 pub(crate) const PROBES: Register =
     Register { newest_format: crate::gate::HAS_PROBES.format(), node: 0 };
 
+/// The register of a build that has all of this package's features.
+pub(crate) const NEWEST: Register =
+    Register { newest_format: crate::gate::HAS_SHORT_POLLS.format(), node: 0 };
+
 impl App for Register {
     fn has_data(&self, state: &StateView<'_>) -> bool {
         let answers = state.scan(b"answer/", b"answer0", Order::Ascending, 1);

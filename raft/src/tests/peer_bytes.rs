@@ -23,6 +23,7 @@ use crate::peer::messages::{
     Callback, ControlAnswer, ControlError, ControlRequest, ForwardOutcome, Introduction,
     MemberStep, PeerStatus, Probe, ProposeBatch, StepRequest, TracedCommand,
 };
+use crate::peer::poll::{PollAnswer, StatusTag};
 use crate::peer::report;
 use crate::peer::wire::{ClusterKey, MessageKind};
 use crate::read_barrier::{NoIndex, ReadIndex};
@@ -113,6 +114,11 @@ fn status(golden: &mut Golden) {
     };
     golden.pin("answer", &status(Some(70_000)));
     golden.pin("answer_without_log", &status(None));
+
+    let short = |staleness, changed| PollAnswer { clock_ms: 70_000, staleness, changed };
+    golden.pin("short_request", &StatusTag([7; 8]));
+    golden.pin("short_answer", &short(None, Some(Bytes::from_static(b"status"))));
+    golden.pin("short_answer_unchanged", &short(Some(Duration::from_millis(50)), None));
 }
 
 fn control(golden: &mut Golden) {
