@@ -71,6 +71,11 @@ impl DiskSpeed {
         self.waiting >= timing.silence()
     }
 
+    /// Whether the current write is slow, or all of the latest were.
+    pub(crate) fn is_slow(self, timing: ProbeTiming) -> bool {
+        self.waiting.max(self.shortest) >= timing.interval / 2
+    }
+
     /// Whether this disk is slow, and at its best much slower than the other at its worst.
     pub(crate) fn is_worse_than(self, other: Self, timing: ProbeTiming) -> bool {
         let own_best =

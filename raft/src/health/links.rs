@@ -19,8 +19,8 @@ const RECOVERY_PROBES: usize = 5;
 /// for a slow network, and which grow while machines stall.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ProbeTiming {
-    /// The time between two small probes. A call that takes longer than this is a reason for a
-    /// large probe.
+    /// The time between two small probes after a sign of trouble. A call that takes longer than
+    /// this is such a sign, and a reason for a large probe.
     pub(crate) interval: Duration,
     /// A slower round trip is too slow for heartbeats.
     pub(crate) late: Duration,
@@ -34,6 +34,16 @@ impl ProbeTiming {
     /// A link or a disk that is silent for this long has failed.
     pub(crate) fn silence(self) -> Duration {
         5 * self.interval
+    }
+
+    /// The time between two small probes while all is well.
+    pub(crate) fn healthy_interval(self) -> Duration {
+        5 * self.interval
+    }
+
+    /// How long probes stay frequent after the last sign of trouble.
+    pub(crate) fn suspicion_time(self) -> Duration {
+        10 * self.interval
     }
 
     /// How long a voter's report counts.
@@ -72,6 +82,8 @@ pub(crate) struct Link {
     /// The time since the last answer in which this process has run. A node that was paused must
     /// not blame its peers.
     silent_for: Duration,
+    /// Whether a probe was sent after the last answer.
+    awaits_answer: bool,
     is_refused: bool,
     /// The round trips of the latest probes, the newest first. A lost one counts as the timeout.
     round_trips: VecDeque<Duration>,
@@ -84,6 +96,7 @@ impl Link {
         Self {
             timing,
             silent_for: Duration::ZERO,
+            awaits_answer: false,
             is_refused: false,
             round_trips: VecDeque::new(),
             large_fault: None,
@@ -91,7 +104,10 @@ impl Link {
     }
 
     pub(crate) fn pass_time(&mut self, time: Duration) {
-        self.silent_for += time;
+        // A peer is not to blame for the long pause between two probes of a healthy cluster.
+        if self.awaits_answer || self.silent_for < self.timing.interval {
+            self.silent_for += time;
+        }
 
         // A peer that returns from an outage is judged anew.
         if self.is_down() {
@@ -100,7 +116,12 @@ impl Link {
         }
     }
 
+    pub(crate) fn note_sent(&mut self) {
+        self.awaits_answer = true;
+    }
+
     pub(crate) fn note_answer(&mut self, round_trip: Duration) {
+        self.awaits_answer = false;
         self.silent_for = Duration::ZERO;
         self.is_refused = false;
         self.note_probe(round_trip);
@@ -134,6 +155,12 @@ impl Link {
         let mut latest = self.round_trips.iter().take(2);
         let is_quick = latest.any(|time| *time <= self.timing.late);
         is_quick && !self.is_refused && self.silent_for <= self.timing.silence() / 2
+    }
+
+    /// Whether the newest probe was late, has failed, or is overdue.
+    pub(crate) fn is_late(&self) -> bool {
+        self.round_trips.front().is_some_and(|time| *time > self.timing.late)
+            || self.silent_for > self.timing.interval + self.timing.late
     }
 
     pub(crate) fn state(&self) -> LinkState {

@@ -28,6 +28,16 @@ pub(crate) struct Condition {
     pub(crate) exit: Option<Exit>,
 }
 
+impl Condition {
+    pub(crate) fn shows_trouble(&self, timing: ProbeTiming) -> bool {
+        self.links.values().any(|link| *link != LinkState::Good)
+            || !self.delayed_calls.is_empty()
+            || self.disk.is_slow(timing)
+            || self.lacks_descriptors
+            || self.exit.is_some()
+    }
+}
+
 /// Why a process is ending.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Exit {

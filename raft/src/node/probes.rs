@@ -2,9 +2,9 @@
 //!
 //! Heartbeats show only that small calls from the leader arrive. To serve, a follower must also
 //! reach the leader, get answers, send large messages and open connections. So each voter sends
-//! each other a small probe several times a second. It sends a large one over a new connection
-//! every few seconds, and at once when a real call is delayed. The answer to a probe waits for
-//! neither consensus nor the disk.
+//! each other a small probe every second, and more often after any sign of trouble. It sends a large
+//! one over a new connection every few seconds, and at once when a real call is delayed. The answer
+//! to a probe waits for neither consensus nor the disk.
 //!
 //! The [survey](crate::health::survey) of the results says whether a voter is faulty. The others
 //! then refuse it as a leader, and [fast failover](super::failover) replaces it. To Raft that is
@@ -71,7 +71,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
     let step = (timing.interval / STEPS_PER_PROBE).max(Duration::from_millis(1));
     let mut pending = FuturesUnordered::new();
 
-    for number in 0_u64.. {
+    loop {
         // Drive the probes that are under way until the next step is due.
         let mut next_step = pin!(inner.tick(step));
         loop {
@@ -83,10 +83,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
         }
 
         let voters = inner.probed_voters();
-        let membership = inner.membership();
-        let leader = inner.leader();
         let factor = inner.patience().factor();
-        let stalling = inner.stalling_voters();
         let mut records = inner.probes.lock();
         records.timing = timing.scaled(factor);
         records.pass_time(&voters, step);
@@ -95,17 +92,28 @@ pub(super) async fn run(inner: Arc<Inner>) {
             pending.push(inner.send_large_probe(voter, bytes).boxed());
         }
 
-        // Small probes go once in each interval, and at once if there is news for the others.
-        let has_news = records.update_own_condition();
-        if has_news || number.is_multiple_of(u64::from(STEPS_PER_PROBE * factor)) {
+        let is_due = records.begin_small_probes();
+        if is_due {
             pending.extend(voters.iter().map(|voter| inner.send_small_probe(*voter).boxed()));
         }
 
-        records.judge(membership.membership().get_joint_config(), leader, &stalling);
+        // No voter becomes faulty without a sign of trouble.
+        let must_judge = is_due || records.suspects_trouble();
+        drop(records);
+        if must_judge {
+            inner.judge_voters();
+        }
     }
 }
 
 impl Inner {
+    fn judge_voters(&self) {
+        let membership = self.membership();
+        let leader = self.leader();
+        let stalling = self.stalling_voters();
+        self.probes.lock().judge(membership.membership().get_joint_config(), leader, &stalling);
+    }
+
     /// Whether a majority is better off without this voter as its leader.
     pub(super) fn is_faulty(&self, voter: NodeId) -> bool {
         self.probes.lock().is_faulty(voter)

@@ -253,9 +253,10 @@ impl Peers {
 
         let call = self.transport.call(lane, &to.address, sealed.frame.clone(), timeout);
         let frame = match kind {
-            MessageKind::AppendEntries | MessageKind::Propose | MessageKind::ReadIndex => {
-                self.note_delay(call, to.node, sealed.frame.len()).await
-            }
+            MessageKind::AppendEntries
+            | MessageKind::Propose
+            | MessageKind::ReadIndex
+            | MessageKind::Status => self.note_delay(call, to.node, sealed.frame.len()).await,
             _ => call.await,
         };
         let frame = frame.map_err(|error| match error {

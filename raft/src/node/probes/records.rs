@@ -27,6 +27,10 @@ use crate::types::NodeId;
 const LARGE_BYTES: RangeInclusive<usize> = (10 << 10)..=(64 << 10);
 /// The time between two large probes while no call is delayed.
 const LARGE_INTERVAL: Duration = Duration::from_secs(5);
+/// Most of those are just longer than an Ethernet packet, which is what faulty links usually drop.
+const ROUTINE_BYTES: usize = 1_500;
+/// One in so many is longer than a jumbo frame.
+const PROBES_PER_JUMBO: u64 = 12;
 
 pub(crate) struct Records {
     id: NodeId,
@@ -38,6 +42,10 @@ pub(crate) struct Records {
     voters: BTreeMap<NodeId, Voter>,
     faulty: BTreeSet<NodeId>,
     damping: Damping,
+    /// For how long this process has run since it sent small probes.
+    since_probes: Duration,
+    /// The same, since the last sign of trouble at any voter.
+    since_trouble: Duration,
     /// The problem of each voter that has one, and since when it has had one of that kind.
     problems: BTreeMap<NodeId, (HealthProblem, Instant)>,
 }
@@ -64,6 +72,8 @@ struct LargeProbes {
     wanted_bytes: Option<usize>,
     /// The size of the last one, which is tried again if it has failed.
     bytes: usize,
+    /// How many have begun.
+    count: u64,
     /// The size of this node's own delayed call, until a probe has checked it.
     delayed_bytes: Option<usize>,
 }
@@ -77,6 +87,7 @@ impl Voter {
                 pause: Duration::ZERO,
                 wanted_bytes: None,
                 bytes: 0,
+                count: 0,
                 delayed_bytes: None,
             },
             newest: None,
@@ -84,6 +95,11 @@ impl Voter {
             restarts: Restarts::default(),
             previous_exit: None,
         }
+    }
+
+    fn shows_trouble(&self) -> bool {
+        let condition = self.newest.as_ref().map(|(probe, _)| &probe.condition);
+        self.link.is_late() || condition.is_none_or(|it| it.shows_trouble(self.link.timing))
     }
 
     /// How the voter's process has ended, if its last probe said so.
@@ -112,8 +128,12 @@ impl LargeProbes {
             return None;
         }
 
-        let wanted_bytes = self.wanted_bytes.take().unwrap_or(0);
-        self.bytes = wanted_bytes.clamp(*LARGE_BYTES.start(), *LARGE_BYTES.end());
+        self.bytes = match self.wanted_bytes.take() {
+            Some(bytes) => bytes.clamp(*LARGE_BYTES.start(), *LARGE_BYTES.end()),
+            None if self.count.is_multiple_of(PROBES_PER_JUMBO) => *LARGE_BYTES.start(),
+            None => ROUTINE_BYTES,
+        };
+        self.count += 1;
         self.ended_at = None;
         Some(self.bytes)
     }
@@ -136,12 +156,17 @@ impl Records {
             voters: BTreeMap::new(),
             faulty: BTreeSet::new(),
             damping: Damping::default(),
+            since_probes: Duration::ZERO,
+            since_trouble: Duration::ZERO,
             problems: BTreeMap::new(),
         }
     }
 
     /// Brings the set of probed voters up to date, and advances their links by `time`.
     pub(super) fn pass_time(&mut self, voters: &[NodeId], time: Duration) {
+        self.since_probes += time;
+        self.since_trouble += time;
+
         self.voters.retain(|id, _| voters.contains(id));
         for id in voters {
             let voter = self.voters.entry(*id).or_insert_with(|| Voter::new(self.timing));
@@ -150,9 +175,37 @@ impl Records {
         }
     }
 
+    /// Returns whether small probes are due: at once if there is news for the others, often after
+    /// a sign of trouble, and otherwise rarely.
+    pub(super) fn begin_small_probes(&mut self) -> bool {
+        let has_news = self.update_own_condition();
+        if self.own.shows_trouble(self.timing) || self.voters.values().any(Voter::shows_trouble) {
+            self.since_trouble = Duration::ZERO;
+        }
+
+        let interval = if self.suspects_trouble() {
+            self.timing.interval
+        } else {
+            self.timing.healthy_interval()
+        };
+        if !has_news && self.since_probes < interval {
+            return false;
+        }
+
+        self.since_probes = Duration::ZERO;
+        for voter in self.voters.values_mut() {
+            voter.link.note_sent();
+        }
+        true
+    }
+
+    pub(super) fn suspects_trouble(&self) -> bool {
+        self.since_trouble < self.timing.suspicion_time()
+    }
+
     /// Updates what this node reports about itself. Returns whether a link has failed or recovered,
     /// or a call is newly delayed. The others are told that at once.
-    pub(super) fn update_own_condition(&mut self) -> bool {
+    fn update_own_condition(&mut self) -> bool {
         let old_links = std::mem::take(&mut self.own.links);
         let old_delays = std::mem::take(&mut self.own.delayed_calls);
         self.own.disk = self.disk.lock().speed();
