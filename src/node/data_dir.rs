@@ -15,7 +15,7 @@ pub(super) async fn keep_sealed(data: Arc<DataDir>, node: Node) {
     loop {
         tokio::time::sleep(SEAL_INTERVAL).await;
         let data = Arc::clone(&data);
-        let sealed = tokio::task::spawn_blocking(move || data.seal()).await;
+        let sealed = tokio::task::spawn_blocking(move || data.seal_if_changed()).await;
         if node.has_lost_directory() {
             return;
         }

@@ -36,6 +36,7 @@ use std::fs::{self, DirBuilder, File, TryLockError};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use parking_lot::Mutex;
 
@@ -43,7 +44,7 @@ use crate::disk_engine::DiskEngine;
 use crate::frame::{frame, unframe};
 use crate::guarded_snapshots::GuardedSnapshots;
 use crate::journal::SEGMENT_BYTES;
-use crate::marker::{MARKER_FILE, Marker, read_marker, write_marker};
+use crate::marker::{MARKER_FILE, Marker, check_writable, read_marker, write_marker};
 use crate::presence::lost_error;
 use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
 use crate::util::{remove_directory, sync_directory};
@@ -212,8 +213,7 @@ impl DataDir {
     }
 
     /// Makes everything so far durable and notes so in the marker, so that a later open notices
-    /// if any of it is missing. Closing does this too; a node that may be killed should do it
-    /// every few seconds. Costs two or three syncs.
+    /// if any of it is missing. Closing does this too. Costs four syncs.
     pub fn seal(&self) -> Result<(), StorageError> {
         let mut seals = self.seals.lock();
         let next = Marker { storage_id: self.storage_id, seals: *seals + 1 };
@@ -230,6 +230,23 @@ impl DataDir {
         write_marker(&self.path, next)?;
         *seals = next.seals;
         Ok(())
+    }
+
+    /// Seals the store if it has changed, and otherwise checks without a sync that its directory
+    /// can be written. A node that may be killed should call this every few seconds.
+    pub fn seal_if_changed(&self) -> Result<(), StorageError> {
+        // The flag is cleared first, so that a write during the seal causes another.
+        let needs_seal = &self.engine.needs_seal;
+        if needs_seal.swap(false, Ordering::SeqCst) {
+            return self.seal().inspect_err(|_| needs_seal.store(true, Ordering::SeqCst));
+        }
+
+        // The check uses the temporary file of a seal.
+        let _no_seal = self.seals.lock();
+        if self.find_lost_file().is_some() {
+            return Err(lost_error("seal the store"));
+        }
+        check_writable(&self.path)
     }
 
     /// Returns the random number that was drawn when the store was created.

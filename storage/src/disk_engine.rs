@@ -10,7 +10,7 @@
 //! missing, exchanged or cut off.
 
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use parking_lot::{Mutex, RwLock};
 
@@ -22,6 +22,9 @@ use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, syn
 
 const STATE: &str = "state";
 const JOURNAL: &str = "journal";
+/// The metadata keys whose writes are no reason for a seal: the seal's own, and the caller's hints
+/// (`log/metadata.rs`).
+const UNSEALED_PREFIXES: [&[u8]; 2] = [b"storage.", b"user.hint."];
 
 /// A journal and a sled database under one directory.
 pub(crate) struct DiskEngine {
@@ -32,6 +35,8 @@ pub(crate) struct DiskEngine {
     /// How many of them are durable. Held while the state is flushed, since a caller that finds
     /// nothing left to flush must wait for the flush that is under way.
     state_durable: Mutex<u64>,
+    /// Whether anything was written that a seal should cover. The data directory clears it.
+    pub(crate) needs_seal: AtomicBool,
     failure: RwLock<Option<StorageError>>,
     flushes: AtomicU64,
     writes: AtomicU64,
@@ -53,6 +58,8 @@ impl DiskEngine {
             state: SledEngine::open(&path.join(STATE), cache_bytes)?,
             state_writes: AtomicU64::new(0),
             state_durable: Mutex::new(0),
+            // The last process may have been killed before it sealed its writes.
+            needs_seal: AtomicBool::new(true),
             failure: RwLock::new(None),
             flushes: AtomicU64::new(0),
             writes: AtomicU64::new(0),
@@ -83,7 +90,7 @@ impl DiskEngine {
     /// Writes a metadata value about the store itself into both of its parts.
     pub(crate) fn stamp(&self, key: &[u8], meta_value: &Value) -> Result<(), StorageError> {
         self.insert(Tree::Meta, key, meta_value.clone())?;
-        self.write_state(|state| state.insert(Tree::Meta, key, meta_value.clone()))
+        self.write_state(Tree::Meta, |state| state.insert(Tree::Meta, key, meta_value.clone()))
     }
 
     /// Returns the two values that [`DiskEngine::stamp`] wrote: the one in the journal and the one
@@ -120,12 +127,18 @@ impl DiskEngine {
         self.healthy()?;
         check_key(key)?;
         self.writes.fetch_add(1, Ordering::Relaxed);
-        self.latched(self.journal.write(tree, &[(key.to_vec(), value)]))
+        let outcome = self.latched(self.journal.write(tree, &[(key.to_vec(), value)]));
+
+        if tree != Tree::Meta || !UNSEALED_PREFIXES.iter().any(|prefix| key.starts_with(prefix)) {
+            self.needs_seal.store(true, Ordering::SeqCst);
+        }
+        outcome
     }
 
     /// Runs `write` on the state, and counts it for [`Engine::flush`].
     fn write_state(
         &self,
+        tree: Tree,
         write: impl FnOnce(&SledEngine) -> Result<(), StorageError>,
     ) -> Result<(), StorageError> {
         self.healthy()?;
@@ -134,6 +147,9 @@ impl DiskEngine {
         // Counted only now: a flush that saw the count before the write took effect would take it
         // for durable.
         self.state_writes.fetch_add(1, Ordering::SeqCst);
+        if tree == Tree::State {
+            self.needs_seal.store(true, Ordering::SeqCst);
+        }
         outcome
     }
 }
@@ -166,14 +182,14 @@ impl Engine for DiskEngine {
         if tree != Tree::State {
             return self.write_journal(tree, key, Some(value));
         }
-        self.write_state(|state| state.insert(tree, key, value))
+        self.write_state(tree, |state| state.insert(tree, key, value))
     }
 
     fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
         if tree != Tree::State {
             return self.write_journal(tree, key, None);
         }
-        self.write_state(|state| state.remove(tree, key))
+        self.write_state(tree, |state| state.remove(tree, key))
     }
 
     fn flush(&self) -> Result<(), StorageError> {

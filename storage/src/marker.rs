@@ -11,6 +11,7 @@ use crate::StorageError;
 use crate::util::sync_directory;
 
 pub(crate) const MARKER_FILE: &str = "mesto.marker";
+const TEMP_FILE: &str = "mesto.marker.aside";
 /// The beginning of the marker's first line, which [`FORMAT`] completes.
 const MARKER_TITLE: &str = "mesto storage ";
 /// The number of the format in which everything in a data directory is stored, its layout included.
@@ -55,7 +56,7 @@ pub(crate) fn read_marker(path: &Path) -> Result<Option<Marker>, StorageError> {
 
 /// Replaces the marker file atomically and durably.
 pub(crate) fn write_marker(path: &Path, marker: Marker) -> Result<(), StorageError> {
-    let temp = path.join(format!("{MARKER_FILE}.aside"));
+    let temp = path.join(TEMP_FILE);
     let failed = |error| StorageError::file("write", &temp, error);
 
     let mut file = File::create(&temp).map_err(failed)?;
@@ -64,6 +65,13 @@ pub(crate) fn write_marker(path: &Path, marker: Marker) -> Result<(), StorageErr
 
     fs::rename(&temp, path.join(MARKER_FILE)).map_err(failed)?;
     sync_directory(path)
+}
+
+/// Checks that [`write_marker`] could create its file.
+pub(crate) fn check_writable(path: &Path) -> Result<(), StorageError> {
+    let temp = path.join(TEMP_FILE);
+    File::create(&temp).map_err(|error| StorageError::file("write", &temp, error))?;
+    fs::remove_file(&temp).map_err(|error| StorageError::file("remove", &temp, error))
 }
 
 /// Returns the format number in the marker's title, which begins the same way in every format.

@@ -6,6 +6,8 @@
 //! log.purge   index of the last purged record (u64, big-endian), then the caller's mark
 //! user.KEY    the caller's metadata value KEY
 //! ```
+//!
+//! A KEY that begins with `hint.` is as durable as any other, but an idle store is not sealed for it.
 
 use crate::frame::{frame, unframe};
 use crate::{Engine, Order, StorageError, Tree, Value};

@@ -5,7 +5,9 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use mesto_storage::snapshot::{SnapshotBuild, SnapshotRestore};
-use mesto_storage::{DataDir, DataDirOptions, Log, LogOptions, StorageError, VerifyReport, verify};
+use mesto_storage::{
+    DataDir, DataDirOptions, Log, LogOptions, StorageError, Tree, VerifyReport, verify,
+};
 
 use crate::fixtures::{StateFixture, ignore, record};
 use crate::state_model::applied;
@@ -402,5 +404,29 @@ fn a_store_that_is_mounted_over_an_open_one_keeps_its_marker() {
         assert!(empty.find_lost_file().is_some() && empty.seal().is_err());
         drop(empty);
         assert_eq!(open(&path).expect("it is whole").storage_id(), id);
+    }
+}
+
+#[test]
+fn an_idle_store_is_sealed_once_after_each_change_but_a_hint() {
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let data = DataDir::open(root.path(), &DataDirOptions::default()).expect("a new store");
+    let marker = || fs::read(root.path().join("mesto.marker")).expect("a marker");
+    let seals = || {
+        let before = marker();
+        data.seal_if_changed().expect("a sound disk");
+        marker() != before
+    };
+    assert!(seals(), "a killed process may have left writes");
+
+    for (tree, key, is_sealed) in [
+        (Tree::Log, "entry", true),
+        (Tree::State, "table", true),
+        (Tree::Meta, "user.vote", true),
+        (Tree::Meta, "user.hint.time", false),
+    ] {
+        let value = vec![1].try_into().expect("a short value");
+        data.engine().insert(tree, key.as_bytes(), value).expect("a sound disk");
+        assert_eq!([seals(), seals()], [is_sealed, false], "{key}");
     }
 }

@@ -21,7 +21,7 @@ use crate::peer::announcement::{
 };
 
 const TAKEOVER_META: &str = "takeover";
-const SERVED_AT_META: &str = "served_at";
+const SERVED_AT_META: &str = "hint.served_at";
 /// How often a node records that it serves.
 const SERVED_INTERVAL_MS: u64 = 60_000;
 /// No restore takes over in less time.
