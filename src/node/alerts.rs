@@ -8,6 +8,7 @@ use mesto_raft::Node;
 use mesto_service::doctor::MailRoute;
 use mesto_service::doctor::alerts::{Alerts, settle_time};
 use mesto_service::mail::FolderKind;
+use mesto_service::ticks::tick;
 use mesto_service::{Admin, Service};
 use tokio::time::Instant;
 
@@ -33,7 +34,7 @@ pub(super) async fn publish_report(
 
         node.set_notes(serde_json::to_string(&report).expect("a report is plain data"));
         notes.save(&node);
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        tick(CHECK_INTERVAL).await;
     }
 }
 
@@ -49,7 +50,7 @@ pub(super) async fn email_alerts(
     let mut retry_at = Instant::now();
     loop {
         notes.lock().alerts.clone_from(alerts.counters());
-        tokio::time::sleep(2 * CHECK_INTERVAL).await;
+        tick(2 * CHECK_INTERVAL).await;
 
         let current = settings.current();
         let view = service.replica().cluster();

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use mesto_booking::gate;
 use mesto_raft::Node;
 use mesto_service::Service;
+use mesto_service::ticks::tick;
 use tokio::sync::{oneshot, watch};
 
 use super::settings::{Drill, LiveSettings};
@@ -85,7 +86,7 @@ impl Backup {
     pub(super) async fn compare_settings(self, service: Arc<Service>) {
         loop {
             self.differs.store(voters_may_differ(&service), Ordering::Relaxed);
-            tokio::time::sleep(CHECK_INTERVAL).await;
+            tick(CHECK_INTERVAL).await;
         }
     }
 }

@@ -4,16 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use mesto_raft::Node;
+use mesto_service::ticks::tick;
 use mesto_storage::{DataDir, StorageError};
 
 const SEAL_INTERVAL: Duration = Duration::from_secs(5);
-const PATH_CHECK_INTERVAL: Duration = Duration::from_millis(100);
+const PATH_CHECK_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Seals the data again and again, so that a start after a crash can tell a damaged tail from none.
 /// A failure raises an alarm until a seal succeeds.
 pub(super) async fn keep_sealed(data: Arc<DataDir>, node: Node) {
     loop {
-        tokio::time::sleep(SEAL_INTERVAL).await;
+        tick(SEAL_INTERVAL).await;
         let data = Arc::clone(&data);
         let sealed = tokio::task::spawn_blocking(move || data.seal_if_changed()).await;
         if node.has_lost_directory() {

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::time::Duration;
 
 use mesto_raft::Node;
+use mesto_service::ticks::tick;
 use rustix::io::Errno;
 
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
@@ -14,6 +15,6 @@ pub(super) async fn watch(node: Node) {
         let number = error.as_ref().and_then(Errno::from_io_error);
         node.set_lacks_descriptors(matches!(number, Some(Errno::MFILE | Errno::NFILE)));
 
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        tick(CHECK_INTERVAL).await;
     }
 }

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use mesto_raft::Node;
+use mesto_service::ticks::tick;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -48,7 +49,7 @@ pub(super) async fn watch(node: Node, folder: PathBuf, low_disk_mb: Option<u64>)
             is_low = space.is_low(low_disk_mb, is_low);
             node.set_low_disk(is_low.then_some(space.free_bytes));
         }
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        tick(CHECK_INTERVAL).await;
     }
 }
 

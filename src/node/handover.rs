@@ -12,7 +12,8 @@ use mesto_raft::Node;
 use mesto_service::Service;
 use mesto_service::doctor::{MAIL_OUTAGE, is_sound};
 use mesto_service::replica::ClusterView;
-use tokio::time::{Instant, sleep};
+use mesto_service::ticks::tick;
+use tokio::time::Instant;
 
 use super::supervisor::CHECK_INTERVAL;
 use crate::archive::BackupMetrics;
@@ -28,7 +29,7 @@ const REPEAT_PAUSE: Duration = Duration::from_secs(60 * 60);
 pub(super) async fn watch(node: Node, service: Arc<Service>, backup: BackupMetrics) {
     let mut worked_at = Instant::now();
     loop {
-        sleep(CHECK_INTERVAL).await;
+        tick(CHECK_INTERVAL).await;
         let is_failing = service.replica().leads()
             && (backup.is_shipping_failing() || is_mail_unreachable(&service));
         if !is_failing {
@@ -58,7 +59,7 @@ async fn pause_after_handover(leader_fails: impl Fn() -> bool) {
     let began = Instant::now();
     let mut failed_at = began;
     while failed_at.elapsed() < 3 * FAILURE_TIME && began.elapsed() < REPEAT_PAUSE {
-        sleep(CHECK_INTERVAL).await;
+        tick(CHECK_INTERVAL).await;
         if leader_fails() {
             failed_at = Instant::now();
         }

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use mesto_raft::{Address, ControlError, MemberList, Node};
+use mesto_service::ticks::tick;
 
 use super::rotation::Secrets;
 use crate::archive::SEEN_FILE;
@@ -18,7 +19,7 @@ use crate::config::{
 };
 
 /// How often the membership is compared with the file.
-const MEMBERS_INTERVAL: Duration = Duration::from_millis(100);
+const MEMBERS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Bootstraps a cluster of this node alone at the first start after `mesto init`, unless a restore
 /// has made one meanwhile, or another cluster runs at this machine's addresses. Returns whether
@@ -130,7 +131,7 @@ pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: Pat
                 }
             }
         }
-        tokio::time::sleep(MEMBERS_INTERVAL).await;
+        tick(MEMBERS_INTERVAL).await;
     }
 }
 

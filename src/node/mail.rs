@@ -21,6 +21,7 @@ use mesto_service::limits::MAIL_QUEUE_EMAILS;
 use mesto_service::mail::{
     Email, FolderKind, MailQueue, QueueHost, SendError, TokenEmail, Transport, mailer::Mailer,
 };
+use mesto_service::ticks::tick;
 use mesto_service::{Service, replica::Replica};
 use tokio::sync::watch;
 
@@ -171,7 +172,7 @@ impl Mail {
         let forwarder = self.forwarder.get_or_init(|| forwarder);
 
         loop {
-            tokio::time::sleep(CHECK_INTERVAL).await;
+            tick(CHECK_INTERVAL).await;
             self.size_queue();
             self.note_servers();
 

@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use mesto_raft::{Node, Notice, ProblemKind};
 use mesto_service::clock;
+use mesto_service::ticks::tick;
 
 use super::settings::LiveSettings;
 use super::supervisor::CHECK_INTERVAL;
@@ -88,7 +89,7 @@ impl Notices {
     /// because an old cluster may have come back without a majority.
     pub(super) async fn run(mut self) {
         loop {
-            tokio::time::sleep(CHECK_INTERVAL).await;
+            tick(CHECK_INTERVAL).await;
             let has_conflict = self
                 .node
                 .problems()

@@ -16,7 +16,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use mesto_api::server::Tls;
 use mesto_raft::{Node, gate};
-use mesto_service::Service;
+use mesto_service::{Service, ticks};
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinHandle;
@@ -73,6 +73,7 @@ pub async fn serve(
     let secrets = Secrets::load(&config, https.clone(), Arc::clone(&data_keys))?;
     progress.step("checking the log, and loading the state");
     let node = start_consensus(consensus, &config, id, &data, &secrets).await?;
+    ticks::set_origin(node.started_at());
     let local = LocalNode { node, secrets, data, data_keys, folder, settings, config };
     warn_if_peers_talk_in_clear(&local);
 

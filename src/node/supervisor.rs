@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use mesto_service::ticks::tick;
 use tokio::sync::watch;
 
 /// How often the settings are compared with those that a task runs with.
@@ -28,7 +29,8 @@ pub(super) async fn supervise<S, F>(
 
         // Wait for a change or the stop. The timeout is the polling interval.
         while !is_stopping && wanted() == settings {
-            let stopped = tokio::time::timeout(CHECK_INTERVAL, stop.wait_for(|stop| *stop));
+            let next_check = tick(CHECK_INTERVAL).deadline();
+            let stopped = tokio::time::timeout_at(next_check, stop.wait_for(|stop| *stop));
             is_stopping = stopped.await.is_ok();
         }
 

@@ -9,6 +9,7 @@ use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 use mesto_raft::Node;
+use mesto_service::ticks::tick;
 use sd_notify::NotifyState;
 
 use crate::write_queue::{Sink, WriteQueue};
@@ -89,7 +90,7 @@ pub(super) async fn report_status(node: Node) {
             status(&line);
             reported = line;
         }
-        tokio::time::sleep(STATUS_INTERVAL).await;
+        tick(STATUS_INTERVAL).await;
     }
 }
 

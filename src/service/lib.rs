@@ -47,6 +47,7 @@ mod setup;
 pub mod spaces;
 pub mod statements;
 pub mod text;
+pub mod ticks;
 pub mod timers;
 pub mod webhooks;
 mod write;

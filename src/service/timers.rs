@@ -14,6 +14,7 @@ use crate::{
     Context, Failure, ReadView, Service, Write,
     limits::{CATCH_UP_TRIES, TIMER_POLL_MS},
     set_aside::Item,
+    ticks::tick,
 };
 
 /// How many steps are taken in a row, so that a request gets its response and the leader gets back
@@ -35,7 +36,7 @@ impl Service {
     #[crate::boxed]
     pub async fn run_timers(self: Arc<Self>) {
         for poll in (0..LEARN_EVERY_POLLS).cycle() {
-            tokio::time::sleep(Duration::from_millis(TIMER_POLL_MS)).await;
+            tick(Duration::from_millis(TIMER_POLL_MS)).await;
             if poll == 0 {
                 self.learn_failed_items();
             }

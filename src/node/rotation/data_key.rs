@@ -13,6 +13,7 @@ use mesto_raft::{ControlError, Node};
 use mesto_service::Service;
 use mesto_service::data_keys::DataKeys;
 use mesto_service::replica::NodeProblem;
+use mesto_service::ticks::tick;
 use parking_lot::Mutex;
 
 use super::{RotationStep, run};
@@ -221,7 +222,7 @@ impl DataKeyFile {
                 tracing::info!("the missing data key is back");
             }
 
-            tokio::time::sleep(CHECK_INTERVAL).await;
+            tick(CHECK_INTERVAL).await;
         }
     }
 

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use mesto_raft::{Ancestor, Node, ProblemKind, Severity};
 use mesto_service::clock::{Clock as _, SystemClock};
+use mesto_service::ticks::tick;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
@@ -246,7 +247,7 @@ impl Drill {
                 (true, None) => tracing::info!("the restored settings are in effect"),
                 _ => {}
             }
-            tokio::time::sleep(CHECK_INTERVAL).await;
+            tick(CHECK_INTERVAL).await;
         }
     }
 

@@ -48,7 +48,7 @@ use super::{
     plan::{Content, Delivery, Recipient, StatedOrigin},
     throttle::Throttled,
 };
-use crate::{Context, Failure, Service, entropy::random, set_aside::Item};
+use crate::{Context, Failure, Service, entropy::random, set_aside::Item, ticks::tick};
 
 /// The most emails that are sent before the cursor is proposed.
 const BATCH_EMAILS: usize = 16;
@@ -231,23 +231,23 @@ impl Mailer {
         let mut term = None::<Term>;
 
         while !*stop.borrow() {
-            let mut wait = POLL;
+            let mut wait = tick(POLL);
             if self.service.replica().leads() {
                 let term = term.get_or_insert_with(Term::new);
                 if term.began.elapsed() >= TAKEOVER {
                     match Box::pin(self.turn(term)).await {
-                        Ok(Some(emails)) => wait = self.pace(emails),
+                        Ok(Some(emails)) => wait = tokio::time::sleep(self.pace(emails)),
                         Ok(None) => {
                             // Nothing is due: sleep until more is applied, or until the next poll.
                             let goes_on = tokio::select! {
                                 changed = applied.changed() => changed.is_ok(),
                                 stopped = stop.changed() => stopped.is_ok(),
-                                () = tokio::time::sleep(POLL) => true,
+                                () = tick(POLL) => continue,
                             };
                             if !goes_on {
                                 return;
                             }
-                            wait = PAUSE;
+                            wait = tokio::time::sleep(PAUSE);
                         }
                         // Leadership has gone, or the cluster is busy: the next poll tells.
                         Err(failure) => tracing::debug!(?failure, "cannot process the outbox"),
@@ -258,7 +258,7 @@ impl Mailer {
             }
 
             tokio::select! {
-                () = tokio::time::sleep(wait) => {}
+                () = wait => {}
                 // The sender of the stop signal was dropped.
                 stopped = stop.changed() => if stopped.is_err() { return },
             }

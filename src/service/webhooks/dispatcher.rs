@@ -37,7 +37,7 @@ use super::{
     due::{Message, PendingDeliveries, ScanLimits, ScannedRange, retry_in_ms},
     sign, write,
 };
-use crate::{Context, Failure, Service, entropy::random, set_aside::Item};
+use crate::{Context, Failure, Service, entropy::random, set_aside::Item, ticks::tick};
 
 /// The most new messages that a round delivers before its progress is proposed.
 const ROUND_MESSAGES: usize = 16;
@@ -106,7 +106,7 @@ impl Dispatcher {
                 Some(Ok(ended)) = rounds.join_next() => { memory.note(ended); true }
                 changed = applied.changed() => changed.is_ok(),
                 stopped = stop.changed() => stopped.is_ok(),
-                () = tokio::time::sleep(POLL) => true,
+                () = tick(POLL) => continue,
             };
             if !go_on {
                 return;
