@@ -261,13 +261,13 @@ impl Chaos<'_> {
         }
     }
 
-    /// The leader, or one of the others.
+    /// The leader, or another voter.
     async fn target(&mut self, leader: bool) -> anyhow::Result<u64> {
         let now = self.cluster.try_leader().await?;
         if leader {
             return Ok(now);
         }
-        let others: Vec<u64> = self.cluster.ids().into_iter().filter(|id| *id != now).collect();
+        let others: Vec<u64> = self.cluster.voters().into_iter().filter(|id| *id != now).collect();
         Ok(*self.rng.pick(&others))
     }
 

@@ -70,9 +70,12 @@ pub(crate) struct Options {
     /// Run the liveness test instead, with these faults or all
     #[arg(long, num_args = 0.., value_delimiter = ',', value_name = "FAULTS")]
     liveness: Option<Vec<LastingFault>>,
-    /// How many nodes
+    /// How many voters
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u64).range(3..=7))]
     nodes: u64,
+    /// How many read-only members, which clients use too
+    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=6))]
+    read_only: u64,
     /// How many clients
     #[arg(long, default_value_t = 24, value_parser = clap::value_parser!(u64).range(2..=500))]
     clients: u64,
@@ -117,8 +120,8 @@ impl Options {
         }
         words
             + &format!(
-                " --nodes {} --clients {} --think-ms {}",
-                self.nodes, self.clients, self.think_ms
+                " --nodes {} --read-only {} --clients {} --think-ms {}",
+                self.nodes, self.read_only, self.clients, self.think_ms
             )
     }
 }

@@ -48,6 +48,7 @@ const READ_MS: u64 = 1_000;
 pub(crate) struct Cluster {
     nodes: processes::Cluster,
     pub(crate) net: Net,
+    pub(crate) read_only: Vec<u64>,
     tools: Tools,
     /// The `strace` process attached to each traced node.
     tracers: BTreeMap<u64, Child>,
@@ -91,6 +92,7 @@ impl Cluster {
         let mut cluster = Self {
             nodes,
             net: Net::new(),
+            read_only: Vec::new(),
             tools,
             tracers: BTreeMap::new(),
             small_disks: Vec::new(),
@@ -107,6 +109,19 @@ impl Cluster {
         }
         cluster.try_initialize().await?;
         Ok(cluster)
+    }
+
+    pub(crate) async fn add_read_only(&mut self) -> anyhow::Result<()> {
+        let id = self.extend()?;
+        self.spawn(id).await?;
+        self.try_answering(id, "/livez").await?;
+        self.try_add(id, &["--read-only"])?;
+        self.read_only.push(id);
+        self.try_ready().await
+    }
+
+    pub(crate) fn voters(&self) -> Vec<u64> {
+        self.ids().into_iter().filter(|id| !self.read_only.contains(id)).collect()
     }
 
     /// Adds a node to the configuration, and returns its id.

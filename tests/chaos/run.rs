@@ -270,9 +270,13 @@ impl World {
             node: 1 + Rng::new(options.seed, "small disk").below(options.nodes),
             megabytes: 400 + 25 * options.minutes.map_or(0, whole_minutes),
         };
-        let cluster = Cluster::start(nodes, options.nodes, small_disk, tools)
+        let mut cluster = Cluster::start(nodes, options.nodes, small_disk, tools)
             .await
             .with_context(|| format!("the cluster did not start; see {}", nodes.display()))?;
+        for _ in 0..options.read_only {
+            cluster.add_read_only().await?;
+        }
+
         let desks = cluster.try_space(api::SPACE, DESKS).await?;
         let desks: Vec<Id> = desks.into_iter().map(Id::from).collect();
         let mut people = Vec::new();

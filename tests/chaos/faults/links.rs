@@ -26,14 +26,20 @@ impl Chaos<'_> {
     pub(super) async fn isolate(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
         let dead = self.dead();
-        for other in self.others(id) {
-            self.cluster.net.rule((id, other), dead);
-            self.cluster.net.rule((other, id), dead);
+
+        // A read-only member is cut off with it, and must not believe a replaced leader.
+        let mut minority = vec![id];
+        minority.extend(self.cluster.read_only.first());
+        for (from, to) in self.links() {
+            if minority.contains(&from) != minority.contains(&to) {
+                self.cluster.net.rule((from, to), dead);
+            }
         }
+
         let time = self.rng.between_ms(1_500, 4_000);
-        let probes = self.probe.minority(self.cluster, &[id], time).await?;
+        let probes = self.probe.minority(self.cluster, &minority, time).await?;
         self.cluster.net.heal();
-        Ok(self.held(vec![id], format!("{probes} requests to the minority, none acknowledged")))
+        Ok(self.held(minority, format!("{probes} requests to the minority, none acknowledged")))
     }
 
     pub(super) async fn isolate_all(&mut self) -> anyhow::Result<Held> {
