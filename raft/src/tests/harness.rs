@@ -124,6 +124,8 @@ pub(crate) struct TestNetwork {
     pub(crate) refused: Mutex<BTreeSet<(NodeId, String)>>,
     pub(crate) frames: AtomicU64,
     pub(crate) forward_frames: AtomicU64,
+    /// The lane, the address and the bytes both ways of each answered call, while this is set.
+    pub(crate) recording: Mutex<Option<Vec<(Lane, String, usize)>>>,
     /// The bytes of the appends whose callers wait for an answer.
     pub(crate) bytes_in_flight: AtomicUsize,
     /// How much longer large frames take.
@@ -204,7 +206,10 @@ impl Transport for Endpoint {
                 let receiver = receiver
                     .filter(|_| !self.network.refused.lock().contains(&link))
                     .ok_or_else(|| TransportError::Unreachable(address.to_owned()))?;
-                let answer = receiver.receive(frame).await.ok_or_else(lost)?;
+                let answer = receiver.receive(frame.clone()).await.ok_or_else(lost)?;
+                if let Some(calls) = &mut *self.network.recording.lock() {
+                    calls.push((lane, address.to_owned(), frame.len() + answer.len()));
+                }
                 tokio::time::sleep(Duration::from_millis(way_ms)).await;
                 Ok(answer)
             };

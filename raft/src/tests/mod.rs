@@ -19,5 +19,6 @@ mod restore;
 mod snapshots;
 mod stalls;
 mod steps;
+mod traffic;
 mod upgrade;
 mod write_behind;
