@@ -21,8 +21,8 @@ use crate::tools::Tools;
 
 /// Everything else has its default, above all the timeouts.
 const SETTINGS: &str = "[mail]\ntransport = \"file\"\nspool = \"mail\"\n[backup]\nto = \"archive\"\n[log]\nlevel = \"info\"\n";
-/// How long the cluster runs before the fault, so that its nodes know each other.
-const WARM_UP: Duration = Duration::from_millis(1_500);
+/// How long the cluster runs before the fault, so that its probes have slowed down.
+const WARM_UP: Duration = Duration::from_millis(3_500);
 /// How long the leader must stay after it.
 const STEADY_MS: u64 = 5_000;
 /// How long the emails and the backup of a booking may take.

@@ -16,8 +16,8 @@ use crate::coverage::Event;
 use crate::runs::say;
 use crate::world::World;
 
-/// How long the cluster runs before the fault, so that its nodes know each other.
-const WARM_UP_MS: u64 = 1_000;
+/// How long the cluster runs before the fault, so that its probes have slowed down.
+const WARM_UP_MS: u64 = 3_500;
 /// How long the leader must then stay. That is more than a cycle of any election timer.
 const STEADY_MS: u64 = 3_000;
 
