@@ -223,7 +223,7 @@ impl Inner {
         let attempts = commands.iter().map(|command| async move {
             let outcome = self.submit(command, end, Forwarding::Forbidden).await;
             if let ForwardOutcome::Applied { index, .. } = &outcome {
-                tracing::info!(request_id = %command.request_id, index, "decided for a peer");
+                tracing::debug!(request_id = %command.request_id, index, "decided for a peer");
             }
             outcome
         });
