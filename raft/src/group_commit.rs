@@ -113,7 +113,7 @@ pub(crate) fn batcher<Sent: Future<Output = ()>>(
 ) -> (Queue, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(capacity);
 
-    let start_batch = move |first, waiting: &mut mpsc::Receiver<Submission>, _in_flight| {
+    let start_batch = move |first, waiting: &mut mpsc::Receiver<Submission>| {
         let batch = gather_batch(first, waiting);
         if batch.is_empty() {
             // Every command was withdrawn.

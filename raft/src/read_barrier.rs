@@ -21,10 +21,12 @@
 
 use std::time::Duration;
 
+use futures_util::StreamExt;
+use futures_util::stream::FuturesUnordered;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
-use crate::window::{self, Load};
+use crate::window;
 
 /// The most reads that may wait for a round.
 const MAX_WAITING: usize = 16 * 1024;
@@ -78,45 +80,61 @@ impl Barrier {
 /// `round` runs one round. `round_trip` returns how long one takes, which decides how many may
 /// overlap.
 pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
-    round_trip: impl Fn() -> Duration + Clone,
+    round_trip: impl Fn() -> Duration,
     round: impl Fn() -> Round,
 ) -> (Barrier, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(MAX_WAITING);
+    (Barrier { waiting: sender }, run_rounds(receiver, round_trip, round))
+}
 
-    let slots = move || window::slots(BASE_SLOTS, round_trip());
-    let window_slots = slots.clone();
-    let start_round = move |first, waiting: &mut mpsc::Receiver<Reader>, in_flight: Load| {
-        // The readers are collected before the round begins. One that arrives later must wait for
+async fn run_rounds<Round: Future<Output = ReadIndex>>(
+    mut waiting: mpsc::Receiver<Reader>,
+    round_trip: impl Fn() -> Duration,
+    round: impl Fn() -> Round,
+) {
+    let mut in_flight = FuturesUnordered::new();
+    let mut slots = BASE_SLOTS;
+    let mut paused_until = None;
+
+    loop {
+        let has_room = in_flight.len() < slots;
+        let readers = tokio::select! {
+            biased;
+            Some(()) = in_flight.next() => continue,
+            Some(readers) = next_readers(&mut waiting, paused_until), if has_room => readers,
+            else => return,
+        };
+
+        // Between distant nodes the window is larger, and already limits the rate of rounds.
+        slots = window::slots(BASE_SLOTS, round_trip());
+        let is_busy = readers.len() > 1 || !in_flight.is_empty();
+        paused_until = (is_busy && slots == BASE_SLOTS).then(|| Instant::now() + PACE);
+
+        // The readers were collected before the round begins. One that arrives later must wait for
         // the next.
-        let mut readers = vec![first];
-        while let Ok(reader) = waiting.try_recv() {
-            readers.push(reader);
-        }
-
-        // Between distant nodes the window already limits the rate of rounds.
-        let is_busy = readers.len() > 1 || in_flight.slots > 0;
-        let is_paced = is_busy && slots() == BASE_SLOTS;
-        let began = Instant::now();
-
         let confirmation = round();
-        let answer_readers = async move {
+        in_flight.push(async move {
             let index = confirmation.await;
             for reader in readers {
                 // This fails only if the read has stopped waiting.
                 let _ = reader.send(index);
             }
-            if is_paced {
-                sleep_until(began + PACE).await;
-            }
-        };
+        });
+    }
+}
 
-        // A paced round fills the window, so that the next reads gather.
-        let slots = if is_paced { BASE_SLOTS } else { 1 };
-        Some((Load { slots, bytes: 0 }, answer_readers))
-    };
+/// Takes all waiting reads, once the pause is over and there is one. Loses none if it is cancelled.
+async fn next_readers(
+    waiting: &mut mpsc::Receiver<Reader>,
+    paused_until: Option<Instant>,
+) -> Option<Vec<Reader>> {
+    if let Some(end) = paused_until {
+        sleep_until(end).await;
+    }
 
-    let task = window::send_in_batches(receiver, window_slots, start_round);
-    (Barrier { waiting: sender }, task)
+    let mut readers = Vec::new();
+    let count = waiting.recv_many(&mut readers, MAX_WAITING).await;
+    (count > 0).then_some(readers)
 }
 
 #[cfg(test)]
@@ -155,6 +173,21 @@ mod tests {
         for clients in [2, 20] {
             assert_eq!(read_in_loops(clients).await, (100, 99 * PACE));
         }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_shared_round_that_hangs_does_not_hold_up_the_next() {
+        let rounds = AtomicU64::new(0);
+        let (barrier, run) = barrier(Duration::default, move || {
+            let is_first = rounds.fetch_add(1, Ordering::SeqCst) == 0;
+            async move { if is_first { std::future::pending().await } else { Ok(7) } }
+        });
+        barrier.request_round();
+        barrier.request_round();
+        tokio::spawn(run);
+
+        tokio::time::sleep(PACE).await;
+        assert_eq!(tokio::time::timeout(PACE, barrier.index()).await, Ok(Some(Ok(7))));
     }
 
     #[tokio::test(start_paused = true)]

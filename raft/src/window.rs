@@ -57,12 +57,12 @@ impl SubAssign for Load {
 /// Sends the items of `queue` in batches whenever the window has room, until the queue is closed
 /// and every batch has ended.
 ///
-/// `start` gets the first waiting item, and takes as many more from the queue as it wants. It also
-/// gets the load that is in flight. There is no timer, so a lone item is never delayed.
+/// `start` gets the first waiting item, and takes as many more from the queue as it wants. There is
+/// no timer, so a lone item is never delayed.
 pub(crate) async fn send_in_batches<T, Batch: Future<Output = ()>>(
     mut queue: mpsc::Receiver<T>,
     window_slots: impl Fn() -> usize,
-    start: impl Fn(T, &mut mpsc::Receiver<T>, Load) -> Option<(Load, Batch)>,
+    start: impl Fn(T, &mut mpsc::Receiver<T>) -> Option<(Load, Batch)>,
 ) {
     let mut in_flight = FuturesUnordered::new();
     let mut used = Load::default();
@@ -74,7 +74,7 @@ pub(crate) async fn send_in_batches<T, Batch: Future<Output = ()>>(
             biased;
             Some(load) = in_flight.next() => used -= load,
             Some(first) = queue.recv(), if has_room => {
-                if let Some((load, batch)) = start(first, &mut queue, used) {
+                if let Some((load, batch)) = start(first, &mut queue) {
                     used += load;
                     in_flight.push(async move {
                         batch.await;

@@ -270,7 +270,7 @@ fn read_barrier(slot: InnerSlot) -> (Barrier, impl Future<Output = ()> + Send + 
 }
 
 /// Returns a function that gives the node's present [round trip](Inner::round_trip).
-fn round_trip(slot: InnerSlot) -> impl Fn() -> Duration + Clone {
+fn round_trip(slot: InnerSlot) -> impl Fn() -> Duration {
     move || {
         let inner = slot.get().and_then(Weak::upgrade);
         inner.map_or(Duration::ZERO, |inner| inner.round_trip())
