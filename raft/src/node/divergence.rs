@@ -10,7 +10,7 @@ use super::Inner;
 use crate::peer::messages::PeerStatus;
 use crate::peer::report::NodeReport;
 use crate::peer::wire::{MessageKind, PeerRefusal};
-use crate::types::{LogId, NodeId, StoredLogId, Types, decode_entry};
+use crate::types::{Entry, LogId, NodeId, StoredLogId, Types, decode_entry};
 
 /// This node's progress at one moment: its last applied entry, and its term.
 #[derive(Clone, Copy)]
@@ -125,7 +125,7 @@ impl Inner {
         } else {
             is_leader
                 && id.term < applied.term
-                && self.term_at(id.index).is_some_and(|term| term != id.term)
+                && self.entry_at(id.index).is_some_and(|own| *own.log_id.leader_id != id.term)
         };
 
         if is_fork {
@@ -134,10 +134,9 @@ impl Inner {
         !is_fork
     }
 
-    fn term_at(&self, index: u64) -> Option<u64> {
+    pub(super) fn entry_at(&self, index: u64) -> Option<Entry> {
         let records = self.log.read(index, index + 1, usize::MAX).ok()?;
         let record = records.first().filter(|record| record.index == index)?;
-        let entry = decode_entry(index, &record.bytes).ok()?;
-        Some(*entry.log_id.leader_id)
+        decode_entry(index, &record.bytes).ok()
     }
 }

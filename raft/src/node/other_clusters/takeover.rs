@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use mesto_storage::Log;
+use openraft::EntryPayload;
 
 use super::{ANCESTOR_INTERVAL, PAUSE_TIME, ROUND_INTERVAL};
 use crate::log_store::{MetaError, get_meta, put_meta};
@@ -43,8 +44,9 @@ pub(super) struct Start {
     last_index: u64,
     /// Whether another member served.
     was_serving: bool,
-    /// When this process last looked for a successor.
+    /// When this process last looked for a successor, and its applied index then.
     looked_at_ms: u64,
+    looked_at_index: u64,
 }
 
 /// Records now and then that this node serves. An idle cluster writes nothing, so after a restart
@@ -124,16 +126,32 @@ impl Inner {
     pub(super) fn note_start(&self) {
         let mut seen = self.members().into_keys().filter_map(|id| self.observed_status(id));
         let recorded_ms: Option<u64> = get_meta(&self.log, SERVED_AT_META).unwrap_or_default();
-        let written_at_ms = self.progress.now_ms.load(Ordering::Relaxed);
+        let written_at_ms = self.last_write_ms();
+        let applied = *self.progress.applied.borrow();
 
         let start = Start {
             at_ms: self.monitor.now_ms(),
             served_at_ms: recorded_ms.map(|at_ms| at_ms.max(written_at_ms)),
             looked_at_ms: self.monitor.now_ms(),
+            looked_at_index: applied,
             last_index: self.report().last_index,
             was_serving: seen.any(|member| member.standing == Standing::Serving),
         };
         self.others.lock().start.get_or_insert(start);
+    }
+
+    /// The time of the last write. After a crash, that may be only in the log.
+    fn last_write_ms(&self) -> u64 {
+        let applied = *self.progress.applied.borrow();
+        let last_index = self.log.last().map_or(0, |record| record.index);
+        let logged_ms = (applied + 1..=last_index).rev().find_map(|index| {
+            match self.entry_at(index)?.payload {
+                // This package's own entries have no time.
+                EntryPayload::Normal(command) if command.time_ms() > 0 => Some(command.time_ms()),
+                _ => None,
+            }
+        });
+        self.progress.now_ms.load(Ordering::Relaxed).max(logged_ms.unwrap_or(0))
     }
 
     /// How long a starting node listens for the call of a restore that has taken over meanwhile. One
@@ -154,6 +172,7 @@ impl Inner {
         let now_ms = self.monitor.now_ms();
         let is_alone = self.is_alone();
         let applied = *self.progress.applied.borrow();
+        let written_at_ms = self.progress.now_ms.load(Ordering::Relaxed);
 
         let mut others = self.others.lock();
         let was_taken = others.serving_state.is_taken();
@@ -161,11 +180,14 @@ impl Inner {
             return;
         };
         let looked_at_ms = std::mem::replace(&mut start.looked_at_ms, now_ms);
-        let gap = Duration::from_millis(now_ms.saturating_sub(looked_at_ms));
-        if is_alone && was_taken && gap > PAUSE_TIME {
+        let looked_at_index = std::mem::replace(&mut start.looked_at_index, applied);
+        let is_after_gap =
+            |ms: u64| Duration::from_millis(ms.saturating_sub(looked_at_ms)) > PAUSE_TIME;
+        if is_alone && was_taken && is_after_gap(now_ms) {
             start.served_at_ms = Some(looked_at_ms);
             start.at_ms = now_ms;
-            start.last_index = applied;
+            // A client may have been served between waking and this check, which counts as use.
+            start.last_index = if is_after_gap(written_at_ms) { looked_at_index } else { applied };
             start.was_serving = false;
         }
     }

@@ -109,6 +109,46 @@ async fn an_idle_cluster_that_hears_of_a_takeover_only_after_a_restart_serves_on
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_booking_after_the_takeover_counts_although_a_crash_leaves_it_only_in_the_log() {
+    let mut site = unreached_drill().await;
+    let notice = site.abandon(7).await;
+    site.book(1).await;
+    site.cluster.converge().await;
+
+    site.stop(&OLD).await;
+    site.start(&OLD).await;
+    site.show(1, &notice);
+    assert_eq!(site.ready_later().await, OLD);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_suspended_server_gives_way_unless_it_books_as_soon_as_it_wakes() {
+    for books in [false, true] {
+        let mut site = Site::new(1, false).await;
+        site.cluster.nodes[&1].transfer_leader(Some(1)).await.expect("a voter");
+        for id in [2, 3] {
+            site.cluster.nodes[&1].remove_node(id).await.expect("a majority");
+        }
+        site.stop(&[2, 3]).await;
+        site.cluster.cut_from(7, &OLD, true);
+        site.now_ms += 2_000;
+        site.take_over_at(7).await;
+        let notice = site.abandon(7).await;
+
+        // The server's clock jumps from before the takeover to after it.
+        site.cluster.clock.set(site.now_ms - 1_000);
+        sleep(A_WHILE).await;
+        site.cluster.clock.set(site.now_ms + 30_000);
+        if books {
+            site.cluster.propose(1, "desk=woken").await;
+        }
+
+        site.show(1, &notice);
+        assert_eq!(site.ready_later().await.contains(&1), books);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_decision_that_takes_a_serving_cluster_for_stopped_does_not_stop_it() {
     let mut site = unreached_drill().await;
     let old = site.cluster.nodes[&1].status().cluster.expect("it has one");
