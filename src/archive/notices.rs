@@ -34,24 +34,32 @@ impl Archive {
     }
 }
 
-/// Reads the notices of all clusters but `own`.
-pub(crate) async fn read(settings: &ArchiveSettings, own: String) -> anyhow::Result<Vec<Notice>> {
-    within_timeout(settings, move |settings| {
+#[derive(Default)]
+pub(crate) struct Found {
+    pub(crate) notices: Vec<Notice>,
+    /// Why there may be more.
+    pub(crate) error: Option<anyhow::Error>,
+}
+
+/// Reads the notices of all clusters but `own`. A folder that fails does not hide the others.
+pub(crate) async fn read(settings: &ArchiveSettings, own: String) -> Found {
+    let reading = within_timeout(settings, move |settings| {
         let root = Archive::open(settings.location, &settings.s3)?;
         let mut folders = root.store.folders("")?;
         folders.retain(|name| FolderName::parse(name).is_some_and(|name| name.cluster != own));
 
-        let mut notices = Vec::new();
+        let mut found = Found::default();
         for folder in folders {
             match root.read_notice(&format!("{folder}/{FOLDER}")) {
                 // An unrelated cluster's folder may belong to another user.
                 Err(error) if is_denied(&error) => {}
-                notice => notices.extend(notice?),
+                Err(error) => found.error = Some(error),
+                Ok(notice) => found.notices.extend(notice),
             }
         }
-        Ok(notices)
-    })
-    .await
+        Ok(found)
+    });
+    reading.await.unwrap_or_else(|error| Found { notices: Vec::new(), error: Some(error) })
 }
 
 fn is_denied(error: &anyhow::Error) -> bool {

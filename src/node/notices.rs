@@ -122,11 +122,15 @@ impl Notices {
         };
 
         let found = notices::read(archive, cluster).await;
-        let has_failed_before = std::mem::replace(&mut self.has_read_failed, found.is_err());
-        match found {
-            Ok(found) => self.node.set_notices(found, Pace::of(archive).lifetime),
-            Err(_) if has_failed_before => {}
-            Err(error) => tracing::warn!("cannot read the archive's notices: {error:#}"),
+        let lifetime = Pace::of(archive).lifetime;
+        let has_failed_before = std::mem::replace(&mut self.has_read_failed, found.error.is_some());
+        if let Some(error) = found.error {
+            self.node.add_notices(found.notices, lifetime);
+            if !has_failed_before {
+                tracing::warn!("cannot read the archive's notices: {error:#}");
+            }
+        } else {
+            self.node.set_notices(found.notices, lifetime);
         }
         self.read_at = Some(clock::monotonic());
     }

@@ -311,7 +311,8 @@ impl Drill {
 
         // Of a cluster that can be reached, its answers tell better whether it still runs.
         let signs = self.notes.lock().ancestor.clone();
-        self.node.set_ancestor_shipped(signs.shipped_at_ms.filter(|_| !signs.was_reachable));
+        let shipped_at_ms = if signs.was_reachable { None } else { signs.shipped_at_ms };
+        self.node.set_ancestor_shipped(shipped_at_ms);
     }
 }
 

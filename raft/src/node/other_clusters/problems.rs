@@ -158,7 +158,11 @@ impl Inner {
     /// Reports the relative to which this node gives way, unless that is a rival at its addresses.
     fn winner_elsewhere(&self) -> Option<HealthProblem> {
         let others = self.others.lock();
-        let cluster = others.replaced_by.filter(|_| others.rival.is_none())?;
+        if others.rival.is_some() {
+            return None;
+        }
+
+        let cluster = others.replaced_by?;
         let message = format!(
             "another cluster ({cluster}) has taken this one's place, so this node does not serve. \
              To keep the other, save this one's last writes with `mesto backup FILE --local`, and \

@@ -109,7 +109,7 @@ impl Relatives {
 
     /// When the `ancestor` last shipped, unless its notice tells better whether it runs.
     pub(super) fn shipped_without_notice_ms(&self, ancestor: ClusterId) -> Option<u64> {
-        self.ancestor_shipped_ms.filter(|_| !self.archived.contains_key(&ancestor))
+        if self.archived.contains_key(&ancestor) { None } else { self.ancestor_shipped_ms }
     }
 }
 
@@ -131,16 +131,22 @@ impl Node {
     /// Takes all notices in the archive. A cluster whose notice is new counts as running for
     /// `lifetime`.
     pub fn set_notices(&self, notices: Vec<Notice>, lifetime: Duration) {
+        let is_listed = |id: &ClusterId| notices.iter().any(|it| it.announcement.cluster == *id);
+        self.inner.others.lock().relatives.archived.retain(|id, _| is_listed(id));
+        self.add_notices(notices, lifetime);
+    }
+
+    /// Like [`Node::set_notices`], but keeps the earlier notices of other clusters.
+    pub fn add_notices(&self, notices: Vec<Notice>, lifetime: Duration) {
         let now = Instant::now();
         let now_ms = self.inner.monitor.now_ms();
         let restored_at_ms = self.ancestor().map_or(0, |ancestor| ancestor.restored_at_ms);
 
         let archived = &mut self.inner.others.lock().relatives.archived;
-        let before = std::mem::take(archived);
         for Notice { announcement, at_ms } in notices {
             // Only the first sight of a notice relies on the other cluster's clock.
             let age = Duration::from_millis(now_ms.abs_diff(at_ms));
-            let runs_until = match before.get(&announcement.cluster) {
+            let runs_until = match archived.get(&announcement.cluster) {
                 Some((known_ms, known)) if *known_ms == at_ms => known.runs_until,
                 Some(_) => now + lifetime,
                 None if at_ms > restored_at_ms => now + lifetime.saturating_sub(age),

@@ -97,13 +97,20 @@ async fn old_cluster_returns(size: u64) {
     site.old.kill_all();
     let mut new = site.used_restore(size).await;
 
+    // A link to itself makes an unrelated cluster's folder unreadable, even for root.
+    let unrelated = format!("{}/{}", site.archive, "0".repeat(32));
+    fs::create_dir(&unrelated).expect("our own folder");
+    std::os::unix::fs::symlink("notice", format!("{unrelated}/notice")).expect("our own folder");
+
     // Only the archive can tell the old cluster, because the new one is down.
     new.kill_all();
     site.old.start_all().await;
     for id in site.old.ids() {
         let booked = site.old.book(id, &site.anna, &cell, None).await.expect("it answers");
         assert_eq!(booked.status, 503, "{booked:?}");
+        assert!(site.old.logged(id).contains("cannot read the archive's notices"));
     }
+    fs::remove_dir_all(unrelated).expect("our own folder");
     site.old.assert_alarm().await;
     site.old.await_emails(&site.server, "other_cluster (node", 1).await;
 
