@@ -86,7 +86,8 @@ impl Backup {
     pub(super) async fn compare_settings(self, service: Arc<Service>) {
         loop {
             self.differs.store(voters_may_differ(&service), Ordering::Relaxed);
-            tick(CHECK_INTERVAL).await;
+            // The members' reports come only twice a second.
+            tick(2 * CHECK_INTERVAL).await;
         }
     }
 }

@@ -182,8 +182,7 @@ impl Mail {
                 self.is_holding.store(false, Ordering::Relaxed);
             }
 
-            let sender = self.sender();
-            if defers && let Some(sender) = sender {
+            if defers && let Some(sender) = self.sender() {
                 self.forward_queue(forwarder, sender).await;
                 if is_holding && self.replica.leads() {
                     hand_over(&node, sender).await;
