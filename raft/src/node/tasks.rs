@@ -101,7 +101,7 @@ pub(super) async fn poll_status(inner: Arc<Inner>) {
 /// after a quiet minute, or after an election, would wait two more round trips for a handshake.
 pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
     loop {
-        inner.tick(IDLE_TIME / 3).await;
+        inner.tick(IDLE_TIME * 2 / 3).await;
 
         let membership = inner.membership();
         if inner.progress.is_read_only(inner.id()) {

@@ -50,7 +50,7 @@ async fn idle_voters_send_little_more_than_heartbeats() {
     let (cluster, _) = at_rest(1).await;
     let calls = calls_during(&cluster, sleep(10 * SECOND)).await;
 
-    // 400 heartbeats, 120 polls, 60 small and 12 large probes, and 12 calls that keep pipelines open.
+    // 400 heartbeats, 120 polls, 60 small and 12 large probes, and a few calls for the pipelines.
     assert!((400..620).contains(&calls.len()), "{}", calls.len());
     let bytes: usize = calls.iter().map(|(.., bytes)| bytes).sum();
     assert!(bytes < 150_000, "{bytes}");
