@@ -28,9 +28,9 @@ use crate::panics::{CatchOnDrop, catching};
 use crate::presence::is_gone;
 use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
-/// The interval of sled's own thread, which syncs even if nothing was written. Durability does not
-/// depend on it; it only moves live pages out of nearly empty segments, as writes do too.
-const FLUSH_EVERY_MS: u64 = 60_000;
+/// The interval of sled's own thread, which syncs even if nothing was written. It also reclaims about
+/// one segment each time, so with a longer interval the file grows faster under load.
+const FLUSH_EVERY_MS: u64 = 500;
 /// How long an open waits for sled's file lock, trying again after each [`LOCK_PAUSE`].
 const LOCK_PATIENCE: Duration = Duration::from_secs(5);
 const LOCK_PAUSE: Duration = Duration::from_millis(5);
