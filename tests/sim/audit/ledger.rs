@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Actor, Interval,
+    Actor, Instant, Interval,
     bookings::booking::Booking,
     format::Since,
     ids::{BookingId, DeskId},
@@ -87,7 +87,7 @@ impl Ledger {
     /// old desk by the next record.
     fn check_used_time_stays(&self) -> Result<(), String> {
         for (at, LedgerRecord { event, .. }) in self.records.iter().enumerate() {
-            let EventKind::Moved { booking, from_desk, from, to, .. } = event.kind else {
+            let EventKind::Moved { booking, from_desk, from, to_desk, to } = event.kind else {
                 continue;
             };
             if from.starts() > event.at {
@@ -101,7 +101,16 @@ impl Ledger {
                 continue;
             }
 
-            let is_kept = Interval::new(from.starts(), to.starts()).ok().is_none_or(|used| {
+            // The whole running slot moves. If a booking was ended at the new desk within that slot,
+            // the record begins at that end, and not with the slot. All slots here are an hour long.
+            let moved_from = if to_desk != from_desk && self.was_ended_at(to_desk, to.starts(), at)
+            {
+                to.ends().minus_ms(to.length_ms().next_multiple_of(60 * MINUTE_MS))
+            } else {
+                to.starts()
+            };
+
+            let is_kept = Interval::new(from.starts(), moved_from).ok().is_none_or(|used| {
                 matches!(next, Some(EventKind::Booked { desk, interval, .. }) if (*desk, *interval) == (from_desk, used))
             });
 
@@ -112,6 +121,16 @@ impl Ledger {
             }
         }
         Ok(())
+    }
+
+    /// Whether one of the first `records` cut a booking of this desk short at `end`.
+    fn was_ended_at(&self, desk: DeskId, end: Instant, records: usize) -> bool {
+        self.records[..records].iter().any(|record| match record.event.kind {
+            EventKind::Moved { to_desk, from, to, .. } => {
+                to_desk == desk && to.ends() == end && end < from.ends()
+            }
+            _ => false,
+        })
     }
 
     fn follow(&self) -> Result<Replayed, String> {
