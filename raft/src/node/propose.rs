@@ -220,14 +220,28 @@ impl Inner {
         // Stop a little before the peer's call times out, so that the outcomes still reach it.
         let end = Instant::now() + self.patience().extend(FORWARD_TIMEOUT).mul_f32(0.9);
 
-        let attempts = commands.iter().map(|command| async move {
-            let outcome = self.submit(command, end, Forwarding::Forbidden).await;
-            if let ForwardOutcome::Applied { index, .. } = &outcome {
-                tracing::debug!(request_id = %command.request_id, index, "decided for a peer");
-            }
-            outcome
-        });
-        futures_util::future::join_all(attempts).await
+        let attempts =
+            commands.iter().map(|command| self.submit(command, end, Forwarding::Forbidden));
+        let outcomes = futures_util::future::join_all(attempts).await;
+        log_decided(&commands, &outcomes);
+        outcomes
+    }
+}
+
+/// Logs the request ids of a forwarded batch, and its last index. A line for each command would cost
+/// the consensus thread a system call for each.
+fn log_decided(commands: &[TracedCommand], outcomes: &[ForwardOutcome]) {
+    let mut ids = Vec::new();
+    let mut last_index = None;
+    for (command, outcome) in commands.iter().zip(outcomes) {
+        if let ForwardOutcome::Applied { index, .. } = outcome {
+            ids.push(&*command.request_id);
+            last_index = last_index.max(Some(*index));
+        }
+    }
+
+    if let Some(index) = last_index {
+        tracing::info!(request_id = %ids.join(","), index, "decided for a peer");
     }
 }
 
