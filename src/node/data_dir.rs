@@ -8,7 +8,7 @@ use mesto_service::ticks::tick;
 use mesto_storage::{DataDir, StorageError};
 
 const SEAL_INTERVAL: Duration = Duration::from_secs(5);
-const PATH_CHECK_INTERVAL: Duration = Duration::from_millis(250);
+const PATH_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Seals the data again and again, so that a start after a crash can tell a damaged tail from none.
 /// A failure raises an alarm until a seal succeeds.

@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use mesto_api::server::Tls;
-use mesto_raft::{Node, gate};
+use mesto_raft::gate;
 use mesto_service::{Service, ticks};
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
@@ -119,7 +119,7 @@ pub async fn serve(
     // Run until a signal or a failure ends the node.
     let tasks = BackgroundTasks::start(&local, timekeeping, renewing, reloading, finding_data_key);
     let must_join = Box::pin(membership.watch(inviting));
-    let ended = wait_for_end(&local.node, stop_requested, must_join).await;
+    let ended = wait_for_end(&local, stop_requested, must_join).await;
 
     shut_down(&local, &ended, outbound, peers, clients, tasks).await?;
     ended
@@ -214,17 +214,27 @@ impl BackgroundTasks {
 
 /// Waits for whatever ends the node first. Only a signal ends it without an error.
 async fn wait_for_end(
-    node: &Node,
+    local: &LocalNode,
     stop_requested: impl Future<Output = &'static str>,
     must_join: impl Future<Output = MustJoin>,
 ) -> anyhow::Result<()> {
+    // A reason to join is about the open store. If a volume has covered that meanwhile, the node
+    // ends with that failure instead.
+    let must_join = async {
+        let reason = must_join.await;
+        if local.data.find_lost_file().is_some() {
+            std::future::pending::<()>().await;
+        }
+        reason
+    };
+
     tokio::select! {
         name = stop_requested => {
             tracing::info!(signal = name, "stopping");
             Ok(())
         }
         reason = must_join => Err(reason.into()),
-        why = node.failed() => {
+        why = local.node.failed() => {
             // Logged at once: anything that waits for an unresponsive disk may never end.
             tracing::error!(%why, "consensus has failed and will not go on");
             exit_after_timeout();

@@ -173,6 +173,7 @@ async fn volumes_that_are_mounted_under_running_nodes_stay_whole() {
     for id in [1, 2] {
         fs::rename(cluster.data(id), place(&cluster, id, "hidden")).expect("our own folder");
         fs::rename(place(&cluster, id, "volume"), cluster.data(id)).expect("our own folder");
+        cluster.until("the exit", async || cluster.exit_status(id).is_some()).await;
         assert!(!cluster.reap(id).success());
         assert!(cluster.logged(id).contains("a volume was mounted over it"));
     }
