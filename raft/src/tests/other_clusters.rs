@@ -12,13 +12,13 @@ use std::time::Duration;
 use mesto_storage::MemoryDisk;
 use tokio::time::sleep;
 
-use super::harness::{Cluster, REGISTER, Register, place};
+use super::harness::{Cluster, NEWEST, REGISTER, Register, place};
 use super::read_only::assert_refused;
 use super::restore::{Disks, backup, reader, targets};
 use crate::runtime::{random_u64, random_u128, seed_this_thread};
 use crate::{
-    Blocking, MemberList, NodeId, ProblemKind, RestoreOptions, RestoreSource, Severity, StorageId,
-    Tuning, restore,
+    App as _, Blocking, MemberList, NodeId, ProblemKind, RestoreOptions, RestoreSource, Severity,
+    StorageId, Tuning, gate, restore,
 };
 
 const A_WHILE: Duration = Duration::from_secs(12);
@@ -557,9 +557,21 @@ async fn old_disks_of_removed_members_form_no_second_majority() {
 #[tokio::test(start_paused = true)]
 #[ignore = "long; scripts/verify runs it"]
 async fn no_order_of_slips_lets_two_clusters_serve() {
+    make_slips(NEWEST).await;
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
+async fn no_order_of_slips_lets_two_clusters_of_the_first_format_serve() {
+    make_slips(REGISTER).await;
+}
+
+async fn make_slips(build: Register) {
+    let names_predecessors = gate::BACKUPS_NAME_PREDECESSORS.is_enabled(*build.formats().end());
     for seed in 0..4 {
         eprintln!("seed {seed}");
-        let mut site = Site::new(100 + seed, seed % 3 == 0).await;
+        let mut site = Site::of_build(build, 100 + seed, seed % 3 == 0).await;
+        let first_backup = site.backup.clone();
         // Two clusters on new machines would know nothing of each other.
         let new_machine_at = random_u64() % 25;
         let mut stranger = None;
@@ -568,6 +580,12 @@ async fn no_order_of_slips_lets_two_clusters_serve() {
             let is_new_machine = step == new_machine_at;
             let slip = if is_new_machine { 2 } else { random_u64() % 6 };
             site.stop(&[id]).await;
+
+            // An old backup of a restored cluster does not name the earlier ones, and a new machine
+            // has no other record of them.
+            if stranger == Some(id) && !names_predecessors {
+                site.backup.clone_from(&first_backup);
+            }
             match slip {
                 0 | 1 => site.restore(id, false).await,
                 2 if is_new_machine => site.replace_machine(*stranger.insert(id)),
@@ -590,4 +608,25 @@ async fn no_order_of_slips_lets_two_clusters_serve() {
             }
         }
     }
+}
+
+/// A new machine knows the earlier clusters only from the backup.
+#[tokio::test(start_paused = true)]
+async fn a_restore_of_a_restore_on_a_new_machine_does_not_serve_beside_a_sibling() {
+    let mut site = Site::of_build(NEWEST, 1, false).await;
+    site.stop(&[1, 2, 3]).await;
+    site.restore(1, false).await;
+    site.restore(2, false).await;
+    site.start(&[1]).await;
+    assert_eq!(site.settle().await, [1]);
+    site.backup = backup(&site.cluster, 1).await;
+
+    site.stop(&[1]).await;
+    site.start(&[2]).await;
+    assert_eq!(site.settle().await, [2]);
+
+    site.replace_machine(1);
+    site.restore(1, false).await;
+    site.start(&[1]).await;
+    assert_eq!(site.settle().await.len(), 1);
 }
