@@ -172,7 +172,7 @@ impl Service {
 
         // A replayed reply proves no code, so it must not clear the count.
         if let Some(key) = &limit_key {
-            if is_wrong_code(issued.as_ref().err()) {
+            if issued.as_ref().is_err_and(counts_as_wrong_code) {
                 self.failures_by_account.failed(key, self.now_ms());
             } else if issued.as_ref().is_ok_and(|issued| !issued.again) {
                 self.failures_by_account.succeeded(key);
@@ -238,10 +238,14 @@ pub(crate) fn wrong_codes_key(user: UserId, factor: &SecondFactor) -> String {
     format!("code {} of {user}", factor.made)
 }
 
-fn is_wrong_code(failure: Option<&Failure>) -> bool {
+pub(super) fn counts_as_wrong_code(failure: &Failure) -> bool {
     match failure {
-        Some(Failure::BadCode) => true,
-        Some(Failure::Refused(refused)) => refused.refusal == Refusal::CodeRejected,
+        Failure::BadCode => true,
+        // Under a reused key the code is tested too, and only a right one reaches the log. The
+        // response's index would tell the two apart.
+        Failure::Refused(refused) => {
+            matches!(refused.refusal, Refusal::CodeRejected | Refusal::IdempotencyKeyReused)
+        }
         _ => false,
     }
 }

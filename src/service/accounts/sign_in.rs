@@ -19,7 +19,7 @@ use mesto_booking::{
 
 use super::{
     passwords::Password,
-    second_factor::{prove, wrong_codes_key},
+    second_factor::{counts_as_wrong_code, prove, wrong_codes_key},
     sessions::SignedIn,
     tokens::SecretToken,
 };
@@ -154,7 +154,7 @@ impl Service {
             Ok(_) => {
                 self.failures_by_account.succeeded(&keys.account_at_address);
             }
-            Err(Failure::BadCode) => {
+            Err(failure) if counts_as_wrong_code(failure) => {
                 self.count_failed_sign_in(&keys);
                 if let Some(code_key) = &code_key {
                     self.failures_by_account.failed(code_key, self.now_ms());

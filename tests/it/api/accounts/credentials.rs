@@ -317,6 +317,22 @@ async fn a_replayed_sign_in_brings_no_more_guesses_at_the_code() {
 }
 
 #[tokio::test]
+async fn a_reused_key_brings_no_more_guesses_at_the_code() {
+    let app = Fixture::with(Limits { failed_sign_ins_per_account: 3, ..Limits::default() });
+    let token = app.member("anna@example.com").await;
+    let (secret, _) = turn_on(&app, &token).await;
+    app.clock.advance_ms(MINUTE_MS);
+
+    let with_code =
+        |code: &str| post("/api/v1/sessions").key("once").json(&credentials(Some(code)));
+    app.succeeds(with_code(&code(&app, &secret))).await;
+    for guess in ["000000", "000001", "000002"] {
+        app.send(with_code(guess)).await.is_problem(422, "idempotency_key_reused");
+    }
+    app.send(with_code("000003")).await.is_problem(429, "too_many_attempts");
+}
+
+#[tokio::test]
 async fn turning_off_a_second_factor_needs_a_recent_sign_in() {
     let app = Fixture::new();
     let token = app.member("anna@example.com").await;
