@@ -32,7 +32,7 @@ pub use self::relatives::Notice;
 use self::relatives::{Relatives, Source};
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
-use self::takeover::Start;
+use self::takeover::Downtimes;
 pub(super) use self::takeover::{load_takeover, record_serving};
 use self::turn::{GIVE_WAY_TIMEOUT, ServingState};
 pub(super) use self::unfence::load_overruled;
@@ -95,7 +95,7 @@ pub(super) struct OtherClusters {
     relatives: Relatives,
     takeover: Takeover,
     /// `None` until this node has first asked the other members.
-    start: Option<Start>,
+    downtimes: Option<Downtimes>,
     /// The relative elsewhere to which this node gives way, even before that is stored.
     replaced_by: Option<ClusterId>,
 }
@@ -143,7 +143,7 @@ impl OtherClusters {
             has_heard_ancestor: false,
             relatives: Relatives::default(),
             takeover,
-            start: None,
+            downtimes: None,
             replaced_by: None,
         }
     }

@@ -6,6 +6,8 @@
 //!
 //! The record is log metadata that members pass on in their reports, like the cluster's history.
 
+use std::cmp::Reverse;
+use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -29,24 +31,40 @@ const SERVED_INTERVAL_MS: u64 = 60_000;
 const MIN_TAKEOVER_MS: u64 = 3_000;
 /// How many restores are remembered, so that they fit one metadata value.
 const MAX_SERVED_BESIDE: usize = 64;
+/// How many downtimes a process remembers. It keeps the longest.
+const MAX_DOWNTIMES: usize = 16;
 
 pub(in crate::node) fn load_takeover(log: &Log) -> Result<Takeover, MetaError> {
     let text: Option<String> = get_meta(log, TAKEOVER_META)?;
     Ok(text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default())
 }
 
-/// How a node found its cluster when it started, or woke from a suspension.
-#[derive(Clone, Copy)]
-pub(super) struct Start {
-    at_ms: u64,
-    /// When it last served or wrote. `None` on the disk of a release that did not record that.
-    served_at_ms: Option<u64>,
-    last_index: u64,
-    /// Whether another member served.
-    was_serving: bool,
+/// When this node's cluster was down: before the process started, and while it was suspended.
+pub(super) struct Downtimes {
+    known: Vec<Downtime>,
     /// When this process last looked for a successor, and its applied index then.
     looked_at_ms: u64,
     looked_at_index: u64,
+}
+
+struct Downtime {
+    time_ms: Range<u64>,
+    /// The last entry that was written before it.
+    last_index: u64,
+}
+
+impl Downtime {
+    fn length_ms(&self) -> u64 {
+        self.time_ms.end.saturating_sub(self.time_ms.start)
+    }
+}
+
+impl Downtimes {
+    fn add(&mut self, downtime: Downtime) {
+        self.known.push(downtime);
+        self.known.sort_by_key(|known| Reverse(known.length_ms()));
+        self.known.truncate(MAX_DOWNTIMES);
+    }
 }
 
 /// Records now and then that this node serves. An idle cluster writes nothing, so after a restart
@@ -58,7 +76,7 @@ pub(in crate::node) async fn record_serving(inner: Arc<Inner>) {
 
         let now_ms = inner.monitor.now_ms();
         let is_due = recorded_ms.is_none_or(|at_ms| now_ms.abs_diff(at_ms) >= SERVED_INTERVAL_MS);
-        let has_read_record = inner.others.lock().start.is_some();
+        let has_read_record = inner.knows_downtimes();
         if !is_due || !has_read_record || inner.own_standing() != Standing::Serving {
             continue;
         }
@@ -125,19 +143,23 @@ impl Inner {
     /// To be called once the members have been asked, and before this node serves.
     pub(super) fn note_start(&self) {
         let mut seen = self.members().into_keys().filter_map(|id| self.observed_status(id));
+        let was_serving = seen.any(|member| member.standing == Standing::Serving);
         let recorded_ms: Option<u64> = get_meta(&self.log, SERVED_AT_META).unwrap_or_default();
-        let written_at_ms = self.last_write_ms();
+        let now_ms = self.monitor.now_ms();
         let applied = *self.progress.applied.borrow();
 
-        let start = Start {
-            at_ms: self.monitor.now_ms(),
-            served_at_ms: recorded_ms.map(|at_ms| at_ms.max(written_at_ms)),
-            looked_at_ms: self.monitor.now_ms(),
-            looked_at_index: applied,
-            last_index: self.report().last_index,
-            was_serving: seen.any(|member| member.standing == Standing::Serving),
-        };
-        self.others.lock().start.get_or_insert(start);
+        let mut downtimes =
+            Downtimes { known: Vec::new(), looked_at_ms: now_ms, looked_at_index: applied };
+
+        // A disk of an earlier release has no record, and its cluster may only have been idle.
+        if let Some(recorded_ms) = recorded_ms
+            && !was_serving
+        {
+            let served_at_ms = recorded_ms.max(self.last_write_ms());
+            let last_index = self.report().last_index;
+            downtimes.add(Downtime { time_ms: served_at_ms..now_ms, last_index });
+        }
+        self.others.lock().downtimes.get_or_insert(downtimes);
     }
 
     /// The time of the last write. After a crash, that may be only in the log.
@@ -160,9 +182,8 @@ impl Inner {
         // Several nodes take longer to restore, and a quick restart of all should stay quick.
         let least_ms = if self.is_alone() { MIN_TAKEOVER_MS } else { 2 * SERVED_INTERVAL_MS };
 
-        let was_down = self.others.lock().start.is_some_and(|start| {
-            let down_ms = start.served_at_ms.map(|at_ms| start.at_ms.saturating_sub(at_ms));
-            !start.was_serving && down_ms >= Some(least_ms)
+        let was_down = self.others.lock().downtimes.as_ref().is_some_and(|downtimes| {
+            downtimes.known.iter().any(|downtime| downtime.length_ms() >= least_ms)
         });
         if was_down { ANCESTOR_INTERVAL + 2 * ROUND_INTERVAL } else { Duration::ZERO }
     }
@@ -176,34 +197,35 @@ impl Inner {
 
         let mut others = self.others.lock();
         let was_taken = others.serving_state.is_taken();
-        let Some(start) = &mut others.start else {
+        let Some(downtimes) = &mut others.downtimes else {
             return;
         };
-        let looked_at_ms = std::mem::replace(&mut start.looked_at_ms, now_ms);
-        let looked_at_index = std::mem::replace(&mut start.looked_at_index, applied);
+        let looked_at_ms = std::mem::replace(&mut downtimes.looked_at_ms, now_ms);
+        let looked_at_index = std::mem::replace(&mut downtimes.looked_at_index, applied);
         let is_after_gap =
             |ms: u64| Duration::from_millis(ms.saturating_sub(looked_at_ms)) > PAUSE_TIME;
         if is_alone && was_taken && is_after_gap(now_ms) {
-            start.served_at_ms = Some(looked_at_ms);
-            start.at_ms = now_ms;
             // A client may have been served between waking and this check, which counts as use.
-            start.last_index = if is_after_gap(written_at_ms) { looked_at_index } else { applied };
-            start.was_serving = false;
+            let last_index = if is_after_gap(written_at_ms) { looked_at_index } else { applied };
+            downtimes.add(Downtime { time_ms: looked_at_ms..now_ms, last_index });
         }
+    }
+
+    fn knows_downtimes(&self) -> bool {
+        self.others.lock().downtimes.is_some()
     }
 
     /// Whether this node is known not to give way to a relative that claims its place.
     pub(super) fn serves_beside(&self, own: &Announcement, theirs: &Announcement) -> bool {
-        let start = self.others.lock().start;
-        start.is_some_and(|start| !self.must_give_way(own, theirs, start))
+        self.knows_downtimes() && !self.must_give_way(own, theirs)
     }
 
     /// Gives way to a relative that claims this cluster's place, if that is safe.
     pub(super) async fn heed_successors(&self) {
         self.note_suspension();
-        let Some(start) = self.others.lock().start else {
+        if !self.knows_downtimes() {
             return;
-        };
+        }
         let Some((own, mut claimants)) = self.relatives() else {
             self.others.lock().replaced_by = None;
             return;
@@ -211,7 +233,7 @@ impl Inner {
         claimants.retain(|relative| relative.claims_place_of(&own));
 
         let mut claims = claimants.iter().map(|claimant| &claimant.announcement);
-        let winner = claims.find(|theirs| self.must_give_way(&own, theirs, start));
+        let winner = claims.find(|theirs| self.must_give_way(&own, theirs));
         self.others.lock().replaced_by = winner.map(|theirs| theirs.cluster);
 
         match winner {
@@ -231,24 +253,26 @@ impl Inner {
     }
 
     /// A cluster that was serving gives way only to a decision that was made in that knowledge.
-    fn must_give_way(&self, own: &Announcement, theirs: &Announcement, start: Start) -> bool {
+    fn must_give_way(&self, own: &Announcement, theirs: &Announcement) -> bool {
         let mut decisions =
             theirs.overruled.iter().filter(|decision| decision.cluster == own.cluster);
         let is_overruled = decisions.any(|decision| {
             let decided_at_ms = decision.precedence() - SUCCESSOR_PRECEDENCE;
-            decision.accepts_double_bookings || self.was_down_at(decided_at_ms, start)
+            decision.accepts_double_bookings || self.was_down_at(decided_at_ms)
         });
 
         let is_replaced = !self.takeover().served_beside.contains(&theirs.cluster)
-            && theirs.took_over_at_ms.is_some_and(|at_ms| self.was_down_at(at_ms, start));
+            && theirs.took_over_at_ms.is_some_and(|at_ms| self.was_down_at(at_ms));
         is_overruled || is_replaced
     }
 
     /// Whether this cluster was down at that time, and has not been used since.
-    fn was_down_at(&self, at_ms: u64, start: Start) -> bool {
-        start.served_at_ms.is_some_and(|served_ms| (served_ms..start.at_ms).contains(&at_ms))
-            && !start.was_serving
-            && !self.is_used_after(start.last_index)
+    fn was_down_at(&self, at_ms: u64) -> bool {
+        let last_index = self.others.lock().downtimes.as_ref().and_then(|downtimes| {
+            let downtime = downtimes.known.iter().find(|known| known.time_ms.contains(&at_ms))?;
+            Some(downtime.last_index)
+        });
+        last_index.is_some_and(|index| !self.is_used_after(index))
     }
 
     /// Whether this node has the state and the reports of a majority.

@@ -121,24 +121,41 @@ async fn a_booking_after_the_takeover_counts_although_a_crash_leaves_it_only_in_
     assert_eq!(site.ready_later().await, OLD);
 }
 
+/// A single server that has just woken, and the notice of a takeover during its suspension.
+async fn woken_server() -> (Site, Notice) {
+    let mut site = Site::new(1, false).await;
+    site.cluster.nodes[&1].transfer_leader(Some(1)).await.expect("a voter");
+    for id in [2, 3] {
+        site.cluster.nodes[&1].remove_node(id).await.expect("a majority");
+    }
+    site.stop(&[2, 3]).await;
+    site.cluster.cut_from(7, &OLD, true);
+    site.now_ms += 2_000;
+    site.take_over_at(7).await;
+    let notice = site.abandon(7).await;
+
+    // The server's clock jumps from before the takeover to after it.
+    site.cluster.clock.set(site.now_ms - 1_000);
+    sleep(A_WHILE).await;
+    site.cluster.clock.set(site.now_ms + 30_000);
+    (site, notice)
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_later_step_of_the_clock_does_not_hide_an_earlier_downtime() {
+    let (site, notice) = woken_server().await;
+    assert_eq!(site.ready_later().await, [1]);
+    site.cluster.clock.set(site.now_ms + 40_000);
+    assert_eq!(site.ready_later().await, [1]);
+
+    site.show(1, &notice);
+    assert!(site.ready_later().await.is_empty());
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_suspended_server_gives_way_unless_it_books_as_soon_as_it_wakes() {
     for books in [false, true] {
-        let mut site = Site::new(1, false).await;
-        site.cluster.nodes[&1].transfer_leader(Some(1)).await.expect("a voter");
-        for id in [2, 3] {
-            site.cluster.nodes[&1].remove_node(id).await.expect("a majority");
-        }
-        site.stop(&[2, 3]).await;
-        site.cluster.cut_from(7, &OLD, true);
-        site.now_ms += 2_000;
-        site.take_over_at(7).await;
-        let notice = site.abandon(7).await;
-
-        // The server's clock jumps from before the takeover to after it.
-        site.cluster.clock.set(site.now_ms - 1_000);
-        sleep(A_WHILE).await;
-        site.cluster.clock.set(site.now_ms + 30_000);
+        let (site, notice) = woken_server().await;
         if books {
             site.cluster.propose(1, "desk=woken").await;
         }
