@@ -30,7 +30,7 @@ pub struct LocalDate {
 
 /// There is no such date, or it isn't written `YYYY-MM-DD`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("must be a date written YYYY-MM-DD, such as 2027-05-03")]
+#[error("must be a date from 1970 on, written YYYY-MM-DD, such as 2027-05-03")]
 pub struct DateError;
 
 impl LocalDate {

@@ -408,9 +408,9 @@ fn dates(fields: &mut Fields, pointer: &str, texts: &[String]) -> Option<BTreeSe
 }
 
 fn until(fields: &mut Fields, text: &str) -> Option<Ends> {
-    match text.parse::<LocalDate>() {
-        Ok(date) => Some(Ends::On(date)),
-        Err(_) => fields.bound("/until", text).map(Ends::At),
+    match bound(fields, "/until", Some(text))? {
+        Bound::On(date) => Some(Ends::On(date)),
+        Bound::At(at) => Some(Ends::At(at)),
     }
 }
 
@@ -424,10 +424,13 @@ fn weekdays(fields: &mut Fields, names: &[String]) -> Option<Weekdays> {
     days
 }
 
+/// Parses a date or a time. An invalid one gets the error of the kind that it looks like.
 fn bound(fields: &mut Fields, pointer: &str, text: Option<&str>) -> Option<Bound> {
-    match text?.parse::<LocalDate>() {
-        Ok(date) => Some(Bound::On(date)),
-        Err(_) => fields.bound(pointer, text?).map(Bound::At),
+    let text = text?;
+    if text.contains(':') {
+        fields.bound(pointer, text).map(Bound::At)
+    } else {
+        fields.parse(pointer, text).map(Bound::On)
     }
 }
 

@@ -131,9 +131,9 @@ fn describe_type<'a>(expected: &'a str, message: &str) -> &'a str {
         "u8" | "u16" | "u32" | "u64" | "usize" if message.starts_with("invalid type") => {
             "a whole number, without quotes or a decimal point"
         }
-        "u8" => "a whole number from 0 to 255",
-        "u16" => "a whole number from 0 to 65535",
-        "u32" => "a whole number from 0 to 4294967295",
+        // Most fields take less than their type does, so its range would mislead.
+        "u8" | "u16" | "u32" if message.contains("integer `-") => "a whole number, not negative",
+        "u8" | "u16" | "u32" => "a smaller number; the API's documentation gives the limit",
         "u64" | "usize" => "a whole number, 0 or more",
         "a string" => "text in quotes",
         "a boolean" => "true or false, without quotes",

@@ -100,6 +100,27 @@ async fn a_change_begins_within_two_years() {
 }
 
 #[tokio::test]
+async fn a_value_far_outside_its_range_is_refused_with_the_cause() {
+    let (club, series) = daily_series().await;
+
+    for (change, cause) in [
+        (json!({"from": "0001-01-01"}), "a date from 1970 on"),
+        (json!({"from": "0001-01-01T00:00:00Z"}), "before 1970"),
+    ] {
+        let refused = club.change_series(&series, change).await;
+        refused.is_problem(422, "invalid_fields");
+        assert!(refused.text.contains(cause), "{refused:?}");
+    }
+
+    for (interval, cause) in [(-1, "not negative"), (1_000_000, "a smaller number")] {
+        let request = post("/api/v1/bookings/series").json(&json!({"interval": interval}));
+        let refused = club.call("anna", request).await;
+        refused.is_problem(422, "invalid_fields");
+        assert!(refused.text.contains(cause), "{refused:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_stored_return_after_centuries_costs_no_more_than_one_next_month() {
     let meter = Meter::default();
     meter.attach();
