@@ -180,6 +180,9 @@ impl Stream {
 }
 
 impl Sink for Stream {
+    /// A pipe keeps a write of this size whole, so the lines of several processes do not mix.
+    const MAX_BATCH_BYTES: usize = 4096;
+
     fn write(&self, mut rest: &[u8]) -> io::Result<()> {
         while !rest.is_empty() {
             match (&self.file).write(rest) {

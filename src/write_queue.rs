@@ -10,10 +10,16 @@ use parking_lot::{Condvar, Mutex, MutexGuard};
 
 /// A reader that has taken nothing for this long is not waited for.
 const STALL_TIME: Duration = Duration::from_secs(3);
+/// How long the thread rests once it has written all. A busy server then wakes it once for many
+/// messages, and a single message is still written at once.
+const REST_TIME: Duration = Duration::from_millis(5);
 
 /// Where the messages of a [`WriteQueue`] go.
 pub(crate) trait Sink: Send + Sync + 'static {
-    /// Writes one message. It may block for ever.
+    /// Consecutive messages are joined into one write of at most this size. 0 keeps them apart.
+    const MAX_BATCH_BYTES: usize = 0;
+
+    /// Writes a message, or a batch of them. It may block for ever.
     fn write(&self, message: &[u8]) -> io::Result<()>;
 
     /// Called when the reader has caught up after `count` messages were dropped.
@@ -27,9 +33,15 @@ pub(crate) struct WriteQueue<S> {
     written: Condvar,
 }
 
+/// The messages of one write.
+struct Batch {
+    bytes: Vec<u8>,
+    count: u64,
+}
+
 #[derive(Default)]
 struct State {
-    messages: VecDeque<Vec<u8>>,
+    batches: VecDeque<Batch>,
     bytes: usize,
     /// Since when the thread has had work and finished none; `None` if all is written.
     busy_since: Option<Instant>,
@@ -65,8 +77,15 @@ impl<S: Sink> WriteQueue<S> {
             return;
         }
 
+        match state.batches.back_mut() {
+            Some(last) if last.bytes.len() + message.len() <= S::MAX_BATCH_BYTES => {
+                last.bytes.extend_from_slice(message);
+                last.count += 1;
+            }
+            _ => state.batches.push_back(Batch { bytes: message.to_vec(), count: 1 }),
+        }
+
         state.bytes += message.len();
-        state.messages.push_back(message.to_vec());
         state.busy_since.get_or_insert_with(Instant::now);
         self.pushed.notify_one();
     }
@@ -97,20 +116,21 @@ impl<S: Sink> WriteQueue<S> {
     fn run(&self) {
         let mut state = self.state.lock();
         loop {
-            let Some(message) = state.messages.pop_front() else {
+            let Some(batch) = state.batches.pop_front() else {
                 state.busy_since = None;
                 self.written.notify_all();
-                self.pushed.wait(&mut state);
+                MutexGuard::unlocked(&mut state, || std::thread::sleep(REST_TIME));
+                self.pushed.wait_while(&mut state, |state| state.batches.is_empty());
                 continue;
             };
 
-            let written = MutexGuard::unlocked(&mut state, || self.sink.write(&message));
-            state.bytes -= message.len();
+            let written = MutexGuard::unlocked(&mut state, || self.sink.write(&batch.bytes));
+            state.bytes -= batch.bytes.len();
             state.busy_since = Some(Instant::now());
 
             if written.is_err() {
-                state.dropped += 1;
-            } else if state.messages.is_empty() && state.reported < state.dropped {
+                state.dropped += batch.count;
+            } else if state.batches.is_empty() && state.reported < state.dropped {
                 // The report may be a message itself, which needs the lock, and room in the queue.
                 let count = state.dropped - state.reported;
                 state.reported = state.dropped;
@@ -158,6 +178,36 @@ mod tests {
 
         drop(stall);
         assert_eq!(read_all(&queue), ["a", "b", "3 dropped"]);
+    }
+
+    /// A [`Reader`] that takes four bytes at once.
+    #[derive(Default)]
+    struct BatchReader(Reader);
+
+    impl Sink for BatchReader {
+        const MAX_BATCH_BYTES: usize = 4;
+
+        fn write(&self, message: &[u8]) -> io::Result<()> {
+            self.0.write(message)
+        }
+
+        fn report_dropped(&self, count: u64) {
+            self.0.report_dropped(count);
+        }
+    }
+
+    #[test]
+    fn waiting_messages_share_a_write_and_are_counted_one_by_one_if_it_fails() {
+        let queue = WriteQueue::start("test", BatchReader::default()).expect("a thread");
+        let lines = &queue.sink().0.0;
+        let stall = lines.lock();
+        for message in ["too long", "b", "ad", "cd", "ef", "g"] {
+            queue.push(message.as_bytes(), 100);
+        }
+
+        drop(stall);
+        queue.flush(Instant::now() + Duration::from_secs(60));
+        assert_eq!(*lines.lock(), ["too long", "cdef", "g", "2 dropped"]);
     }
 
     #[test]
