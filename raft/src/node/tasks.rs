@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join_all;
+use mesto_storage::State;
 use openraft::async_runtime::watch::WatchReceiver;
 
 use super::Inner;
@@ -79,6 +80,12 @@ pub(super) async fn flush_periodically(inner: Arc<Inner>) {
         inner.tick(PERSIST_INTERVAL).await;
         if completed(|done| inner.state.persist(done)).await.is_err() {
             // The state has failed, which ends the node.
+            return;
+        }
+
+        // This costs nothing if the state has not changed.
+        let sync = |state: &mut State| state.flush().map(|()| true);
+        if !matches!(inner.blocking.run(inner.state.clone(), sync).await, Ok(Ok(_))) {
             return;
         }
     }
