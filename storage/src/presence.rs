@@ -10,12 +10,30 @@ use std::path::{Path, PathBuf};
 
 use crate::StorageError;
 
-/// Whether `path` is known not to lead to `file`. Other errors, such as a lack of permission, prove
-/// no loss.
-pub(crate) fn is_gone(file: &File, path: &Path) -> bool {
-    let inode = |metadata: fs::Metadata| (metadata.dev(), metadata.ino());
-    match fs::metadata(path).map(inode) {
-        Ok(found) => file.metadata().is_ok_and(|own| inode(own) != found),
+/// The identity of a file. No other file gets it for as long as this one is open.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Inode {
+    device: u64,
+    number: u64,
+}
+
+impl Inode {
+    pub(crate) fn of(file: &File) -> io::Result<Inode> {
+        file.metadata().map(Inode::from)
+    }
+}
+
+impl From<fs::Metadata> for Inode {
+    fn from(metadata: fs::Metadata) -> Inode {
+        Inode { device: metadata.dev(), number: metadata.ino() }
+    }
+}
+
+/// Whether `path` is known not to lead to the open file with this `inode`. Other errors, such as a
+/// lack of permission, prove no loss.
+pub(crate) fn is_gone(inode: Inode, path: &Path) -> bool {
+    match fs::metadata(path) {
+        Ok(found) => Inode::from(found) != inode,
         Err(error) => matches!(
             error.kind(),
             ErrorKind::NotFound | ErrorKind::NotADirectory | ErrorKind::StaleNetworkFileHandle

@@ -15,7 +15,7 @@
 
 #![expect(clippy::disallowed_types, reason = "this is the adapter")]
 
-use std::fs::{self, File};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -25,7 +25,7 @@ use parking_lot::{Mutex, RwLock};
 
 use crate::engine::check_key;
 use crate::panics::{CatchOnDrop, catching};
-use crate::presence::is_gone;
+use crate::presence::{Inode, is_gone};
 use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
 /// The interval of sled's own thread, which syncs even if nothing was written. It also reclaims about
@@ -46,7 +46,7 @@ struct Handles {
 
 pub(crate) struct SledEngine {
     handles: CatchOnDrop<Handles>,
-    data_file: File,
+    data_inode: Inode,
     data_path: PathBuf,
     one_write: Mutex<()>,
     one_flush: Mutex<()>,
@@ -69,12 +69,13 @@ impl SledEngine {
         let trees = [open(Tree::Log.name())?, open(Tree::Meta.name())?, open(Tree::State.name())?];
 
         let data_path = path.join(DATA_FILE);
-        let data_file = File::open(&data_path)
+        let data_inode = fs::metadata(&data_path)
+            .map(Inode::from)
             .map_err(|error| StorageError::file("open", &data_path, error))?;
 
         let engine = SledEngine {
             handles: CatchOnDrop::new(Handles { db, trees }),
-            data_file,
+            data_inode,
             data_path,
             one_write: Mutex::new(()),
             one_flush: Mutex::new(()),
@@ -92,7 +93,7 @@ impl SledEngine {
 
     /// Returns the path of sled's data file, if the open file is no longer there.
     pub(crate) fn find_lost_file(&self) -> Option<PathBuf> {
-        is_gone(&self.data_file, &self.data_path).then(|| self.data_path.clone())
+        is_gone(self.data_inode, &self.data_path).then(|| self.data_path.clone())
     }
 
     /// Writes a probe and flushes it, and checks that this has raised the count of real syncs.

@@ -48,7 +48,7 @@ use std::sync::{Arc, OnceLock};
 use parking_lot::Mutex;
 
 use self::segment::{HEADER_BYTES, Header, RecordBuilder};
-use crate::presence::{is_gone, lost_error};
+use crate::presence::{Inode, is_gone, lost_error};
 use crate::util::sync_directory;
 use crate::{KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
@@ -76,6 +76,7 @@ struct Location {
 
 struct Segment {
     file: Arc<File>,
+    inode: Inode,
     path: PathBuf,
     /// The number of live values of the `Log` tree in it.
     live: u64,
@@ -332,7 +333,7 @@ impl Inner {
     /// Looks for the segments from `first` on, and returns whether the directory is lost.
     fn detect_loss(&self, first: u64) -> bool {
         let mut segments = self.segments.range(first..).map(|(_, segment)| segment);
-        if let Some(gone) = segments.find(|segment| is_gone(&segment.file, &segment.path)) {
+        if let Some(gone) = segments.find(|segment| is_gone(segment.inode, &segment.path)) {
             self.lost_file.get_or_init(|| gone.path.clone());
         }
         self.lost_file.get().is_some()
@@ -541,7 +542,8 @@ impl Inner {
         fs::rename(&temp, &path).map_err(failed)?;
         sync_directory(&self.directory)?;
 
-        let segment = Segment { file: Arc::new(file), path, live: 0 };
+        let inode = Inode::of(&file).map_err(failed)?;
+        let segment = Segment { file: Arc::new(file), inode, path, live: 0 };
         self.segments.insert(sequence, segment);
         self.active = sequence;
         self.buffer_at = HEADER_BYTES;

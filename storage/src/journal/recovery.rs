@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use super::segment::{HEADER_BYTES, Header, JournalRecord, RecordOperation, proof_of_damage};
 use super::{Location, MetaValue, RETIRED, Segment, sync};
+use crate::presence::Inode;
 use crate::{StorageError, Tree};
 
 const SUFFIX: &str = ".seg";
@@ -133,7 +134,8 @@ fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError>
         StorageError::corruption(format!("the header of {} is not readable", path.display()))
     })?;
 
-    let segment = Segment { file: Arc::new(file), path, live: 0 };
+    let inode = Inode::of(&file).map_err(failed)?;
+    let segment = Segment { file: Arc::new(file), inode, path, live: 0 };
     Ok((header, segment))
 }
 
