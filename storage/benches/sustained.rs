@@ -1,5 +1,5 @@
 //! Sustained write cost of the state, flushes and compaction included: processor time for each
-//! booking of eight entries, over a million existing ones.
+//! booking of eight entries, over a million existing ones, and the size of the files afterwards.
 //!
 //! `cargo bench -p mesto-storage --bench sustained`; `MESTO_BENCH_EXISTING` and
 //! `MESTO_BENCH_BOOKINGS` choose other numbers. Wall times depend on what else the machine does;
@@ -14,7 +14,8 @@ use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
 use mesto_storage::{
-    Applied, DataDir, DataDirOptions, Digest, Done, Log, LogOptions, Order, State, StateOptions,
+    Applied, DataDir, DataDirOptions, Digest, Done, Engine, Log, LogOptions, Order, State,
+    StateOptions, Tree,
 };
 
 #[global_allocator]
@@ -58,8 +59,17 @@ fn main() {
         run(&state, group, count, &mut next);
     }
     readers(&state, bookings / 4, &mut next);
+    report_disk(&*directory.engine());
     drop(state);
     state_writer.join().expect("the writer ends");
+}
+
+/// Compares the store's files with their live data, which shows whether space is reclaimed.
+fn report_disk(engine: &dyn Engine) {
+    let values = engine.scan(Tree::State, &[], &[], Order::Ascending, usize::MAX);
+    let live_bytes: usize = values.expect("a sound disk").iter().map(|(_, it)| it.len()).sum();
+    let file_bytes = engine.stats().bytes_on_disk;
+    println!("{} MiB on disk for {} MiB of tables", file_bytes >> 20, live_bytes >> 20);
 }
 
 /// Books `count` in groups of `group` as fast as it goes, and reports the cost.

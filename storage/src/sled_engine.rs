@@ -7,6 +7,7 @@
 //!   later open fail, though nothing needs the file: it is removed first;
 //! - values are bounded by [`Value`], so that no page grows into a blob file;
 //! - sled's own batches cost syncs and stop readers: none is used;
+//! - sled's own thread, which would sync even an idle store, is off: removals reclaim space instead;
 //! - flushes go one at a time, blocking; many at once deadlock inside sled;
 //! - the first failed write or flush is latched: after it nobody knows what the disk holds;
 //! - sled panics if a sync fails while it is dropped: that panic is caught.
@@ -28,9 +29,9 @@ use crate::panics::{CatchOnDrop, catching};
 use crate::presence::{Inode, is_gone};
 use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
-/// The interval of sled's own thread, which syncs even if nothing was written. It also reclaims about
-/// one segment each time, so with a longer interval the file grows faster under load.
-const FLUSH_EVERY_MS: u64 = 500;
+/// How often the probe is written after each removal, to reclaim space. With more, the file gets
+/// hardly smaller.
+const PROBES_PER_REMOVAL: usize = 2;
 /// How long an open waits for sled's file lock, trying again after each [`LOCK_PAUSE`].
 const LOCK_PATIENCE: Duration = Duration::from_secs(5);
 const LOCK_PAUSE: Duration = Duration::from_millis(5);
@@ -99,11 +100,7 @@ impl SledEngine {
     /// Writes a probe and flushes it, and checks that this has raised the count of real syncs.
     fn prove_sync(&self) -> Result<(), StorageError> {
         let before = sync_repair::syncs();
-
-        // The value differs each time, else sled might find nothing to write.
-        let previous = self.get(Tree::Meta, PROBE_KEY)?.unwrap_or_default();
-        let turn = previous.first().map_or(0, |byte| byte.wrapping_add(1));
-        self.insert(Tree::Meta, PROBE_KEY, Value::try_from(vec![turn])?)?;
+        self.write_probe()?;
         self.flush()?;
 
         if sync_repair::NEEDED && sync_repair::syncs() == before {
@@ -112,6 +109,25 @@ impl SledEngine {
                  sync_file_range instead of the repaired one, so a power cut would lose \
                  acknowledged writes",
             ));
+        }
+        Ok(())
+    }
+
+    /// Makes the smallest possible write.
+    fn write_probe(&self) -> Result<(), StorageError> {
+        // The value differs each time, else sled might find nothing to write.
+        let previous = self.get(Tree::Meta, PROBE_KEY)?.unwrap_or_default();
+        let turn = previous.first().map_or(0, |byte| byte.wrapping_add(1));
+        self.insert(Tree::Meta, PROBE_KEY, Value::try_from(vec![turn])?)
+    }
+
+    /// Has sled empty the segments of its file that are mostly garbage, so that it can reuse them.
+    ///
+    /// sled has no call for that. But it consolidates a page after ten writes to it, and each time
+    /// also moves one live page out of such a segment.
+    fn reclaim_space(&self) -> Result<(), StorageError> {
+        for _ in 0..PROBES_PER_REMOVAL {
+            self.write_probe()?;
         }
         Ok(())
     }
@@ -195,7 +211,8 @@ impl Engine for SledEngine {
     }
 
     fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
-        self.set(tree, key, None)
+        self.set(tree, key, None)?;
+        self.reclaim_space()
     }
 
     fn flush(&self) -> Result<(), StorageError> {
@@ -230,7 +247,7 @@ fn open_database(path: &Path, cache_bytes: u64) -> Result<sled::Db, StorageError
     let config = sled::Config::new()
         .path(path)
         .cache_capacity(cache_bytes)
-        .flush_every_ms(Some(FLUSH_EVERY_MS))
+        .flush_every_ms(None)
         .mode(sled::Mode::LowSpace);
 
     let deadline = Instant::now() + LOCK_PATIENCE;
