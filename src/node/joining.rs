@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use anyhow::Context as _;
 use mesto_raft::{Address, ControlError, MemberList, Node};
 use mesto_service::ticks::tick;
+use mesto_storage::DataDir;
 
 use super::rotation::Secrets;
 use crate::archive::SEEN_FILE;
@@ -106,11 +107,22 @@ pub(super) fn setup(
 
 /// Keeps the lists of members up to date: the one in the data directory `folder`, and the one
 /// beside it.
-pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: PathBuf) {
+pub(super) async fn note_members(
+    node: Node,
+    settings: NodeSettings,
+    data: Weak<DataDir>,
+    folder: PathBuf,
+) {
     let mut noted = None;
     let mut has_warned = false;
     while !node.has_lost_directory() {
         if let Some(list) = node.member_list().filter(|list| noted.as_ref() != Some(list)) {
+            // The node may not have noticed a loss yet, and must write nothing at a lost path.
+            let is_present = || data.upgrade().is_some_and(|data| data.find_lost_file().is_none());
+            if !tokio::task::block_in_place(is_present) {
+                return;
+            }
+
             let written = tokio::task::block_in_place(|| {
                 write_members(&folder, &list)?;
                 remove_marker(&folder.join(ADMITTED_FILE))

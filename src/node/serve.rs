@@ -206,7 +206,12 @@ impl BackgroundTasks {
         ]);
 
         let sealing = tokio::spawn(keep_sealed(Arc::clone(data), node.clone()));
-        let noting_members = joining::note_members(node.clone(), settings.clone(), folder.clone());
+        let noting_members = joining::note_members(
+            node.clone(),
+            settings.clone(),
+            Arc::downgrade(data),
+            folder.clone(),
+        );
         watchers.push(tokio::spawn(noting_members));
         Self { watchers, sealing }
     }
