@@ -39,6 +39,8 @@ pub(crate) struct Promoted {
     waiting: BTreeMap<WaitId, Waiting>,
     held: BTreeMap<WaitId, BookingId>,
     places: BTreeMap<BookingId, (DeskId, Interval)>,
+    /// The place that a booking has left, if the last record was its move.
+    moved_from: Option<(DeskId, Interval)>,
     /// The entries that were served.
     pub(crate) served: BTreeSet<WaitId>,
     /// How many held desks went to the next.
@@ -153,12 +155,13 @@ impl Promoted {
         record: &LedgerRecord,
         bookings: &BTreeMap<BookingId, Booking>,
     ) -> Result<(), String> {
+        let moved_from = self.moved_from.take();
         match &record.event.kind {
             EventKind::Booked { booking, desk, interval } => {
                 self.places.insert(*booking, (*desk, *interval));
             }
             EventKind::Moved { booking, to_desk, to, .. } => {
-                self.places.insert(*booking, (*to_desk, *to));
+                self.moved_from = self.places.insert(*booking, (*to_desk, *to));
             }
             EventKind::Cancelled { booking, .. } | EventKind::NoShow { booking, .. } => {
                 self.places.remove(booking);
@@ -188,12 +191,12 @@ impl Promoted {
                 if self.places[booking].1.starts() <= record.event.at {
                     return Err(format!("{wait} got time that had begun, without a hold"));
                 }
-                self.serve(*wait, *booking, bookings)?;
+                self.serve(*wait, *booking, moved_from, bookings)?;
                 self.leaves(*wait)?;
             }
             // After an outage it is held once more.
             EventKind::HeldFor { wait, booking, .. } if self.held.get(wait) != Some(booking) => {
-                self.serve(*wait, *booking, bookings)?;
+                self.serve(*wait, *booking, moved_from, bookings)?;
                 self.held.insert(*wait, *booking);
             }
             _ => {}
@@ -211,6 +214,7 @@ impl Promoted {
         &mut self,
         wait: WaitId,
         booking: BookingId,
+        moved_from: Option<(DeskId, Interval)>,
         bookings: &BTreeMap<BookingId, Booking>,
     ) -> Result<(), String> {
         if !self.served.insert(wait) {
@@ -223,6 +227,13 @@ impl Promoted {
             if !competes || waiting.outdated || self.held.contains_key(before) {
                 continue;
             }
+
+            // The entry may have extended a booking that had this desk already.
+            if moved_from.is_some_and(|(had, when)| had == desk && when.overlaps(waiting.interval))
+            {
+                continue;
+            }
+
             let hinders = |(id, (taken, when)): (&BookingId, &(DeskId, Interval))| {
                 let is_theirs = *taken == desk || user_of(id) == Some(waiting.user);
                 *id != booking && is_theirs && when.overlaps(waiting.interval)
