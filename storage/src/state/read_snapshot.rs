@@ -7,15 +7,15 @@
 use std::sync::Arc;
 
 use super::head::Head;
-use super::key::successor;
+use super::key::{Hashed, successor};
 use super::live::FrozenMemtable;
 use super::merge::Range;
 use super::shared::{Shared, WakeOnDrop};
 use super::tables::Tables;
 use super::{Applied, Digest};
-use crate::{KeyValue, StorageError};
+use crate::{KeyValue, Order, StorageError};
 
-/// All entries as of the commit at which it was begun, in key order, page by page.
+/// All entries as of the commit at which it was begun: by key, by range, or page by page.
 pub struct ReadSnapshot {
     head: Head,
     /// The newest first.
@@ -52,6 +52,31 @@ impl ReadSnapshot {
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.head.digest
+    }
+
+    /// Returns the value of `key`, if it has one.
+    pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
+        let key = Hashed::new(key);
+        if let Some(value) = self.memtables.iter().find_map(|frozen| frozen.memtable.get(key)) {
+            return Ok(value.map(<[u8]>::to_vec));
+        }
+
+        // The entry cache is of no use here: it follows the live tables, which may be newer.
+        let value = self.tables.get(&self.state.0.blobs, key)?;
+        Ok(value.map(|value| value.to_vec()))
+    }
+
+    /// As [`StateView::scan`](super::StateView::scan).
+    pub fn scan(
+        &self,
+        from: &[u8],
+        to: &[u8],
+        order: Order,
+        limit: usize,
+    ) -> Result<Vec<KeyValue>, StorageError> {
+        let range = Range { from, to, order };
+        let in_memory = self.memtables.iter().map(|frozen| frozen.memtable.changes(range));
+        self.tables.scan(&self.state.0.blobs, in_memory.collect(), range, limit)
     }
 
     /// Returns the next entries, until their keys and values reach `bytes`. Returns `None` after
