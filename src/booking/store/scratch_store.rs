@@ -4,6 +4,7 @@
 //! runs drop them.
 
 use crate::store::{Order, Pair, Store, StoreMut};
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
@@ -11,9 +12,16 @@ use std::ops::Bound;
 pub(crate) type Writes = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
 
 /// A store that shows its own writes over those of another, and never passes them on.
-pub(crate) struct ScratchStore<'a> {
+pub(crate) struct ScratchStore<'a, W = Writes> {
     under: &'a dyn Store,
-    written: Writes,
+    written: W,
+}
+
+impl<'a, W> ScratchStore<'a, W> {
+    /// Goes on with the writes of an earlier scratch store. With borrowed ones, it can only be read.
+    pub(crate) fn resume(under: &'a dyn Store, written: W) -> Self {
+        ScratchStore { under, written }
+    }
 }
 
 impl<'a> ScratchStore<'a> {
@@ -21,19 +29,14 @@ impl<'a> ScratchStore<'a> {
         ScratchStore::resume(under, Writes::new())
     }
 
-    /// Goes on with the writes of an earlier scratch store, over a newer view of the state.
-    pub(crate) fn resume(under: &'a dyn Store, written: Writes) -> ScratchStore<'a> {
-        ScratchStore { under, written }
-    }
-
     pub(crate) fn into_writes(self) -> Writes {
         self.written
     }
 }
 
-impl Store for ScratchStore<'_> {
+impl<W: Borrow<Writes>> Store for ScratchStore<'_, W> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        match self.written.get(key) {
+        match self.written.borrow().get(key) {
             Some(written) => written.clone(),
             None => self.under.get(key),
         }
@@ -46,7 +49,23 @@ impl Store for ScratchStore<'_> {
 
         let end = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = (Bound::Included(from), end);
-        let written: Vec<_> = self.written.range::<[u8], _>(range).collect();
+        let mut in_range = self.written.borrow().range::<[u8], _>(range);
+
+        // A write beyond the first `limit` values cannot be among the results.
+        let mut written = Vec::new();
+        let mut values = 0;
+        while values < limit {
+            let next = match order {
+                Order::Ascending => in_range.next(),
+                Order::Descending => in_range.next_back(),
+            };
+            let Some((key, value)) = next else { break };
+            values += usize::from(value.is_some());
+            written.push((key, value));
+        }
+        if written.is_empty() {
+            return self.under.scan(from, to, order, limit);
+        }
 
         // The writes here remove at most `written.len()` underlying entries, so this many include
         // the first `limit` results.
