@@ -61,7 +61,7 @@ use crate::store::keys::stored_reply::StoredReply;
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{StoreMut, View, keys};
 use crate::values::codec;
-use crate::values::gate::Gate;
+use crate::values::gate::{self, Gate};
 use crate::values::ids::{BookingId, SpaceId, UserId};
 use crate::values::instant::Instant;
 use crate::values::month::Month;
@@ -187,6 +187,9 @@ impl<'a> Applier<'a> {
         let is_noop = matches!(command, Command::Noop);
         let result = match caught_up {
             Err(refusal) if !is_noop => Err(refusal),
+            _ if command.changes_terms() && self.is_enabled(gate::KEEPS_FORMER_TERMS) => {
+                self.decide_undoably(&command)
+            }
             _ => self.decide(command),
         };
 

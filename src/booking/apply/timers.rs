@@ -87,6 +87,7 @@ impl Applier<'_> {
             TimerKind::SavedChargesExpire => {
                 self.expire_saved_charges(UserId::from_number(timer.id));
             }
+            TimerKind::FormerTermsExpire => self.expire_former_terms(timer.id),
             TimerKind::InvoiceNamesExpire => self.expire_names(UserId::from_number(timer.id)),
             TimerKind::CustomerExpires => self.expire_customer(CustomerId::from_number(timer.id)),
             TimerKind::RequestExpires => self.expire_request(timer),

@@ -292,3 +292,11 @@ pub const IGNORES_CASE_OF_CUSTOMERS: Gate = Gate(10);
 pub const NAMES_LIMITS: Gate = Gate(11);
 /// Whether an account's rolling series are limited, in all and on one desk at one time.
 pub const LIMITS_ROLLING_SERIES: Gate = Gate(11);
+/// Whether a membership can be [paused](crate::model::memberships::pause).
+pub const HAS_PAUSES: Gate = Gate(11);
+/// Whether the days between an end and a return stay free when a last day falls among them.
+pub const KEEPS_ABSENCES: Gate = Gate(11);
+/// Whether the former terms are kept for the Undo of any change.
+pub const KEEPS_FORMER_TERMS: Gate = Gate(11);
+/// Whether a team that is deleted on the first of a month has ended with the month before.
+pub const ENDS_DELETED_TEAMS_EARLY: Gate = Gate(11);

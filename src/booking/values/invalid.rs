@@ -197,6 +197,12 @@ pub enum Invalid {
     ChargePercent,
     #[error("the membership has ended by then; first give the member a plan with a first day")]
     MembershipEnded,
+    #[error("the membership is not paused on this day")]
+    NotPaused,
+    #[error(
+        "this change can no longer be undone: it is over 12 hours old, or the terms have changed again"
+    )]
+    TooLateToUndo,
 }
 
 impl Invalid {
@@ -250,6 +256,8 @@ impl Invalid {
             Invalid::NoMembershipChange | Invalid::CorrectionOfGuest | Invalid::MembershipEnded => {
                 "user"
             }
+            Invalid::NotPaused => "from",
+            Invalid::TooLateToUndo => "change",
             Invalid::CorrectionAhead => "ends_at",
             Invalid::ChargePercent => "charge_percent",
             Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",

@@ -132,6 +132,9 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
         }),
         AccountEvent::MembershipDatesChanged { from, .. } => json!({"from": from.to_string()}),
         AccountEvent::MembershipEnded { until, .. } => json!({"until": until.to_string()}),
+        AccountEvent::MembershipPaused { from, until, .. } => {
+            json!({"from": from.to_string(), "until": until.to_string()})
+        }
         AccountEvent::AssignmentDatesChanged { desk, from, .. } => {
             json!({"desk": desk.to_string(), "from": from.to_string()})
         }

@@ -129,7 +129,7 @@ impl Applier<'_> {
         all
     }
 
-    fn owners_of(&self, desk: &Desk) -> Owners {
+    pub(super) fn owners_of(&self, desk: &Desk) -> Owners {
         let now = self.now();
         let records = self.records_of(desk);
 
@@ -357,6 +357,28 @@ impl Applier<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Gives a desk the owners that it had, as far as they are still members.
+    pub(super) fn restore_owners(&mut self, id: DeskId, mut owners: Owners) -> Result<(), Refusal> {
+        let desk = self.desk(id)?;
+        if sales::is_archived(self.store, &desk) {
+            return Err(Refusal::Archived(RecordKind::Desk));
+        }
+
+        let ahead = owners.spans().filter(|span| !span.is_over(self.now()));
+        let ahead: Vec<_> = ahead.filter_map(|span| Some((span.status.id()?, span.end))).collect();
+        for (owner, own_end) in ahead {
+            self.check_new_owner(owner, id)?;
+            if let Some(end) = self.end_of_membership(owner)
+                && own_end.is_none()
+            {
+                take_from(&mut owners, owner, id, end);
+            }
+        }
+
+        let present = self.owners_of(&desk);
+        self.check_and_store_owners(desk, &present, &owners)
     }
 
     fn check_and_store_owners(

@@ -105,7 +105,8 @@ impl Applier<'_> {
         let is_kept = |day: DayStart| Month::of(day.date) >= kept_from;
         let of_plans = new.plans.steps().iter().filter(|step| is_kept(step.day)).count();
         let of_teams = new.teams.steps().iter().filter(|step| is_kept(step.day)).count();
-        if of_plans.max(of_teams) > MAX_STEPS {
+        let of_pauses = new.pause_steps().iter().filter(|step| is_kept(step.day)).count();
+        if of_plans.max(of_teams).max(of_pauses) > MAX_STEPS {
             return Err(self.full(Limited::DatedChanges, MAX_STEPS));
         }
         Ok(())
@@ -164,7 +165,8 @@ impl Applier<'_> {
             keys::LAST_MEMBERSHIP_CHANGE.delete(self.store, user.id);
         }
 
-        if new.plans.steps().len().max(new.teams.steps().len()) > MAX_STEPS {
+        let lengths = [new.plans.steps().len(), new.teams.steps().len(), new.pause_steps().len()];
+        if lengths.iter().any(|steps| *steps > MAX_STEPS) {
             self.forget_old_steps(user, &mut new);
         }
         self.follow_dates(user, new);
@@ -202,12 +204,16 @@ impl Applier<'_> {
         };
 
         for month in dates.since.up_to(kept_from).filter(|month| *month < kept_from) {
-            let terms = (dates.plans.ids_in(month).last(), dates.teams.ids_in(month).last());
+            let terms =
+                (dates.effective_plans().ids_in(month).last(), dates.teams.ids_in(month).last());
             keys::FORMER_MEMBERSHIP.put(self.store, (user.id, month), &terms);
         }
         dates.since = dates.since.max(kept_from);
         dates.plans.forget_before(first_kept);
         dates.teams.forget_before(first_kept);
+        if let Some(pauses) = dates.pauses.as_mut() {
+            pauses.days.forget_before(first_kept);
+        }
     }
 
     /// Takes a member's next step, when its timer fires.

@@ -13,6 +13,7 @@ use crate::query;
 use crate::store::keys;
 use crate::values::calendar::LocalDate;
 use crate::values::format::Since;
+use crate::values::gate;
 use crate::values::ids::UserId;
 use crate::values::instant::Instant;
 use crate::values::month::Month;
@@ -54,18 +55,14 @@ impl Applier<'_> {
 
         // Another date for the same ending starts from what the member had before the first.
         let present = self.dates_of(user);
-        let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id);
-        let last = last.filter(|last| !last.endings.is_empty());
-        let mut last = last.unwrap_or_else(|| self.without_end(user, &present));
+        let mut last = self.before_ending(user, &present);
 
-        // A last day within a pause is the last day of what came before that pause.
         let mut new = last.before.clone();
-        let pause = new
-            .plans
-            .spans()
-            .find(|span| span.status == Status::Left && span.period().contains(until));
-        if let Some(start) = pause.and_then(|pause| pause.start) {
-            new.remove_end(start);
+        if !self.is_enabled(gate::KEEPS_ABSENCES) {
+            remove_absence(&mut new, until);
+        }
+        if let Some(pauses) = new.pauses.as_mut() {
+            pauses.days.fill(end, None, Status::Without);
         }
         new.plans.fill(end, None, Status::Left);
         new.teams.fill(end, None, Status::Without);
@@ -80,7 +77,7 @@ impl Applier<'_> {
         }
         last.desks = self.end_assignments(id, end, &last.desks)?;
         if cancels_bookings {
-            self.cancel_from(id, end);
+            self.cancel_within(id, end, None);
         }
         self.restore_lost_passes(id, present.final_end());
         self.take_later_passes(id, end.date)?;
@@ -91,6 +88,13 @@ impl Applier<'_> {
         }
         keys::LAST_MEMBERSHIP_CHANGE.put(self.store, id, &last);
         Ok(())
+    }
+
+    /// A member's dates and desks as they were before their membership got its last day.
+    fn before_ending(&self, user: &User, present: &MembershipDates) -> LastChange {
+        let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, user.id);
+        let last = last.filter(|last| !last.endings.is_empty());
+        last.unwrap_or_else(|| self.without_end(user, present))
     }
 
     /// A member's dates and desks without the end of their membership. A team or a desk with the
@@ -118,7 +122,11 @@ impl Applier<'_> {
     }
 
     /// Takes back the passes that a member could no longer use, and keeps them for an Undo.
-    fn take_later_passes(&mut self, user: UserId, end: LocalDate) -> Result<(), Refusal> {
+    pub(super) fn take_later_passes(
+        &mut self,
+        user: UserId,
+        end: LocalDate,
+    ) -> Result<(), Refusal> {
         for pass in query::leaving::passes_from(self.store, user, end) {
             self.remove_pass(user, pass.id, true)?;
             keys::LOST_PASS.put(self.store, (user, pass.id), &Pass { used: 0, ..pass });
@@ -127,7 +135,7 @@ impl Applier<'_> {
     }
 
     /// Gives back the passes that the end on this day has taken, and forgets those of earlier ends.
-    fn restore_lost_passes(&mut self, user: UserId, end: Option<DayStart>) {
+    pub(super) fn restore_lost_passes(&mut self, user: UserId, end: Option<DayStart>) {
         for pass in keys::LOST_PASS.all_of(self.store, user) {
             keys::LOST_PASS.delete(self.store, (user, pass.id));
             let first = pass.covers_from.filter(|first| end.is_some_and(|end| end.date <= *first));
@@ -137,16 +145,20 @@ impl Applier<'_> {
         }
     }
 
-    /// Cancels a member's series and bookings from a day on, as far as they have not started.
-    fn cancel_from(&mut self, user: UserId, day: DayStart) {
-        let leaving = query::leaving::bookings_from(self.view(), user, day.date);
+    /// Cancels a member's bookings and the dates of their series, from a day on and before the day
+    /// `end`, as far as they have not started.
+    pub(super) fn cancel_within(&mut self, user: UserId, day: DayStart, end: Option<DayStart>) {
+        let last_day = end.and_then(|end| end.date.previous()).unwrap_or(LocalDate::LAST);
+        let mut leaving = query::leaving::bookings_from(self.view(), user, day.date);
+        leaving.retain(|booking| booking.local.date <= last_day);
 
         for series in query::leaving::series_from(self.view(), user, day.date, &leaving) {
-            let starts = leaving.iter().filter(|booking| booking.series == Some(series.id));
-            let first = starts.map(|booking| booking.interval.starts()).fold(day.at, Instant::min);
+            let own = leaving.iter().filter(|booking| booking.series == Some(series.id));
+            let starts = own.map(|booking| booking.interval.starts());
+            let first = starts.clone().fold(day.at, Instant::min);
+            let last = end.map(|_| starts.fold(first, Instant::max));
             // A series with nothing left to give up stays as it is.
-            self.cancel_series(series.id, Some(first), None, Some((day.date, LocalDate::LAST)))
-                .ok();
+            self.cancel_series(series.id, Some(first), last, Some((day.date, last_day))).ok();
         }
 
         for booking in leaving {
@@ -166,11 +178,35 @@ impl Applier<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut user = self.account(id)?;
+        let user = self.account(id)?;
         check_version(expected_version, user.version)?;
+
         let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id);
         let last = last.ok_or(Refusal::Invalid(Invalid::NoMembershipChange))?;
+        self.go_back_to(user, last)
+    }
 
+    /// Takes a membership's last day away, whatever has changed since it was entered. It writes
+    /// even if it refuses, so it must run atomically.
+    pub(super) fn withdraw_end(
+        &mut self,
+        id: UserId,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let user = self.account(id)?;
+        check_version(expected_version, user.version)?;
+
+        let present = self.dates_of(&user);
+        let end = present.final_end().ok_or(Refusal::Invalid(Invalid::NoMembershipChange))?;
+        let last = self.before_ending(&user, &present);
+        let outcome = self.go_back_to(user, last)?;
+        self.restore_lost_passes(id, Some(end));
+        Ok(outcome)
+    }
+
+    fn go_back_to(&mut self, mut user: User, last: LastChange) -> Result<Outcome, Refusal> {
+        let id = user.id;
         let present = self.dates_of(&user);
         self.check_new_dates(&present, &last.before)?;
         let from = present.first_difference(&last.before).unwrap_or_else(|| self.today());
@@ -181,7 +217,14 @@ impl Applier<'_> {
         self.restore_assignments(id, &last.desks)?;
         if !last.endings.is_empty() {
             self.restore_lost_passes(id, present.final_end());
-            keys::UNDONE_ENDINGS.put(self.store, id, &(self.stamp.index, last.endings));
+        }
+
+        // The proposer restores the bookings that these entries have cancelled.
+        let mut undone = present.pause_entries().to_vec();
+        undone.retain(|index| !last.before.pause_entries().contains(index));
+        undone.extend(last.endings);
+        if !undone.is_empty() {
+            keys::UNDONE_ENDINGS.put(self.store, id, &(self.stamp.index, undone));
         }
 
         self.note(AccountEvent::MembershipDatesChanged { since: Since, user: id, from });
@@ -215,6 +258,15 @@ impl Applier<'_> {
         for pass in keys::LOST_PASS.all_of(self.store, user.id) {
             keys::LOST_PASS.delete(self.store, (user.id, pass.id));
         }
+    }
+}
+
+/// Format 10 takes a last day between an end and a return as a correction of that end.
+fn remove_absence(dates: &mut MembershipDates, until: LocalDate) {
+    let span = dates.plans.spans().find(|span| span.period().contains(until));
+    if let Some(start) = span.filter(|span| span.status == Status::Left).and_then(|span| span.start)
+    {
+        dates.remove_end(start);
     }
 }
 

@@ -5,8 +5,10 @@ mod assignments;
 mod charging;
 mod dates;
 mod ending;
+mod former_terms;
 mod next_terms;
 mod passes;
+mod pauses;
 mod plans;
 mod refunds;
 mod saved;
@@ -14,6 +16,7 @@ mod team_managers;
 mod teams;
 mod terms;
 mod undated;
+mod undo;
 
 use super::Applier;
 use crate::model::accounts::account::User;
@@ -74,6 +77,23 @@ impl Applier<'_> {
             }),
             MembershipCommand::UndoMembershipChange { user, expected_version, .. } => {
                 self.atomically(|applier| applier.undo_membership_change(user, expected_version))
+            }
+            MembershipCommand::Pause {
+                user,
+                start,
+                end,
+                cancel_bookings,
+                expected_version,
+                ..
+            } => self.pause_membership(user, (start, end), cancel_bookings, expected_version),
+            MembershipCommand::Resume { user, day, expected_version, .. } => {
+                self.resume_membership(user, day, expected_version)
+            }
+            MembershipCommand::WithdrawEnd { user, expected_version, .. } => {
+                self.atomically(|applier| applier.withdraw_end(user, expected_version))
+            }
+            MembershipCommand::UndoTerms { index, .. } => {
+                self.atomically(|applier| applier.undo_terms(index))
             }
         }
     }

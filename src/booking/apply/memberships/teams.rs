@@ -59,24 +59,11 @@ impl Applier<'_> {
 
         check_version(expected_version, old.version)?;
         let mut team = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
-        if keys::TEAM_BY_NAME.get(self.store, &team.name).is_some_and(|other| other != team.id) {
-            return Err(Refusal::TeamNameTaken);
-        }
         if id.is_some() && team == old {
             return Ok(team);
         }
 
-        let first_new_date = self.check_team_dates(&old, &team)?;
-        if let Some(date) = first_new_date {
-            self.note_sale_in(Month::of(date));
-        }
-
-        team.version += 1;
-        keys::TEAM.save(self.store, &team);
-        keys::TEAM_BY_NAME.delete(self.store, &old.name);
-        keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
-        self.count_teams_of_zones(&old.zones, &team.zones);
-        self.note(AccountEvent::TeamSaved { team: team.id });
+        let first_new_date = self.write_team(&old, &mut team)?;
         if id.is_none() {
             keys::TEAM_COUNT.put(self.store, &(count + 1));
             self.begin_team_period(team.id);
@@ -94,6 +81,29 @@ impl Applier<'_> {
         // A change of zones can free desks for anybody, and not only for the team's members.
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
         Ok(team)
+    }
+
+    /// Checks and stores a team's next version. Returns the first date that it adds or takes away.
+    pub(super) fn write_team(
+        &mut self,
+        old: &Team,
+        team: &mut Team,
+    ) -> Result<Option<LocalDate>, Refusal> {
+        if keys::TEAM_BY_NAME.get(self.store, &team.name).is_some_and(|other| other != team.id) {
+            return Err(Refusal::TeamNameTaken);
+        }
+        let first_new_date = self.check_team_dates(old, team)?;
+        if let Some(date) = first_new_date {
+            self.note_sale_in(Month::of(date));
+        }
+
+        team.version += 1;
+        keys::TEAM.save(self.store, team);
+        keys::TEAM_BY_NAME.delete(self.store, &old.name);
+        keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
+        self.count_teams_of_zones(&old.zones, &team.zones);
+        self.note(AccountEvent::TeamSaved { team: team.id });
+        Ok(first_new_date)
     }
 
     /// Checks a team's new dates, and returns the first date that they add or take away.

@@ -251,8 +251,11 @@ impl Applier<'_> {
         let today = self.today();
         let first = self.month();
         let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
+
+        // A company that leaves with a month is usually deleted on the next morning.
+        let has_left = today.day() == 1 && self.is_enabled(gate::ENDS_DELETED_TEAMS_EARLY);
         let period = SalesPeriod {
-            until: Some(today),
+            until: if has_left { today.previous() } else { Some(today) },
             ..old.unwrap_or(SalesPeriod { first, from: None, until: None })
         };
 

@@ -254,6 +254,12 @@ pub enum AccountEvent {
         since: Since<10>,
         user: UserId,
     },
+    MembershipPaused {
+        since: Since<11>,
+        user: UserId,
+        from: LocalDate,
+        until: LocalDate,
+    },
 }
 
 named! { AccountEvent:
@@ -272,6 +278,7 @@ named! { AccountEvent:
     AccountEvent::NextTeamSet { .. } => "next_team_set",
     AccountEvent::MonthClosed { .. } => "month_closed",
     AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
+    AccountEvent::MembershipPaused { .. } => "membership_paused",
     AccountEvent::MembershipEnded { .. } => "membership_ended",
     AccountEvent::AssignmentDatesChanged { .. } => "assignment_dates_changed",
     AccountEvent::CustomerRefChanged { .. } => "customer_ref_changed",
@@ -337,6 +344,7 @@ impl AccountEvent {
             | AccountEvent::NextTeamSet { user, .. }
             | AccountEvent::MembershipDatesChanged { user, .. }
             | AccountEvent::MembershipEnded { user, .. }
+            | AccountEvent::MembershipPaused { user, .. }
             | AccountEvent::AssignmentDatesChanged { user, .. }
             | AccountEvent::CustomerRefChanged { user, .. }
             | AccountEvent::PassGiven { user, .. }

@@ -4,9 +4,11 @@
 //! [`User::plan`] and [`User::team`] only follow them. Earlier months keep their
 //! [terms by month](super::terms).
 
+use super::pause::Pauses;
 use super::timeline::{DayStart, Period, PeriodChange, Status, Timeline};
 use crate::model::accounts::account::User;
 use crate::values::calendar::LocalDate;
+use crate::values::format::Added;
 use crate::values::ids::{DeskId, MembershipPlanId, TeamId};
 use crate::values::instant::Instant;
 use crate::values::month::Month;
@@ -23,11 +25,13 @@ pub struct MembershipDates {
     pub(crate) since: Month,
     /// When the account's present plan and team last followed them.
     pub as_of: Instant,
-    /// Only this timeline has [`Status::Left`].
+    /// Only this timeline has [`Status::Left`]. It ignores the pauses: see
+    /// [`Self::effective_plans`].
     pub plans: Timeline<MembershipPlanId>,
     pub teams: Timeline<TeamId>,
     /// The team that the member manages once they join it.
     pub(crate) will_manage: Option<TeamId>,
+    pub(crate) pauses: Added<11, Pauses>,
 }
 
 /// An administrator's change of the dates of a member's plan, team, or both.
@@ -60,16 +64,20 @@ pub(crate) struct LostAssignment {
 }
 
 impl MembershipDates {
-    /// The first date with another plan or team than in `other`.
+    /// The first date with another plan, team or pause than in `other`.
     pub(crate) fn first_difference(&self, other: &Self) -> Option<LocalDate> {
         let of_plans = self.plans.first_difference(&other.plans);
         let of_teams = self.teams.first_difference(&other.teams);
-        of_plans.into_iter().chain(of_teams).min()
+
+        let edges = self.pause_steps().iter().chain(other.pause_steps()).map(|step| step.day.date);
+        let of_pauses = edges.filter(|date| self.is_paused_on(*date) != other.is_paused_on(*date));
+        of_pauses.chain(of_plans).chain(of_teams).min()
     }
 
-    /// Whether the membership had ended before a month, and does not begin again within it.
+    /// Whether the membership has ended or is paused on every day of a month.
     pub(crate) fn is_away_in(&self, month: Month) -> bool {
-        let mut touching = self.plans.spans().filter(|span| span.period().touches(month));
+        let plans = self.effective_plans();
+        let mut touching = plans.spans().filter(|span| span.period().touches(month));
         touching.all(|span| span.status == Status::Left)
     }
 
@@ -85,11 +93,12 @@ impl MembershipDates {
         self.teams.remove_steps(|step| step.day.date == end.date && step.status == Status::Without);
     }
 
-    /// When the present plan or team changes next.
+    /// When the present plan or team changes next, or a pause begins or ends.
     pub(crate) fn next_change(&self) -> Option<Instant> {
         let of_plans = self.plans.upcoming(self.as_of).iter().map(|step| step.day.at);
         let of_teams = self.teams.upcoming(self.as_of).iter().map(|step| step.day.at);
-        of_plans.chain(of_teams).min()
+        let of_pauses = self.pause_steps().iter().map(|step| step.day.at);
+        of_plans.chain(of_teams).chain(of_pauses.filter(|at| *at > self.as_of)).min()
     }
 }
 
@@ -167,16 +176,9 @@ impl User {
     }
 
     /// Whether a date is after the end of the membership, or within a pause.
-    pub(crate) fn is_away_on(&self, date: LocalDate) -> bool {
-        self.dates.as_deref().is_some_and(|dates| dates.plans.on(date) == Status::Left)
-    }
-
-    /// Whether the membership has ended, and is going to begin again.
     #[must_use]
-    pub fn is_paused(&self) -> bool {
-        let dates = self.dates.as_deref();
-        let upcoming = dates.map_or(&[][..], |dates| dates.plans.upcoming(dates.as_of));
-        self.has_left() && upcoming.iter().any(|step| step.status != Status::Left)
+    pub fn is_away_on(&self, date: LocalDate) -> bool {
+        self.dates.as_deref().is_some_and(|dates| dates.effective_plans().on(date) == Status::Left)
     }
 
     /// Whether the membership has ended, and has not begun again.

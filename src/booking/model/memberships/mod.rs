@@ -7,12 +7,14 @@ pub mod charges;
 pub mod counted_booking;
 pub mod dates;
 pub mod pass;
+pub mod pause;
 pub mod plan;
 pub(crate) mod saved;
 pub(crate) mod settlement;
 pub mod team;
 pub mod terms;
 pub mod timeline;
+pub(crate) mod undo;
 
 pub use self::saved::UNDO_TERMS_WITHIN_MS;
 use self::{
@@ -107,4 +109,23 @@ pub enum MembershipCommand {
     },
     /// Undoes a member's last dated change or ending. It restores no booking. Operator and admins.
     UndoMembershipChange { since: Since<10>, user: UserId, expected_version: Option<u32> },
+    /// [Pauses](pause) a membership. Operator and admins.
+    Pause {
+        since: Since<11>,
+        user: UserId,
+        start: DayStart,
+        /// The first day after the pause.
+        end: DayStart,
+        /// Whether the member's bookings within the pause are cancelled. Their series go on after it.
+        cancel_bookings: bool,
+        /// Refused if the account's version differs.
+        expected_version: Option<u32>,
+    },
+    /// Ends the pause that contains a day, before that day. Operator and admins.
+    Resume { since: Since<11>, user: UserId, day: DayStart, expected_version: Option<u32> },
+    /// Takes a membership's last day away. It restores no booking. Operator and admins.
+    WithdrawEnd { since: Since<11>, user: UserId, expected_version: Option<u32> },
+    /// Restores the terms that the log entry at `index` has changed, unless they have changed
+    /// again. It restores no booking. Operator and admins.
+    UndoTerms { since: Since<11>, index: u64 },
 }

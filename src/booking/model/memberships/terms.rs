@@ -240,7 +240,7 @@ impl User {
     #[must_use]
     pub fn plan_in(&self, month: Month) -> Option<MembershipPlanId> {
         if let Some(dates) = self.dates.as_deref() {
-            return dates.plans.ids_in(month).last();
+            return dates.effective_plans().ids_in(month).last();
         }
         match self.next_plan.get() {
             Some(next) if next.from <= month => next.plan,

@@ -250,6 +250,15 @@ impl<Id: Copy + Eq> Timeline<Id> {
         self.merge_equal_steps();
     }
 
+    /// Sets the status of all dates before `end`.
+    pub(crate) fn fill_before(&mut self, end: Option<DayStart>, status: Status<Id>) {
+        let closing = end.map(|day| Step { day, status: self.on(day.date) });
+        self.steps.retain(|step| end.is_some_and(|end| step.day.date > end.date));
+        self.steps.splice(0..0, closing);
+        self.initial = status;
+        self.merge_equal_steps();
+    }
+
     /// A step that was taken ahead of its date stays taken, so that no former status returns.
     fn earliest_start(&self, day: DayStart) -> DayStart {
         let same_date = self.steps.iter().filter(|step| step.day.date == day.date);

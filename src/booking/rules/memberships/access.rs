@@ -54,7 +54,7 @@ impl PlanAccess {
     pub fn of(store: &dyn Store, user: &User, date: LocalDate, format: u32) -> PlanAccess {
         let month = Month::of(date);
         let status = match user.dates.as_deref() {
-            Some(dates) => dates.plans.on(date),
+            Some(dates) => dates.effective_plans().on(date),
             None => user.plan_in(month).into(),
         };
         if status == Status::Left {

@@ -4,6 +4,7 @@ pub mod access;
 pub(crate) mod anonymous;
 pub mod balance;
 pub mod charged_time;
+pub mod implied_dates;
 pub mod month;
 pub mod settlement;
 pub mod team;

@@ -66,7 +66,8 @@ impl Terms {
             return Terms::default();
         }
 
-        let plan = dates.plans.ids_in(month).last().or_else(|| default_plan_in(store, month));
+        let own = dates.effective_plans().ids_in(month).last();
+        let plan = own.or_else(|| default_plan_in(store, month));
         let teams = teams_by_day(store, dates, month);
         let terms = Terms::with(store, plan, teams.last().map(|last| last.team), month);
 

@@ -56,10 +56,10 @@ pub fn lines_now(
     if let Some(dates) = user.dates_in(month.next())
         && let Some(last) = plans.last_mut()
         && let Some(last_day) = month.dates().last()
-        && dates.plans.on(last_day) == Status::Has(last.id)
+        && dates.effective_plans().on(last_day) == Status::Has(last.id)
     {
-        last.dates.until =
-            sales::names_last_day(store, user.id, &dates.plans, month).then_some(last_day);
+        last.dates.until = sales::names_last_day(store, user.id, &dates.effective_plans(), month)
+            .then_some(last_day);
     }
     let mut lines = Vec::from_iter(plans.iter().map(|plan| plan.line(view, month)));
 
@@ -188,7 +188,8 @@ fn dated_plans(
     month: Month,
     default: Option<MembershipPlanId>,
 ) -> Vec<PlanOfMonth> {
-    let spans = Vec::from_iter(dates.plans.spans().filter(|span| span.period().touches(month)));
+    let effective = dates.effective_plans();
+    let spans = Vec::from_iter(effective.spans().filter(|span| span.period().touches(month)));
     let own = spans.iter().filter_map(|span| {
         Some(PlanOfMonth { id: span.status.id()?, months: 0, dates: span.period().edges_in(month) })
     });

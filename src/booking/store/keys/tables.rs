@@ -39,6 +39,7 @@ use crate::model::memberships::settlement::{SettledMonth, Sums};
 use crate::model::memberships::team::{FormerMember, Team, TeamInvitation};
 use crate::model::memberships::terms::Grant;
 use crate::model::memberships::timeline::Timeline;
+use crate::model::memberships::undo::{FormerTerms, UndoableEntry};
 use crate::model::settings::Settings;
 use crate::model::spaces::block::Block;
 use crate::model::spaces::former::FormerLayout;
@@ -226,6 +227,10 @@ pub(crate) const CLOSED_ROWS: Table<((Month, Payer), u64), Vec<Row>> = Table::ne
 pub(crate) const CORRECTED_FROM: Table<BookingId, BTreeSet<(Payer, Month)>> = Table::new(0x48);
 /// The earliest month to which a sale was backdated.
 pub(crate) const FIRST_BACKDATED: Single<Month> = Single::new(0x47);
+/// By log index.
+pub(crate) const UNDOABLE_ENTRY: Table<u64, UndoableEntry> = Table::new(0x4c);
+/// By log index, in the order in which they are restored.
+pub(crate) const FORMER_TERMS: Table<(u64, u64), FormerTerms> = Table::new(0x4d);
 
 type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);

@@ -68,6 +68,8 @@ pub(crate) enum TimerKind {
     MembershipStep = 55,
     /// Gives a desk the owner of a date that begins. The id is the desk's.
     AssignmentStep = 56,
+    /// Deletes the terms that were kept for an Undo. The id is the log index of the change.
+    FormerTermsExpire = 57,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -143,6 +145,7 @@ fn read(key: &[u8]) -> Timer {
             54 => TimerKind::MoveExpires,
             55 => TimerKind::MembershipStep,
             56 => TimerKind::AssignmentStep,
+            57 => TimerKind::FormerTermsExpire,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

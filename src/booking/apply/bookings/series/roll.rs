@@ -140,10 +140,15 @@ impl Applier<'_> {
         }
 
         let is_near = new.placement.interval.starts() <= self.now().plus_ms(DAY_MS);
+        let is_paused = keys::USER.get(self.store, user).is_some_and(|account| {
+            let mut days = new.placement.local.days(new.placement.interval);
+            days.any(|(date, _)| account.is_paused_on(date))
+        });
         let setback = |refusal: Refusal| match refusal {
             _ if refusal.is_transient() || refusal == Refusal::BadCommand => {
                 Setback::Refuse(refusal)
             }
+            Refusal::NotInPlan if is_paused => Setback::Skip(SkipReason::of(&refusal)),
             Refusal::NotInPlan | Refusal::TeamsOnly => Setback::Stop(StopReason::NotInPlan),
             _ if has_to_wait(&refusal) && !is_near => Setback::Wait,
             _ => Setback::Skip(SkipReason::of(&refusal)),

@@ -1,0 +1,176 @@
+//! Recording the terms that a command has changed, for [its Undo](super::undo).
+//!
+//! The handlers know nothing of this. The terms of a command's subjects are read before it and
+//! after it, and those that differ are kept for some hours.
+
+use crate::apply::Applier;
+use crate::model::accounts::access::AccessCommand;
+use crate::model::command::Command;
+use crate::model::imports::Batch;
+use crate::model::memberships::plan::MembershipPlan;
+use crate::model::memberships::team::Team;
+use crate::model::memberships::timeline::{Period, Status, Timeline};
+use crate::model::memberships::undo::{FormerTerms, Subject, SubjectTerms, UndoableEntry};
+use crate::model::memberships::{MembershipCommand, UNDO_TERMS_WITHIN_MS};
+use crate::model::refusal::Refusal;
+use crate::model::reply::Outcome;
+use crate::store::keys;
+use crate::store::keys::timer::{Timer, TimerKind};
+use crate::values::codec::{self, MAX_VALUE_BYTES};
+use crate::values::format::Added;
+use crate::values::ids::UserId;
+use std::collections::{BTreeMap, BTreeSet};
+
+impl Applier<'_> {
+    /// Decides a command that may change terms, so that it can be undone.
+    pub(in crate::apply) fn decide_undoably(
+        &mut self,
+        command: &Command,
+    ) -> Result<Outcome, Refusal> {
+        let mut before = BTreeMap::new();
+        for subject in self.subjects_of(command) {
+            before.insert(subject, self.terms_of(subject));
+        }
+
+        let outcome = self.decide(command.clone())?;
+
+        // An import may have created some of its subjects.
+        for subject in self.subjects_of(command) {
+            before.entry(subject).or_insert(None);
+        }
+
+        let mut changed = Vec::new();
+        for (subject, before) in before {
+            let after = hash(self.terms_of(subject));
+            if after != hash(before.clone()) {
+                changed.push(FormerTerms { subject, before, after });
+            }
+        }
+        self.keep_former_terms(&changed);
+        Ok(outcome)
+    }
+
+    fn keep_former_terms(&mut self, changed: &[FormerTerms]) {
+        // Only a plan with hundreds of zones, or a desk with hundreds of owners, is this large.
+        let is_too_large = |former| codec::encode(former).len() > MAX_VALUE_BYTES;
+        if changed.is_empty() || changed.iter().any(is_too_large) {
+            return;
+        }
+
+        let index = self.stamp.index;
+        let entry = UndoableEntry { actor: self.actor, month: self.month(), is_undone: false };
+        keys::UNDOABLE_ENTRY.put(self.store, index, &entry);
+        for (former, number) in changed.iter().zip(0..) {
+            keys::FORMER_TERMS.put(self.store, (index, number), former);
+        }
+
+        let due = self.now().plus_ms(UNDO_TERMS_WITHIN_MS);
+        self.arm(Timer { due, kind: TimerKind::FormerTermsExpire, id: index });
+    }
+
+    pub(in crate::apply) fn expire_former_terms(&mut self, index: u64) {
+        keys::UNDOABLE_ENTRY.delete(self.store, index);
+        keys::FORMER_TERMS.delete_all_of(self.store, index);
+    }
+
+    fn subjects_of(&self, command: &Command) -> BTreeSet<Subject> {
+        match command {
+            Command::ChangeUser { user, .. } => self.member_with_desks(*user),
+            Command::Membership { command, .. } => self.subjects_of_membership(command),
+            Command::Access(AccessCommand::ChangeSettings { .. }) => [Subject::DefaultPlan].into(),
+            Command::Import { batch: Batch::Members { rows, .. }, .. } => {
+                let mut subjects = BTreeSet::new();
+                for row in rows {
+                    if let Some(user) = keys::USER_BY_EMAIL.get(self.store, &row.email) {
+                        subjects.extend(self.member_with_desks(user));
+                    }
+                    if let Some(name) = row.team.as_ref() {
+                        subjects
+                            .extend(keys::TEAM_BY_NAME.get(self.store, name).map(Subject::Team));
+                    }
+                }
+                subjects
+            }
+            _ => BTreeSet::new(),
+        }
+    }
+
+    fn subjects_of_membership(&self, command: &MembershipCommand) -> BTreeSet<Subject> {
+        match *command {
+            MembershipCommand::EndMembership { user, .. }
+            | MembershipCommand::WithdrawEnd { user, .. }
+            | MembershipCommand::Pause { user, .. }
+            | MembershipCommand::Resume { user, .. }
+            | MembershipCommand::UndoMembershipChange { user, .. } => self.member_with_desks(user),
+            MembershipCommand::AssignDesk { desk, .. }
+            | MembershipCommand::ChangeDesk { desk, .. } => [Subject::Desk(desk)].into(),
+            MembershipCommand::SaveTeam { team: Some(team), .. } => [Subject::Team(team)].into(),
+            MembershipCommand::SavePlan { plan: Some(plan), .. } => [Subject::Plan(plan)].into(),
+            _ => BTreeSet::new(),
+        }
+    }
+
+    /// A member, with the desks that an end of their membership can take or give back.
+    fn member_with_desks(&self, user: UserId) -> BTreeSet<Subject> {
+        let assigned = keys::ASSIGNED_DESK.all_of(self.store, user);
+        let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, user);
+        let lost = last.map(|last| last.desks).unwrap_or_default();
+
+        let mut subjects = BTreeSet::from([Subject::Member(user), Subject::LastChange(user)]);
+        subjects.extend(assigned.iter().map(|record| Subject::Desk(record.desk)));
+        subjects.extend(lost.iter().map(|period| Subject::Desk(period.desk)));
+        subjects
+    }
+
+    /// A subject's terms now; `None` if it does not exist.
+    pub(super) fn terms_of(&self, subject: Subject) -> Option<SubjectTerms> {
+        Some(match subject {
+            Subject::Member(id) => {
+                let user = keys::USER.get(self.store, id)?;
+                let is_manager = user.team.is_some_and(|membership| membership.is_manager);
+                SubjectTerms::Member { dates: self.dates_of(&user), is_manager }
+            }
+            Subject::LastChange(id) => {
+                SubjectTerms::LastChange(keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id)?)
+            }
+            Subject::Desk(id) => SubjectTerms::Desk(self.owners_of(&self.desk(id).ok()?)),
+            // The counters are left out, because they change without the terms.
+            Subject::Team(id) => SubjectTerms::Team {
+                team: Team { members: 0, version: 0, ..self.team(id).ok()? },
+                this_month: keys::FORMER_TEAM.get(self.store, (id, self.month())),
+            },
+            Subject::Plan(id) => SubjectTerms::Plan {
+                plan: MembershipPlan {
+                    members: 0,
+                    future_members: Added(None),
+                    version: 0,
+                    ..self.membership_plan(id).ok()?
+                },
+                this_month: keys::FORMER_PLAN.get(self.store, (id, self.month())),
+            },
+            Subject::DefaultPlan => {
+                keys::settings::read(self.store, |settings| SubjectTerms::DefaultPlan {
+                    plan: settings.default_plan.get(),
+                    this_month: settings.former_default_plan.get(),
+                })
+            }
+        })
+    }
+}
+
+/// A hash that stays the same while only time passes.
+pub(super) fn hash(terms: Option<SubjectTerms>) -> [u8; 32] {
+    let bytes = match terms {
+        Some(SubjectTerms::Member { dates, .. }) => {
+            let pauses: Vec<_> = dates.pause_spans().map(|pause| pause.period()).collect();
+            codec::encode(&(periods(&dates.plans), periods(&dates.teams), pauses))
+        }
+        Some(SubjectTerms::Desk(owners)) => codec::encode(&periods(&owners)),
+        other => codec::encode(&other),
+    };
+    blake3::hash(&bytes).into()
+}
+
+fn periods<Id: Copy + Eq>(timeline: &Timeline<Id>) -> Vec<(Period, Status<Id>)> {
+    timeline.spans().map(|span| (span.period(), span.status)).collect()
+}

@@ -1,0 +1,191 @@
+//! Undoing a log entry's change of terms, from the [former terms](super::former_terms).
+
+use super::former_terms::hash;
+use crate::apply::Applier;
+use crate::model::accounts::identity::AccountEvent;
+use crate::model::memberships::dates::MembershipDates;
+use crate::model::memberships::plan::MembershipPlan;
+use crate::model::memberships::team::Team;
+use crate::model::memberships::terms::Grant;
+use crate::model::memberships::timeline::{Status, Timeline};
+use crate::model::memberships::undo::{DefaultOfMonth, FormerTerms, Subject, SubjectTerms};
+use crate::model::refusal::{Invalid, Refusal};
+use crate::model::reply::Outcome;
+use crate::query;
+use crate::store::keys;
+use crate::store::keys::pending_work::AffectedUsers;
+use crate::values::format::{Added, Since};
+use crate::values::ids::{MembershipPlanId, UserId};
+use crate::values::month::Month;
+
+const TOO_LATE: Refusal = Refusal::Invalid(Invalid::TooLateToUndo);
+
+impl Applier<'_> {
+    /// Restores all terms that the entry at `index` has changed. A repeat changes nothing. It
+    /// writes even if it refuses, so it must run atomically.
+    pub(super) fn undo_terms(&mut self, index: u64) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let mut entry = keys::UNDOABLE_ENTRY.get(self.store, index).ok_or(TOO_LATE)?;
+        if entry.is_undone {
+            return Ok(Outcome::Done);
+        }
+
+        self.proposed_month = Some(entry.month);
+        if self.month() != entry.month {
+            return Err(Refusal::MonthClosed(Since, entry.month));
+        }
+
+        let all = keys::FORMER_TERMS.all_of(self.store, index);
+        if all.iter().any(|former| hash(self.terms_of(former.subject)) != former.after) {
+            return Err(TOO_LATE);
+        }
+        for former in all {
+            self.restore_terms(former)?;
+        }
+
+        entry.is_undone = true;
+        keys::UNDOABLE_ENTRY.put(self.store, index, &entry);
+        Ok(Outcome::Done)
+    }
+
+    fn restore_terms(&mut self, former: FormerTerms) -> Result<(), Refusal> {
+        match (former.subject, former.before) {
+            (Subject::Member(id), Some(SubjectTerms::Member { dates, is_manager })) => {
+                self.restore_member(id, dates, is_manager)?;
+            }
+            // An account that an import has made stays, without terms of its own.
+            (Subject::Member(id), _) => {
+                let mut dates = self.dates_of(&self.account(id)?);
+                dates.plans = Timeline::new(Status::Without);
+                dates.teams = Timeline::new(Status::Without);
+                self.restore_member(id, dates, false)?;
+            }
+            (Subject::LastChange(id), Some(SubjectTerms::LastChange(last))) => {
+                keys::LAST_MEMBERSHIP_CHANGE.put(self.store, id, &last);
+            }
+            (Subject::LastChange(id), _) => keys::LAST_MEMBERSHIP_CHANGE.delete(self.store, id),
+            (Subject::Desk(id), Some(SubjectTerms::Desk(owners))) => {
+                self.restore_owners(id, owners)?
+            }
+            (_, Some(SubjectTerms::Team { team, this_month })) => {
+                self.restore_team(team, this_month)?
+            }
+            (Subject::Team(id), _) => {
+                self.delete_team(id)?;
+                keys::TEAM_PERIOD.put(self.store, id, &None);
+            }
+            (_, Some(SubjectTerms::Plan { plan, this_month })) => {
+                self.restore_plan(plan, this_month)?
+            }
+            (_, Some(SubjectTerms::DefaultPlan { plan, this_month })) => {
+                self.restore_default_plan(plan, this_month)?;
+            }
+            (Subject::Desk(_) | Subject::Plan(_) | Subject::DefaultPlan, _) => {
+                return Err(TOO_LATE);
+            }
+        }
+        Ok(())
+    }
+
+    fn restore_member(
+        &mut self,
+        id: UserId,
+        dates: MembershipDates,
+        was_manager: bool,
+    ) -> Result<(), Refusal> {
+        let mut user = self.account(id)?;
+        let present = self.dates_of(&user);
+        self.check_new_dates(&present, &dates)?;
+        let Some(from) = present.first_difference(&dates) else {
+            return Ok(());
+        };
+
+        let end = dates.final_end();
+        let former_team = dates.teams.present(dates.as_of).status.id();
+        let is_returning = user.team() != former_team;
+        self.save_undated_charges(&user, Month::of(from));
+        self.store_dates(&mut user, dates, Month::of(from));
+        if is_returning && user.team() == former_team {
+            self.set_team(&mut user, former_team, Some(was_manager));
+        }
+        self.save_user(&mut user);
+        self.note(AccountEvent::MembershipDatesChanged { since: Since, user: id, from });
+
+        if end != present.final_end() {
+            self.restore_lost_passes(id, present.final_end());
+            if let Some(end) = end {
+                self.take_later_passes(id, end.date)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn restore_team(&mut self, former: Team, this_month: Option<Grant>) -> Result<(), Refusal> {
+        let present = self.team(former.id)?;
+        let mut team = Team { members: present.members, version: present.version, ..former };
+        let first_new_date = self.write_team(&present, &mut team)?;
+
+        let month = self.month();
+        match this_month {
+            Some(grant) => keys::FORMER_TEAM.put(self.store, (team.id, month), &grant),
+            None => keys::FORMER_TEAM.delete(self.store, (team.id, month)),
+        }
+
+        let first = first_new_date.map_or(month, |date| Month::of(date).min(month));
+        self.resettle(AffectedUsers::Team(team.id), first, None);
+        self.retry_waits_later(None);
+        Ok(())
+    }
+
+    fn restore_plan(
+        &mut self,
+        former: MembershipPlan,
+        this_month: Option<Grant>,
+    ) -> Result<(), Refusal> {
+        let present = self.membership_plan(former.id)?;
+        let others = keys::MEMBERSHIP_PLAN.all(self.store);
+        if others.iter().any(|other| other.id != former.id && other.name == former.name) {
+            return Err(Refusal::PlanNameTaken);
+        }
+
+        let plan = MembershipPlan {
+            members: present.members,
+            future_members: present.future_members,
+            version: present.version + 1,
+            ..former
+        };
+        keys::MEMBERSHIP_PLAN.save(self.store, &plan);
+        self.note(AccountEvent::PlanSaved { plan: plan.id });
+
+        let month = self.month();
+        match this_month {
+            Some(grant) => keys::FORMER_PLAN.put(self.store, (plan.id, month), &grant),
+            None => keys::FORMER_PLAN.delete(self.store, (plan.id, month)),
+        }
+        self.resettle(AffectedUsers::Plan(Some(plan.id)), month, None);
+        self.retry_waits_later(None);
+        Ok(())
+    }
+
+    fn restore_default_plan(
+        &mut self,
+        plan: Option<MembershipPlanId>,
+        this_month: Option<DefaultOfMonth>,
+    ) -> Result<(), Refusal> {
+        let this_month = this_month.filter(|(month, _)| *month == self.month());
+        for id in plan.into_iter().chain(this_month.and_then(|(_, plan)| plan)) {
+            self.membership_plan(id)?;
+        }
+
+        let mut settings = query::settings_in_force(self.store, self.stamp.format);
+        let replaced = settings.default_plan.get();
+        settings.default_plan = Added(plan);
+        settings.former_default_plan = Added(this_month);
+        settings.version += 1;
+        keys::SETTINGS.put(self.store, &settings);
+        self.note(AccountEvent::SettingsChanged { version: settings.version });
+
+        self.default_plan_changed(replaced, this_month);
+        Ok(())
+    }
+}
