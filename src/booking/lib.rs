@@ -51,7 +51,7 @@ pub mod store;
 pub mod values;
 
 pub use apply::{
-    Preview, apply, preview, preview_terms, read_after, remove_unreadable, reset_time,
+    Overlay, Preview, apply, preview, preview_terms, read_after, remove_unreadable, reset_time,
 };
 pub use model::actor::Actor;
 pub use model::bookings::placement::Placement;

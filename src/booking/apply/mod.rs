@@ -38,6 +38,7 @@ mod lost_keys;
 mod mail;
 mod meetings;
 mod memberships;
+mod overlay;
 mod preview;
 mod reset_time;
 mod settings;
@@ -69,6 +70,7 @@ use crate::values::stamp::Stamp;
 use bookings::series::SeriesNotes;
 use bookings::waitlist::promotion::Promotion;
 pub use lost_keys::remove_unreadable;
+pub use overlay::Overlay;
 pub use preview::{Preview, preview, preview_terms, read_after};
 pub use reset_time::reset_time;
 

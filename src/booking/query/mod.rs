@@ -6,7 +6,9 @@
 mod accounts;
 mod audit;
 mod bookings;
+pub mod changed;
 mod closed_wait;
+pub mod cover;
 mod details;
 mod door;
 mod events;
@@ -28,6 +30,7 @@ mod spaces;
 mod sso;
 mod sso_lifetime;
 mod stored_keys;
+pub mod terms;
 mod waitlist;
 mod webhooks;
 

@@ -3,6 +3,7 @@
 //! A key is the kind's byte and then the [parts](KeyPart) of the key type, in order. A value goes
 //! through the codec.
 
+use std::collections::BTreeSet;
 use std::{borrow::Borrow, marker::PhantomData};
 
 use serde::{Serialize, de::DeserializeOwned};
@@ -311,6 +312,18 @@ impl<A: KeyPart + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
             let value = self.first_from(store, owner, last).unwrap_or(present);
             self.put(store, (owner, last), &value);
         }
+    }
+}
+
+impl<B, V> Table<(Month, B), V> {
+    /// The later months that have any value, with one seek for each.
+    pub(crate) fn months_after(&self, store: &dyn Store, month: Month) -> BTreeSet<Month> {
+        let next = |month: &Month| {
+            let from = key_of(self.kind, &month.next());
+            let (key, _) = store.scan(&from, &after(&[self.kind]), Order::Ascending, 1).pop()?;
+            Some(Month::from_number(u32::from_be_bytes(*key[1..].first_chunk()?)))
+        };
+        std::iter::successors(next(&month), next).collect()
     }
 }
 

@@ -1,0 +1,68 @@
+//! Whether a member's terms cover the bookings that they have. A change of terms cancels none by
+//! itself, so a review lists those that it leaves without cover.
+
+use crate::model::accounts::account::User;
+use crate::model::bookings::booking::Booking;
+use crate::model::spaces::layout::Desk;
+use crate::rules::memberships::access::{PlanAccess, is_own_desk};
+use crate::rules::memberships::month;
+use crate::rules::memberships::team::is_reserved_for_other_teams;
+use crate::store::{View, keys};
+use crate::values::ids::{BookingId, UserId};
+use crate::values::instant::{Instant, Interval};
+use crate::values::month::Month;
+use std::collections::BTreeSet;
+
+/// The bookings that a member is charged for, from a month on.
+#[must_use]
+pub fn bookings_of_member(view: View<'_>, user: UserId, first: Month) -> BTreeSet<BookingId> {
+    let months = month::booked_from(view.store, user, first).into_iter();
+    months
+        .flat_map(|month| month::bookings(view.store, user, month))
+        .map(|counted| counted.id)
+        .collect()
+}
+
+/// The bookings of a desk from today on.
+#[must_use]
+pub fn bookings_of_desk(view: View<'_>, desk: &Desk) -> BTreeSet<BookingId> {
+    let Ok(ahead) = Interval::new(view.now, Instant::MAX) else {
+        return BTreeSet::new();
+    };
+
+    let mut ids = BTreeSet::new();
+    for day in keys::desk_timetable::days(view.store, desk.space, ahead) {
+        let timetable = keys::desk_timetable::get(view.store, desk.space, day, desk.id);
+        ids.extend(timetable.rows().map(|taken| taken.booking));
+    }
+    ids
+}
+
+/// Whether the terms of its member and of its desk allow a booking. One that is over only needs to
+/// be within the membership.
+#[must_use]
+pub fn is_covered(view: View<'_>, booking: &Booking) -> bool {
+    let Some(desk) = keys::DESK.get(view.store, booking.desk) else {
+        return true;
+    };
+    if desk.is_reserved_from(view.now, Some(booking.user), booking.interval) {
+        return false;
+    }
+
+    let user = keys::USER.get(view.store, booking.user);
+    user.is_none_or(|user| has_access(view, &user, &desk, booking))
+}
+
+fn has_access(view: View<'_>, user: &User, desk: &Desk, booking: &Booking) -> bool {
+    if is_own_desk(view.store, user.id, desk.id, booking.local, booking.interval) {
+        return true;
+    }
+
+    booking.local.days(booking.interval).all(|(date, _)| {
+        let access = PlanAccess::of(view.store, user, date, view.format);
+        if booking.interval.ends() <= view.now {
+            return access != PlanAccess::Nothing;
+        }
+        access.allows(desk, false) && !is_reserved_for_other_teams(view.store, user.id, desk, date)
+    })
+}
