@@ -12,7 +12,7 @@ use mesto_booking::values::format::{NEWEST, OLDEST};
 use mesto_booking::{Instant, Order, Pair, Store, StoreMut, query, remove_unreadable};
 use mesto_raft::{App, Stamp};
 use mesto_service::shared::data_keys::DataKeys;
-use mesto_storage::{StateView, StorageError, Transaction};
+use mesto_storage::{ReadSnapshot, StateView, StorageError, Transaction};
 
 /// Booking, as consensus applies it.
 #[derive(Clone, Copy, Debug)]
@@ -134,5 +134,18 @@ impl Store for FallibleView<'_, '_> {
 
     fn changed_at(&self, mark: &[u8]) -> Option<u64> {
         self.0.changed_at(mark)
+    }
+}
+
+/// As [`FallibleView`], for a read snapshot.
+pub(super) struct FallibleSnapshot(pub(super) ReadSnapshot);
+
+impl Store for FallibleSnapshot {
+    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        or_unwind(self.0.get(key))
+    }
+
+    fn scan(&self, from: &[u8], to: &[u8], by: Order, limit: usize) -> Vec<Pair> {
+        or_unwind(self.0.scan(from, to, order(by), limit))
     }
 }

@@ -16,12 +16,12 @@ use mesto_service::shared::limits::SNAPSHOT_S;
 use mesto_service::shared::replica::report::NodeReport;
 use mesto_service::shared::replica::{
     BackupStream, ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem,
-    NodeView, ProposeError, ReadError, Replica, VERSION, ViewPosition,
+    NodeView, ProposeError, ReadError, ReadSnapshot, Replica, VERSION, ViewPosition,
 };
 use mesto_storage::StorageError;
 use tokio::sync::watch;
 
-use super::adapter::FallibleView;
+use super::adapter::{FallibleSnapshot, FallibleView};
 use super::https::Https;
 use super::rotation::data_key::{self, DataKeyFile};
 use super::rotation::{Secrets, Which, rotate, unfinished::UnfinishedRotations};
@@ -67,6 +67,26 @@ impl ClusterReplica {
     }
 }
 
+impl ReadSnapshot for FallibleSnapshot {
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
+        let applied = self.0.applied();
+        catch_failed_read(|| f(self, ViewPosition { index: applied.index, now_ms: applied.now_ms }))
+    }
+}
+
+/// Turns the unwinding of a failed read back into an error.
+fn catch_failed_read(read: impl FnOnce()) -> Result<(), ReadError> {
+    let outcome = catch_unwind(AssertUnwindSafe(read));
+    outcome.or_else(|unwound| match unwound.downcast::<StorageError>() {
+        // A failed read of the live state ends this node: see `Node::failed`.
+        Ok(error) => {
+            tracing::error!(%error, "the state could not be read");
+            Err(ReadError::Unavailable)
+        }
+        Err(panic) => resume_unwind(panic),
+    })
+}
+
 impl Replica for ClusterReplica {
     fn propose<'a>(
         &'a self,
@@ -105,16 +125,12 @@ impl Replica for ClusterReplica {
         self.node.state().read(|view| {
             let applied = view.applied();
             let viewed = ViewPosition { index: applied.index, now_ms: applied.now_ms };
-            let outcome = catch_unwind(AssertUnwindSafe(|| f(&FallibleView(view), viewed)));
-            outcome.or_else(|unwound| match unwound.downcast::<StorageError>() {
-                // It ends this node, too: see `Node::failed`.
-                Ok(error) => {
-                    tracing::error!(%error, "the state could not be read");
-                    Err(ReadError::Unavailable)
-                }
-                Err(panic) => resume_unwind(panic),
-            })
+            catch_failed_read(|| f(&FallibleView(view), viewed))
         })
+    }
+
+    fn read_snapshot(&self) -> Result<Arc<dyn ReadSnapshot>, ReadError> {
+        Ok(Arc::new(FallibleSnapshot(self.node.state().read_snapshot())))
     }
 
     fn applied(&self) -> watch::Receiver<u64> {

@@ -54,6 +54,14 @@ impl Write {
             terms_start: TermsStart::default(),
         }
     }
+
+    /// One of a request's several writes, with a key of its own. No client's key has a space, so
+    /// none can equal it.
+    #[must_use]
+    pub fn step(&self, name: impl fmt::Display) -> Self {
+        let key = self.key.as_ref().map(|key| IdempotencyKey(format!("{} {name}", key.0)));
+        Self { key, ..self.clone() }
+    }
 }
 
 /// The outcome of a command that the state machine has accepted.

@@ -18,6 +18,7 @@ pub mod meetings;
 pub mod memberships;
 mod read;
 pub mod reports;
+pub mod review;
 pub mod rotation;
 mod secrets;
 pub(crate) mod set_aside;
@@ -115,6 +116,7 @@ pub struct Service {
     images: Images,
     events: Events,
     export_turns: Arc<tokio::sync::Semaphore>,
+    dry_run_turns: Arc<tokio::sync::Semaphore>,
     imports: Imports,
     failed_items: FailedItems,
     turns: Turns,
@@ -172,6 +174,7 @@ impl Service {
             images: Images::default(),
             events: Events::new(limits.event_streams),
             export_turns: Arc::new(tokio::sync::Semaphore::new(CONCURRENT_EXPORTS)),
+            dry_run_turns: Arc::new(tokio::sync::Semaphore::new(review::MAX_DRY_RUNS)),
             imports: Imports::default(),
             failed_items: FailedItems::default(),
             turns: Turns::new(&limits),

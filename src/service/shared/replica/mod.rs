@@ -10,10 +10,12 @@
 //! whether the command took effect; every other variant promises that it did not.
 
 mod local;
+mod overlay;
 pub mod report;
 
 use std::collections::BTreeMap;
 use std::io;
+use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -23,10 +25,11 @@ use serde::Serialize;
 use thiserror::Error;
 
 pub use local::{Fault, LocalReplica};
+pub(crate) use overlay::OverlayReplica;
 
-use mesto_booking::Store;
 use mesto_booking::model::data_key::DataKeyId;
 use mesto_booking::values::format;
+use mesto_booking::{MemoryStore, Order, Store, StoreMut};
 
 use report::NodeReport;
 
@@ -59,6 +62,25 @@ pub trait Replica: Send + Sync + 'static {
     /// Runs `f` once on one consistent view of the local state, under the state's read lock: `f`
     /// must be quick, and must not wait for anything.
     fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError>;
+
+    /// The local state as it is now, which can be read for long without holding up writes. By
+    /// default it is copied, which suits only a replica in memory.
+    fn read_snapshot(&self) -> Result<Arc<dyn ReadSnapshot>, ReadError> {
+        let mut copy = None;
+        self.view(&mut |store, position| {
+            let mut entries = MemoryStore::new();
+            for (key, value) in store.scan(&[], &[], Order::Ascending, usize::MAX) {
+                entries.put(&key, value);
+            }
+            copy = Some(CopiedState { entries, position });
+        })?;
+        Ok(Arc::new(copy.ok_or(ReadError::Unavailable)?))
+    }
+
+    /// Whether its writes are thrown away.
+    fn is_dry_run(&self) -> bool {
+        false
+    }
 
     /// The applied index, and a wake-up for every change of it.
     fn applied(&self) -> tokio::sync::watch::Receiver<u64>;
@@ -100,6 +122,24 @@ pub trait Replica: Send + Sync + 'static {
     /// request.
     fn refuses_clients(&self) -> Option<&'static str> {
         None
+    }
+}
+
+/// The state as of one log entry.
+pub trait ReadSnapshot: Send + Sync {
+    /// As [`Replica::view`], but `f` may take its time.
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError>;
+}
+
+struct CopiedState {
+    entries: MemoryStore,
+    position: ViewPosition,
+}
+
+impl ReadSnapshot for CopiedState {
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
+        f(&self.entries, self.position);
+        Ok(())
     }
 }
 

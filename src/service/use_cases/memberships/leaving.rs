@@ -1,11 +1,8 @@
 //! Ending a membership: its preview, the end itself, and the Undo of a member's last dated change.
 
-use std::collections::BTreeSet;
-
+use mesto_booking::Command;
 use mesto_booking::model::accounts::account::{User, UserStatus};
-use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::ledger::EventKind;
 use mesto_booking::model::memberships::MembershipCommand;
 use mesto_booking::model::memberships::pass::Pass;
 use mesto_booking::model::memberships::terms::Terms;
@@ -17,19 +14,17 @@ use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::Name;
-use mesto_booking::{Actor, Command};
 
 use super::{
     balances::{time_zone_for, today_for},
     command,
     dates::{RequestedDates, day_after},
+    restore::{Restored, cancelled_by, restore_one},
 };
 use crate::shared::shown_booking::ShownBooking;
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
-use crate::use_cases::bookings::placement::place_on;
-use crate::use_cases::bookings::series::cancel::restore_command;
 use crate::use_cases::write::outcome;
 
 /// The things that the end of a membership on a date would affect.
@@ -173,7 +168,7 @@ impl Service {
 
         for booking in cancelled.value.iter().filter(|booking| booking.local.date <= until) {
             if let Some(command) = self.read_local(|view| restore_one(view, booking))?.value {
-                index = self.try_to_restore(admin, write, command).await?.max(index);
+                index = self.propose_if_allowed(admin, write, command).await?.max(index);
             }
         }
         Ok(index)
@@ -201,103 +196,48 @@ impl Service {
                 expected_version,
             }))
         });
-        let proposed = self.propose_or_replay(admin.actor(), write, prepared.await?.value).await?;
+        self.take_back(admin, write, prepared.await?.value).await
+    }
+
+    /// Takes a membership's last day away. If nothing else has changed since it was entered, its
+    /// bookings and series are restored as far as they can be.
+    #[boxed]
+    pub async fn withdraw_end(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+        expected_version: Option<u32>,
+    ) -> Result<Indexed<Undone>, Failure> {
+        let prepared = self.read_as_admin(admin, |view| {
+            let user = member_named(view, name)?.id;
+            Ok(command(MembershipCommand::WithdrawEnd { since: Since, user, expected_version }))
+        });
+        self.take_back(admin, write, prepared.await?.value).await
+    }
+
+    /// Proposes a command that takes endings back, and restores what they had cancelled.
+    async fn take_back(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        command: Result<Command, Failure>,
+    ) -> Result<Indexed<Undone>, Failure> {
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         let Indexed { value: user, index } = outcome!(proposed, User)?;
 
-        let restored = self.restore_after_ending(admin, write, user.id, index).await;
-        let Indexed { value: (restored, lost), index } = restored.map_err(Failure::after)?;
-        Ok(Indexed { value: Undone { user, restored, lost }, index })
-    }
-
-    /// Restores what the endings cancelled that the entry at `index` has undone. Returns how many
-    /// bookings are back, and how many are not.
-    async fn restore_after_ending(
-        &self,
-        admin: &Admin,
-        write: &Write,
-        user: UserId,
-        mut index: u64,
-    ) -> Result<Indexed<(usize, usize)>, Failure> {
-        self.replica.wait_applied(index, self.read_deadline()).await?;
-        let endings =
-            self.read_local(|view| leaving::undone_endings(view.store, user, index))?.value;
-        let cancelled = self.read_local(|view| cancelled_by(view, &endings))?.value;
-
-        // A series comes back as a whole, with the dates that it has not booked yet.
-        let of_series = self.read_local(|view| {
-            let mut all = leaving::series_of(view.store, user);
-            all.retain(|series| {
-                let last = series.intent.as_ref().and_then(|intent| intent.last_cancellation);
-                last.is_some_and(|last| endings.contains(&last.index))
-            });
-            Vec::from_iter(all.iter().filter_map(|series| restore_command(view, series).ok()))
-        })?;
-        for command in of_series.value {
-            index = self.try_to_restore(admin, write, command).await?.max(index);
-        }
-
-        for booking in &cancelled {
-            let prepared = self.read_local(|view| restore_one(view, booking))?;
-            if let Some(command) = prepared.value {
-                index = self.try_to_restore(admin, write, command).await?.max(index);
-            }
-        }
-
-        let is_back = |view: &ReadView<'_>, booking: &Booking| {
-            query::booking(view.store, booking.id).is_some_and(|stored| stored.is_active())
+        let restored = async {
+            self.replica.wait_applied(index, self.read_deadline()).await?;
+            let endings =
+                self.read_local(|view| leaving::undone_endings(view.store, user.id, index))?;
+            self.restore_cancelled(admin, write, &[user.id], &endings.value, index).await
         };
-        let restored = self
-            .read_local(|view| cancelled.iter().filter(|booking| is_back(view, booking)).count())?;
-        Ok(Indexed { value: (restored.value, cancelled.len() - restored.value), index })
-    }
-
-    /// Proposes a command that may well be refused, and waits until this node has applied it.
-    /// Returns its log index, or 0 after a refusal.
-    async fn try_to_restore(
-        &self,
-        admin: &Admin,
-        write: &Write,
-        command: Command,
-    ) -> Result<u64, Failure> {
-        let index =
-            match self.propose(admin.actor(), &Write::unkeyed(&write.context), command).await {
-                Ok(proposed) => proposed.index,
-                Err(Failure::Refused(_)) => return Ok(0),
-                Err(failure) => return Err(failure),
-            };
-        self.replica.wait_applied(index, self.read_deadline()).await?;
-        Ok(index)
+        let restored = restored.await.map_err(Failure::after)?;
+        Ok(restored.map(|Restored { restored, lost }| Undone { user, restored, lost }))
     }
 }
 
-fn member_named(view: &ReadView<'_>, name: &str) -> Result<User, Failure> {
+pub(super) fn member_named(view: &ReadView<'_>, name: &str) -> Result<User, Failure> {
     let user = user_named(view, name).filter(|user| user.status != UserStatus::Erased);
     user.ok_or(Failure::NotFound("user"))
-}
-
-/// The upcoming bookings that these log entries have cancelled, and that nothing has changed since.
-fn cancelled_by(view: &ReadView<'_>, indexes: &[u64]) -> Vec<Booking> {
-    let events = indexes.iter().flat_map(|index| query::events_of_entry(view.store, *index));
-    let ids = BTreeSet::from_iter(events.filter_map(|event| match event.kind {
-        EventKind::Cancelled { booking, .. } if event.actor != Actor::System => Some(booking),
-        _ => None,
-    }));
-
-    let bookings = ids.into_iter().filter_map(|id| query::booking(view.store, id));
-    let is_wanted = |booking: &Booking| {
-        indexes.contains(&booking.index) && booking.interval.starts() > view.now
-    };
-    bookings.filter(is_wanted).collect()
-}
-
-/// The command that restores a booking, unless it has changed since it was read.
-fn restore_one(view: &ReadView<'_>, cancelled: &Booking) -> Option<Command> {
-    let booking = query::booking(view.store, cancelled.id).filter(|stored| stored == cancelled)?;
-    let time = booking.charged();
-    Some(Command::RestoreBooking {
-        since: Since,
-        booking: booking.id,
-        placement: place_on(view, booking.desk, |_| (time.starts(), time.ends())).ok()?,
-        placed_from: booking.version,
-    })
 }

@@ -7,7 +7,10 @@ pub mod leaving;
 pub mod my_team;
 pub mod new_terms;
 pub mod passes;
+pub mod pauses;
 pub mod plans;
+pub mod restore;
+pub mod team_ending;
 pub mod teams;
 
 use mesto_booking::model::memberships::MembershipCommand;
@@ -20,7 +23,7 @@ use mesto_booking::{Command, Instant, query};
 use crate::shared::ReadView;
 use crate::shared::local_time::LocalTime;
 
-fn command(command: MembershipCommand) -> Command {
+pub(crate) fn command(command: MembershipCommand) -> Command {
     Command::Membership { since: Since, command }
 }
 

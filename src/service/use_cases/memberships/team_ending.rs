@@ -1,0 +1,170 @@
+//! A company leaves: its team gets a last day, and so do its people.
+//!
+//! A team may be of any size, so each member is a command of their own. A repeat of the request
+//! finishes what a failure has left.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::model::accounts::account::{User, UserStatus};
+use mesto_booking::model::memberships::team::{Team, TeamChange};
+use mesto_booking::model::memberships::timeline::{Period, Status};
+use mesto_booking::rules::memberships::implied_dates::dates_of;
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::format::Added;
+use mesto_booking::values::ids::UserId;
+use mesto_booking::values::month::Month;
+use mesto_booking::{Command, query};
+
+use super::balances::today_for;
+use super::dates::RequestedDates;
+use super::leaving::MembershipEnd;
+use super::teams::{MembershipRequest, TeamRequest};
+use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::use_cases::Service;
+use crate::use_cases::accounts::user_list::UserChange;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TeamEnd {
+    pub until: LocalDate,
+    /// Whether its people's memberships end too. Otherwise they keep their own plans and desks.
+    pub end_members: bool,
+    /// Whether their later bookings are cancelled, as far as nothing covers them any more.
+    pub cancel_bookings: bool,
+    /// Only if the team still has this version.
+    pub expected_version: Option<u32>,
+}
+
+/// Somebody who is in the team when it ends, or later.
+struct Leaver {
+    user: UserId,
+    /// Their dates in the team.
+    period: Period,
+    /// The last day of their membership, if that ends with the team.
+    last_day: Option<LocalDate>,
+}
+
+impl Service {
+    /// Gives a team and its people a last day. Another date moves it for all of them.
+    ///
+    /// # Errors
+    /// Fails if the day is before the team's first, or the next one is in a closed month.
+    #[boxed]
+    pub async fn end_team(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+        end: TeamEnd,
+    ) -> Result<Indexed<Team>, Failure> {
+        // The dry run finds a refusal before anybody's terms have changed.
+        if !self.replica.is_dry_run() {
+            self.begin_dry_run(admin).await?.service().end_team(admin, write, name, end).await?;
+        }
+
+        let team = self.team(admin, Consistency::Linearizable, name).await?.value;
+        let is_repeat =
+            self.stored_reply(write.dedup(self, admin.actor()), write.fingerprint).await?.is_some();
+        if !is_repeat {
+            for leaver in self.read_local(|view| leavers(view, &team, end))?.value {
+                self.end_for(admin, &write.step(leaver.user), &team, &leaver, end).await?;
+            }
+        }
+
+        // The team comes last, because its former last day tells a repeat who ends with it.
+        let change = TeamChange { until: Added(Some(Some(end.until))), ..TeamChange::default() };
+        let request = TeamRequest { change, zones: None };
+        self.save_team(admin, write, Some(name), &request, end.expected_version).await
+    }
+
+    async fn end_for(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        team: &Team,
+        leaver: &Leaver,
+        end: TeamEnd,
+    ) -> Result<(), Failure> {
+        let name = leaver.user.to_string();
+        if let Some(until) = leaver.last_day {
+            let ending = MembershipEnd {
+                until,
+                cancel_bookings: end.cancel_bookings,
+                expected_version: None,
+            };
+            self.end_membership(admin, write, &name, ending).await?;
+            return Ok(());
+        }
+
+        // Somebody who was to join after the last day never does.
+        let Period { from, until } = leaver.period;
+        let (team, until) = if from > Some(end.until) {
+            (None, until)
+        } else {
+            (Some(team.id.to_string()), Some(end.until))
+        };
+        let team_dates = RequestedDates { from, until: until.map(Some) };
+        let membership =
+            MembershipRequest { team: Some(team), team_dates, ..MembershipRequest::default() };
+        let change = UserChange { membership, ..UserChange::default() };
+        let index = self.change_user(admin, write, &name, change).await?.index;
+
+        if end.cancel_bookings {
+            self.replica.wait_applied(index, self.read_deadline()).await?;
+            for cancel in
+                self.read_local(|view| cancel_uncovered(view, leaver.user, end.until))?.value
+            {
+                self.propose_if_allowed(admin, write, cancel).await?;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn leavers(view: &ReadView<'_>, team: &Team, end: TeamEnd) -> Vec<Leaver> {
+    let mut ids: BTreeSet<_> = query::future_members(view.store, team.id).into_iter().collect();
+    ids.extend(query::members_of_team(view.store, team.id).iter().map(|user| user.id));
+    ids.extend(query::former_members(view.store, team.id).iter().map(|former| former.user));
+
+    let users = ids.into_iter().filter_map(|id| query::user(view.store, id));
+    users
+        .filter(|user| user.status != UserStatus::Erased)
+        .filter_map(|user| leaver(view, team, &user, end))
+        .collect()
+}
+
+fn leaver(view: &ReadView<'_>, team: &Team, user: &User, end: TeamEnd) -> Option<Leaver> {
+    let today = today_for(view, user.id);
+    let dates = dates_of(view.judged(), user, Month::of(today));
+    let span = dates.teams.spans().filter(|span| span.status == Status::Has(team.id)).last()?;
+    let period = span.period();
+
+    // Those who leave earlier keep their own date, unless it was the team's.
+    let former_last_day = team.dates.and_then(|dates| dates.until);
+    if period.ends_before(end.until) && period.until != former_last_day {
+        return None;
+    }
+
+    let joins_later = period.from > Some(end.until.max(today));
+    let has_next_team = span.end.is_some_and(|day| dates.teams.on(day.date).id().is_some());
+    if has_next_team && period.ends_before(end.until) {
+        return None;
+    }
+
+    // Nobody can leave before the day on which they came.
+    let last_day = period.from.map_or(end.until, |first| first.max(end.until));
+    let is_ended = end.end_members && !joins_later && !has_next_team;
+    Some(Leaver { user: user.id, period, last_day: is_ended.then_some(last_day) })
+}
+
+/// The commands that cancel a member's bookings after a day, as far as their terms do not cover them.
+fn cancel_uncovered(view: &ReadView<'_>, user: UserId, last_day: LocalDate) -> Vec<Command> {
+    let first = last_day.plus_days(1).unwrap_or(last_day);
+    let later = query::leaving::bookings_from(view.judged(), user, first).into_iter();
+    later
+        .filter(|booking| !query::cover::is_covered(view.judged(), booking))
+        .map(|booking| Command::CancelBooking {
+            booking: booking.id,
+            expected_version: Some(booking.version),
+        })
+        .collect()
+}

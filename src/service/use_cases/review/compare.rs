@@ -1,0 +1,202 @@
+//! Comparing the states before and after a dry run, one payer at a time.
+
+use mesto_booking::model::accounts::account::User;
+use mesto_booking::model::memberships::charges::Cover;
+use mesto_booking::model::memberships::dates::MAX_BACKDATE_DAYS;
+use mesto_booking::model::memberships::terms::Terms;
+use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::statements::closed::ClosedMonths;
+use mesto_booking::model::statements::line::Payer;
+use mesto_booking::query::terms::{MemberTimeline, eventful_months};
+use mesto_booking::rules::memberships::access::PlanAccess;
+use mesto_booking::rules::memberships::balance;
+use mesto_booking::rules::memberships::terms::team_grant;
+use mesto_booking::rules::statements::closed::{first_to_close, next_payer};
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::values::month::Month;
+use mesto_booking::{Actor, Overlay, Stamp, Store, query};
+
+use super::{PayerChange, Review, TimelineChange, Warning};
+use crate::shared::ReadView;
+use crate::use_cases::memberships::local_dates;
+
+pub(super) struct Comparison<'a> {
+    pub(super) before: ReadView<'a>,
+    pub(super) after: ReadView<'a>,
+    /// The first open month that can have lines.
+    pub(super) first: Month,
+    /// The latest date that has begun in any space.
+    pub(super) today: LocalDate,
+    /// Without any plan, everybody is meant to book without limits.
+    has_plans: bool,
+}
+
+/// The review of all that an overlay has applied, as `reader` may see it.
+pub(super) fn review(overlay: &Overlay, snapshot: &dyn Store, reader: Actor) -> Review {
+    let mut changed = overlay.changed(snapshot);
+
+    overlay.read(snapshot, |before, after| {
+        let comparison = Comparison::new(before, after, overlay.stamp());
+        if changed.affects_everybody {
+            changed.payers.extend(comparison.all_payers());
+        }
+
+        let payers: Vec<_> =
+            changed.payers.iter().filter_map(|payer| comparison.payer(*payer)).collect();
+        let bookings = comparison.bookings(&changed, &payers, reader);
+        let series = comparison.series(&changed, &bookings);
+        Review { payers, bookings, series }
+    })
+}
+
+impl<'a> Comparison<'a> {
+    fn new(before: &'a dyn Store, after: &'a dyn Store, stamp: Stamp) -> Self {
+        let Stamp { index, now, format } = stamp;
+        let before = ReadView {
+            store: before,
+            now,
+            stamped: now,
+            index,
+            format,
+            caller: None,
+            is_stranger: false,
+        };
+        let after = ReadView { store: after, ..before };
+
+        let in_utc = LocalDate::from_days(now.day().number());
+        let today = local_dates(&after).max().or(in_utc).unwrap_or(LocalDate::LAST);
+
+        // A space that never closes a month has years of open ones, which no date can reach.
+        let reachable = Month::in_utc_at(now.minus_ms(u64::from(MAX_BACKDATE_DAYS + 1) * DAY_MS));
+        let used = first_to_close(after.store).unwrap_or(Month::of(today)).min(Month::of(today));
+        let first = used.max(reachable).max(ClosedMonths::get(after.store).first_open());
+
+        let has_plans = !query::membership_plans(after.store).is_empty();
+        Self { before, after, first, today, has_plans }
+    }
+
+    pub(super) fn current(&self) -> Month {
+        Month::of(self.today)
+    }
+
+    fn all_payers(&self) -> Vec<Payer> {
+        let store = self.after.store;
+        let mut all = Vec::new();
+
+        // Teams and members are listed once. Outside customers follow them, and differ by month.
+        let mut last_member = None;
+        for month in self.first.up_to(self.current().next()) {
+            let mut cursor = last_member;
+            while let Some(payer) = next_payer(store, month, cursor) {
+                all.push(payer);
+                cursor = Some(payer);
+                if !matches!(payer, Payer::Customer(_)) {
+                    last_member = cursor;
+                }
+            }
+        }
+        all
+    }
+
+    fn payer(&self, payer: Payer) -> Option<PayerChange> {
+        let months = self.months(payer);
+        let mut statements =
+            months.iter().flat_map(|month| month.after.iter().chain(&month.before));
+        let name =
+            statements.next().map(|statement| statement.name().to_owned()).unwrap_or_default();
+        let mut change = PayerChange {
+            payer,
+            name,
+            is_new: false,
+            months,
+            timeline: None,
+            warnings: Vec::new(),
+        };
+
+        match payer {
+            Payer::Member(id) => self.add_terms(&mut change, &query::user(self.after.store, id)?),
+            Payer::Team(id) => {
+                change.is_new = team_grant(self.before.store, id, Month::LAST).is_none()
+            }
+            Payer::Customer(_) => {}
+        }
+
+        let is_same =
+            change.months.is_empty() && change.timeline.is_none() && change.warnings.is_empty();
+        if is_same { None } else { Some(change) }
+    }
+
+    /// Adds a member's timeline and warnings.
+    fn add_terms(&self, change: &mut PayerChange, user: &User) {
+        let old = query::user(self.before.store, user.id);
+        change.name = user.name().to_string();
+        change.is_new = old.is_none();
+
+        let before =
+            old.as_ref().map(|old| MemberTimeline::of(self.before.judged(), old, self.current()));
+        let before = before.unwrap_or_default();
+        let after = MemberTimeline::of(self.after.judged(), user, self.current());
+
+        // A gap that was there before is named only to somebody who changes this member's terms.
+        change.warnings = self.gaps(&self.after, user, &after);
+        if before != after {
+            change.timeline = Some(TimelineChange { before, after });
+        } else if let Some(old) = old {
+            let known = self.gaps(&self.before, &old, &before);
+            change.warnings.retain(|warning| !known.contains(warning));
+        }
+
+        if !change.is_new {
+            let later = eventful_months(self.after.judged(), change.payer, self.current());
+            for month in self.first.up_to(self.current()).chain(later) {
+                if excess(&self.after, user, month) > excess(&self.before, user, month) {
+                    change.warnings.push(Warning::OverLimit(month));
+                }
+            }
+        }
+    }
+
+    /// The first days on which a member books without limits, and the desks that outlast their plan.
+    fn gaps(&self, view: &ReadView<'_>, user: &User, timeline: &MemberTimeline) -> Vec<Warning> {
+        // Access can only change with a step, or with next month's default plan.
+        let mut days = timeline.steps().split_off(&self.today);
+        days.insert(self.today);
+        days.extend(self.current().next().dates().next());
+
+        let access = |day| PlanAccess::of(view.store, user, day, view.format);
+        let is_unlimited =
+            |day| access(day) == PlanAccess::Everything && !has_team_limits(view, user, day);
+
+        let mut warnings = Vec::new();
+        let mut later = days.iter().copied();
+        if self.has_plans
+            && user.is_active()
+            && let Some(from) = later.find(|day| is_unlimited(*day))
+        {
+            let until = later.find(|day| !is_unlimited(*day)).and_then(LocalDate::previous);
+            warnings.push(Warning::Unlimited(Period { from: Some(from), until }));
+        }
+
+        for desk in &timeline.desks {
+            let mut assigned = days.iter().copied().filter(|day| desk.period.contains(*day));
+            if let Some(day) =
+                assigned.find(|day| access(*day) == PlanAccess::Nothing && !user.is_paused_on(*day))
+            {
+                warnings.push(Warning::DeskWithoutPlan(desk.name.clone(), day));
+            }
+        }
+        warnings
+    }
+}
+
+fn has_team_limits(view: &ReadView<'_>, user: &User, day: LocalDate) -> bool {
+    let terms = Terms::of(view.store, user, Month::of(day));
+    terms.teams().any(|(_, allowances, days)| days.contains(day) && !allowances.is_empty())
+}
+
+/// A member's overage that no allowance permits, in days and minutes.
+fn excess(view: &ReadView<'_>, user: &User, month: Month) -> u32 {
+    let charges = balance::charges(view.store, user.id, month).into_iter();
+    charges.filter(|((_, cover), _)| *cover == Cover::Excess).map(|(_, quantity)| quantity).sum()
+}

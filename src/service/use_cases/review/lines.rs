@@ -1,0 +1,66 @@
+//! Comparing one payer's statement lines, in all open months.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::model::statements::line::Payer;
+use mesto_booking::query::terms::eventful_months;
+use mesto_booking::values::month::Month;
+
+use super::MonthChange;
+use super::compare::Comparison;
+use crate::shared::ReadView;
+use crate::use_cases::statements::read::{PayerStatement, payer_statement};
+
+impl Comparison<'_> {
+    pub(super) fn months(&self, payer: Payer) -> Vec<MonthChange> {
+        let mut changes: Vec<MonthChange> = Vec::new();
+
+        let mut months = self.months_to_compare(payer).into_iter().peekable();
+        while let Some(month) = months.next() {
+            let change = MonthChange {
+                first: month,
+                last: months.peek().and_then(|next| next.previous()),
+                before: lines(&self.before, payer, month),
+                after: lines(&self.after, payer, month),
+            };
+            if change.rows_before() == change.rows_after() {
+                continue;
+            }
+
+            match changes.last_mut() {
+                Some(previous) if previous.goes_on_with(&change) => previous.last = change.last,
+                _ => changes.push(change),
+            }
+        }
+        changes
+    }
+
+    /// Each of these months stands for those up to the next, so a date that is years ahead costs no
+    /// more than a near one.
+    fn months_to_compare(&self, payer: Payer) -> BTreeSet<Month> {
+        let current = self.current();
+        let mut months: BTreeSet<_> = self.first.up_to(current.next()).collect();
+
+        for view in [&self.before, &self.after] {
+            for month in eventful_months(view.judged(), payer, current) {
+                months.extend([month, month.next()]);
+            }
+        }
+        months
+    }
+}
+
+impl MonthChange {
+    fn goes_on_with(&self, next: &MonthChange) -> bool {
+        self.last == next.first.previous()
+            && self.rows_before() == next.rows_before()
+            && self.rows_after() == next.rows_after()
+    }
+}
+
+/// A payer's statement without its itemised rows, which a review does not show.
+fn lines(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<PayerStatement> {
+    let mut statement = payer_statement(view, payer, month)?;
+    statement.figures.rows = Vec::new();
+    Some(statement)
+}

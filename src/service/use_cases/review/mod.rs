@@ -1,0 +1,167 @@
+//! The review of a change of terms: what it does to statements, bookings and desks, before it is
+//! made.
+//!
+//! ```text
+//! snapshot ─▶ the real use case, on an overlay ─▶ compare before and after ─▶ Review
+//!                                                                               │ the same digest
+//!                                      UndoToken ◀─ the use case, on the cluster ◀┘ as was shown
+//! ```
+//!
+//! No use case knows that it is reviewed, so a review cannot disagree with the change.
+
+mod bookings;
+mod compare;
+mod difference;
+mod digest;
+mod lines;
+mod undo;
+
+use std::sync::Arc;
+
+use mesto_booking::query;
+use tokio::sync::OwnedSemaphorePermit;
+
+pub use self::difference::{
+    AffectedBooking, AffectedSeries, BookingEffect, MonthChange, PayerChange, Review,
+    TimelineChange, Warning,
+};
+pub use self::undo::UndoToken;
+use crate::shared::replica::OverlayReplica;
+use crate::shared::{Admin, Failure, Indexed, boxed};
+use crate::use_cases::accounts::passwords::PasswordCost;
+use crate::use_cases::mail::MailQueue;
+use crate::use_cases::{Service, ServiceParts};
+
+/// Each dry run holds a snapshot and its own writes in memory.
+pub(crate) const MAX_DRY_RUNS: usize = 4;
+
+/// A service whose writes are stored nowhere, and whose emails are never sent.
+pub struct DryRun {
+    service: Arc<Service>,
+    replica: OverlayReplica,
+    admin: Admin,
+    /// A log index that its snapshot has reached.
+    index: u64,
+    _turn: OwnedSemaphorePermit,
+}
+
+/// The result of [`Service::review_or_save`].
+#[derive(Debug)]
+pub enum Reviewed<T> {
+    /// Nothing is saved. `value` is what the use case would return.
+    Pending {
+        review: Box<Review>,
+        value: T,
+    },
+    Saved {
+        value: T,
+        undo: Option<UndoToken>,
+    },
+}
+
+impl DryRun {
+    #[must_use]
+    pub fn service(&self) -> &Arc<Service> {
+        &self.service
+    }
+
+    /// The difference that the writes so far have made.
+    #[boxed]
+    pub async fn review(self) -> Result<Indexed<Review>, Failure> {
+        // The whole dry run moves, so that its turn lasts even if the request is dropped.
+        let compared = tokio::task::spawn_blocking(move || self.compare());
+        compared.await.map_err(|_| Failure::Internal("a review panicked"))?
+    }
+
+    fn compare(self) -> Result<Indexed<Review>, Failure> {
+        let actor = self.admin.actor();
+        let value = self
+            .replica
+            .with_overlay(|overlay, snapshot| compare::review(overlay, snapshot, actor))?;
+        Ok(Indexed { value, index: self.index })
+    }
+}
+
+impl Service {
+    /// Begins a dry run, with every write that has been acknowledged so far.
+    #[boxed]
+    pub async fn begin_dry_run(&self, admin: &Admin) -> Result<DryRun, Failure> {
+        let turn = Arc::clone(&self.dry_run_turns).acquire_owned();
+        let Ok(Ok(turn)) = tokio::time::timeout(self.read_deadline(), turn).await else {
+            return Err(Failure::Busy);
+        };
+        let index = self.read_as_admin(admin, |_| ()).await?.index;
+
+        let real = Arc::clone(&self.replica);
+        let clock_ms = self.now_ms();
+        let begun = tokio::task::spawn_blocking(move || OverlayReplica::over(real, clock_ms));
+        let replica = begun.await.map_err(|_| Failure::Internal("a dry run panicked"))??;
+
+        let service = Service::new(ServiceParts {
+            replica: Arc::new(replica.clone()),
+            clock: Arc::clone(&self.clock),
+            entropy: Arc::clone(&self.entropy),
+            limits: self.limits.clone(),
+            // Creating a service hashes one password, and nobody signs in to this one.
+            password_cost: PasswordCost::LEAST,
+            operator_token: None,
+            data_keys: Arc::clone(&self.data_keys),
+            // No mailer reads this queue. It only tells whether the cluster sends email.
+            mail_queue: Arc::new(MailQueue::new(self.sends_email().into())),
+            callable_networks: Vec::new(),
+        });
+        Ok(DryRun { service, replica, admin: *admin, index, _turn: turn })
+    }
+
+    /// Runs `change` as a dry run. Runs it again for real if its review is empty, or has the
+    /// [digest](Review::digest) that the administrator has `confirmed`.
+    ///
+    /// # Errors
+    /// Fails as `change` does. A refusal normally comes from the dry run, so nothing is saved even
+    /// if the change has several commands.
+    pub async fn review_or_save<T, E, F>(
+        self: &Arc<Self>,
+        admin: &Admin,
+        confirmed: Option<&str>,
+        change: impl Fn(Arc<Service>) -> F,
+    ) -> Result<Reviewed<T>, E>
+    where
+        F: Future<Output = Result<T, E>>,
+        E: From<Failure>,
+    {
+        let dry_run = self.begin_dry_run(admin).await?;
+        let value = change(Arc::clone(dry_run.service())).await?;
+        let replayed = dry_run.replica.replayed();
+        let Indexed { value: review, index } = dry_run.review().await?;
+
+        // A confirmed change that was interrupted has less left to do than was shown.
+        let is_confirmed =
+            confirmed.is_some_and(|digest| digest == review.digest() || !replayed.is_empty());
+        if !is_confirmed && !review.is_empty() {
+            return Ok(Reviewed::Pending { review: Box::new(review), value });
+        }
+
+        let value = change(Arc::clone(self)).await?;
+        let undo = match replayed.first().zip(replayed.last()) {
+            None => self.undo_token(admin, index + 1, None).await,
+            Some((first, last)) if review.is_empty() => {
+                self.undo_token(admin, *first, Some(*last)).await
+            }
+            // Other changes may lie between its two parts.
+            Some(_) => None,
+        };
+        Ok(Reviewed::Saved { value, undo })
+    }
+
+    /// The token for the entries from `first` to `last`, or to the newest. The change is saved by
+    /// now, so a failed read only costs its Undo.
+    #[boxed]
+    async fn undo_token(&self, admin: &Admin, first: u64, last: Option<u64>) -> Option<UndoToken> {
+        let read = self.read_as_admin(admin, |view| {
+            let range = first..=last.unwrap_or(view.index);
+            let entries = query::terms::undoable_entries(view.store, admin.actor(), &range);
+            (!entries.is_empty()).then_some(UndoToken(range))
+        });
+        read.await.ok()?.value
+    }
+}
