@@ -19,6 +19,7 @@ use utoipa::{
 };
 
 use self::{components::share_repeated_parts, error_codes::common_codes};
+use crate::memberships::wire::review::ReviewBody;
 use crate::{
     READS_BY_POST,
     problem::Code,
@@ -36,7 +37,7 @@ use crate::{
         license(name = "MIT OR Apache-2.0"),
     ),
     servers((url = "/", description = "This node")),
-    components(schemas(ProblemBody, FieldErrorBody, WebhookMessage)),
+    components(schemas(ProblemBody, FieldErrorBody, WebhookMessage, ReviewBody)),
     security(("bearer" = [])),
     tags(
         (name = "accounts", description = "Registering, signing in and out"),

@@ -104,8 +104,9 @@ fn table() -> Vec<Operation> {
         spaces::blocks { create, list, remove }
         accounts::admin { list, show, change, erase }
         memberships::plans { create, list, show, change, delete }
-        memberships::teams { create, list, show, change, delete }
+        memberships::teams { create, list, show, change, delete, end }
         memberships::leaving { preview, end, undo }
+        memberships::pauses { pause, resume }
         memberships::passes { give, list, remove, take_back }
         statements::usage { show }
         statements::months { show, close }

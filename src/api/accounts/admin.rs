@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::response::Response;
 use mesto_booking::query::{UserCursor, UserFilter};
 use mesto_service::Failure;
 use mesto_service::shared::text::PersonSearch;
@@ -13,6 +14,7 @@ use super::wire::{
     account::{NewPassword, RoleChange, UserBody},
     admin::{UserChangeRequest, parse_role, parse_user_status},
 };
+use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
@@ -185,7 +187,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_user",
     request_body = UserChangeRequest,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
+    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (
@@ -202,11 +204,15 @@ pub(crate) async fn change(
     Administrator(admin): Administrator,
     PathText(user): PathText,
     if_match: IfMatch,
+    review: ReviewQuery,
     request: Json<UserChangeRequest>,
-) -> Result<JsonResponse<UserBody>, Problem> {
+) -> Result<Response, Problem> {
     let change = request.value.parse(if_match.version()?)?;
-    let result = app.service.change_user(&admin, &request.write, &user, change).await?;
-    Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
+
+    let target = review.target(&app, &admin).await?;
+    let result = target.service().change_user(&admin, &request.write, &user, change).await?;
+    let response = JsonResponse::ok(result, |user| UserBody::for_staff(&user));
+    target.respond(response.version(|user| user.version)).await
 }
 
 /// Erase an account

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::response::Response;
 use mesto_booking::values::ids::InviteId;
 
 use super::wire::settings::{
     InviteBody, MadeInviteBody, NewInviteBody, SettingsBody, SettingsPatch,
 };
+use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
@@ -46,7 +48,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_settings",
     request_body = SettingsPatch,
-    params(IfMatch),
+    params(IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The settings as they are now", body = SettingsBody),
         (status = 412, description = "`version_mismatch`"),
@@ -56,12 +58,15 @@ pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     if_match: IfMatch,
+    review: ReviewQuery,
     request: Json<SettingsPatch>,
-) -> Result<JsonResponse<SettingsBody>, Problem> {
+) -> Result<Response, Problem> {
     let change = request.value.parse(if_match.version()?)?;
-    let result = app.service.change_settings(&admin, &request.write, change).await?;
-    Ok(JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
-        .version(|body| body.version))
+
+    let target = review.target(&app, &admin).await?;
+    let result = target.service().change_settings(&admin, &request.write, change).await?;
+    let response = JsonResponse::ok(result, |settings| SettingsBody::show(&settings));
+    target.respond(response.version(|body| body.version)).await
 }
 
 /// Invite somebody

@@ -22,6 +22,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 pub use self::body::{has_media_type, read, read_upload};
+pub(crate) use self::query::split_query;
 use self::{
     body::read_text,
     headers::idempotency_key,
@@ -303,11 +304,17 @@ pub fn context_of(extensions: &Extensions) -> Context {
     context.unwrap_or_else(|| Context::new("none"))
 }
 
+/// Marks a write whose query parameters another extractor has checked.
+#[derive(Clone, Copy)]
+pub(crate) struct QueryIsRead;
+
 /// Checks and keeps what a write has besides its body, before reading the body consumes the
 /// request.
 fn write_head(request: &Request) -> Result<WriteHead, Problem> {
     let query = request.uri().query().unwrap_or("").as_bytes();
-    if let Some((name, _)) = form_urlencoded::parse(query).next() {
+    if let Some((name, _)) = form_urlencoded::parse(query).next()
+        && request.extensions().get::<QueryIsRead>().is_none()
+    {
         return Err(bad_query(&bounded(&name), "a write takes no query parameters"));
     }
 

@@ -84,6 +84,20 @@ impl RawQuery {
         self.0.remove(name).and_then(|mut values| values.pop())
     }
 
+    /// Takes a parameter that is `true` or `false`; `false` if it is left out.
+    pub fn flag(&mut self, name: &str) -> Result<bool, Problem> {
+        match self.one(name).as_deref() {
+            Some("true") => Ok(true),
+            Some("false") | None => Ok(false),
+            Some(_) => Err(bad_query(name, "it is true or false")),
+        }
+    }
+
+    /// The name of a parameter that has not been taken.
+    pub(crate) fn first_name(&self) -> Option<&str> {
+        self.0.keys().next().map(String::as_str)
+    }
+
     /// Treats a parameter without a value as left out. Forms and programs send one when they have
     /// nothing to put there.
     pub fn skip_empty(&mut self, name: &str) {
@@ -209,7 +223,7 @@ impl<T: Parameters> FromRequestParts<Arc<App>> for Query<T> {
 
 /// Splits a query string into its parameters, and refuses those that are unknown or wrongly
 /// repeated. `names` is the call's [`Parameters::NAMES`].
-fn split_query(text: &str, names: &[(&str, bool)]) -> Result<RawQuery, Problem> {
+pub(crate) fn split_query(text: &str, names: &[(&str, bool)]) -> Result<RawQuery, Problem> {
     let mut query = RawQuery::default();
     for (name, value) in form_urlencoded::parse(text.as_bytes()) {
         let is_repeatable = match names.iter().find(|(known, _)| *known == name) {

@@ -49,13 +49,8 @@ impl Parameters for ImportParameters {
             query.skip_empty(name);
         }
 
-        let mut flag = |name: &str| match query.one(name).as_deref() {
-            Some("true") => Ok(true),
-            Some("false") | None => Ok(false),
-            Some(_) => Err(bad_query(name, "it is true or false")),
-        };
-        let dry_run = flag("dry_run")?;
-        let invite = flag("invite")?;
+        let dry_run = query.flag("dry_run")?;
+        let invite = query.flag("invite")?;
 
         let date_order = query.one("date_order").map(|name| {
             DateOrder::from_name(&name).ok_or_else(|| bad_query("date_order", "it is dmy or mdy"))

@@ -3,9 +3,11 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::response::Response;
 use mesto_booking::values::calendar::LocalDate;
 
 use super::wire::leaving::{LeavingBody, MembershipEndRequest, MembershipUndoBody};
+use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     accounts::wire::account::UserBody,
@@ -65,7 +67,7 @@ pub(crate) async fn preview(
     tag = "admin",
     operation_id = "end_membership",
     request_body = MembershipEndRequest,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
+    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -77,11 +79,15 @@ pub(crate) async fn end(
     Administrator(admin): Administrator,
     PathText(user): PathText,
     if_match: IfMatch,
+    review: ReviewQuery,
     request: Json<MembershipEndRequest>,
-) -> Result<JsonResponse<UserBody>, Problem> {
+) -> Result<Response, Problem> {
     let wanted = request.value.parse(if_match.version()?)?;
-    let result = app.service.end_membership(&admin, &request.write, &user, wanted).await?;
-    Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
+
+    let target = review.target(&app, &admin).await?;
+    let result = target.service().end_membership(&admin, &request.write, &user, wanted).await?;
+    let response = JsonResponse::ok(result, |user| UserBody::for_staff(&user));
+    target.respond(response.version(|user| user.version)).await
 }
 
 /// Undo the last change of a member's dates
@@ -92,7 +98,7 @@ pub(crate) async fn end(
     path = "/api/v1/admin/users/{user}/membership/undo",
     tag = "admin",
     operation_id = "undo_membership_change",
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
+    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = MembershipUndoBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -105,9 +111,14 @@ pub(crate) async fn undo(
     Administrator(admin): Administrator,
     PathText(user): PathText,
     if_match: IfMatch,
+    review: ReviewQuery,
     request: NoBody,
-) -> Result<JsonResponse<MembershipUndoBody>, Problem> {
+) -> Result<Response, Problem> {
     let version = if_match.version()?;
-    let result = app.service.undo_membership_change(&admin, &request.write, &user, version).await?;
-    Ok(JsonResponse::ok(result, |undone| MembershipUndoBody::show(&undone)))
+
+    let target = review.target(&app, &admin).await?;
+    let result =
+        target.service().undo_membership_change(&admin, &request.write, &user, version).await?;
+    let response = JsonResponse::ok(result, |undone| MembershipUndoBody::show(&undone));
+    target.respond(response).await
 }

@@ -4,7 +4,9 @@ pub(crate) mod assignments;
 pub(crate) mod leaving;
 pub(crate) mod my_team;
 pub(crate) mod passes;
+pub(crate) mod pauses;
 pub(crate) mod plans;
+pub(crate) mod review;
 pub(crate) mod teams;
 pub mod wire;
 

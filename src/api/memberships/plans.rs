@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::response::Response;
 use mesto_booking::values::ids::MembershipPlanId;
 
 use super::{
     MonthQuery,
     wire::plan::{AllowanceBody, MembershipPlanBody, MembershipPlanChange, NewMembershipPlan},
 };
+use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
@@ -97,7 +99,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_plan",
     request_body = MembershipPlanChange,
-    params(("plan" = String, Path, description = "The plan's id or name"), IfMatch),
+    params(("plan" = String, Path, description = "The plan's id or name"), IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The plan as it is now", body = MembershipPlanBody),
         (status = 409, description = "`plan_name_taken`"),
@@ -109,14 +111,17 @@ pub(crate) async fn change(
     Administrator(admin): Administrator,
     PathText(plan): PathText,
     if_match: IfMatch,
+    review: ReviewQuery,
     request: Json<MembershipPlanChange>,
-) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
+) -> Result<Response, Problem> {
     let wanted = request.value.parse()?;
     let version = if_match.version()?;
+
+    let target = review.target(&app, &admin).await?;
     let saved =
-        app.service.save_plan(&admin, &request.write, Some(&plan), &wanted, version).await?;
+        target.service().save_plan(&admin, &request.write, Some(&plan), &wanted, version).await?;
     let response = JsonResponse::ok(saved, |plan| MembershipPlanBody::show(&plan));
-    Ok(response.version(|plan| plan.version))
+    target.respond(response.version(|plan| plan.version)).await
 }
 
 /// Delete a membership plan

@@ -3,9 +3,12 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::response::Response;
 use mesto_booking::values::ids::TeamId;
 
+use super::wire::leaving::TeamEndRequest;
 use super::wire::team::{NewTeam, TeamBody, TeamPatch};
+use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
@@ -92,7 +95,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_team",
     request_body = TeamPatch,
-    params(("team" = String, Path, description = "The team's id or name"), IfMatch),
+    params(("team" = String, Path, description = "The team's id or name"), IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The team as it is now", body = TeamBody),
         (status = 409, description = "`team_name_taken`"),
@@ -104,13 +107,17 @@ pub(crate) async fn change(
     Administrator(admin): Administrator,
     PathText(team): PathText,
     if_match: IfMatch,
+    review: ReviewQuery,
     request: Json<TeamPatch>,
-) -> Result<JsonResponse<TeamBody>, Problem> {
+) -> Result<Response, Problem> {
     let wanted = request.value.parse()?;
     let version = if_match.version()?;
+
+    let target = review.target(&app, &admin).await?;
     let saved =
-        app.service.save_team(&admin, &request.write, Some(&team), &wanted, version).await?;
-    Ok(JsonResponse::ok(saved, |team| TeamBody::show(&team)).version(|team| team.version))
+        target.service().save_team(&admin, &request.write, Some(&team), &wanted, version).await?;
+    let response = JsonResponse::ok(saved, |team| TeamBody::show(&team));
+    target.respond(response.version(|team| team.version)).await
 }
 
 /// Delete a team
@@ -133,4 +140,37 @@ pub(crate) async fn delete(
 ) -> Result<NoContent, Problem> {
     let index = app.service.delete_team(&admin, &request.write, &team).await?;
     Ok(NoContent { index })
+}
+
+/// End a team
+///
+/// The team ends with the day `until`, and so do its people's memberships and assigned desks. Those who leave earlier keep their
+/// date, and those who move to another team stay members. Sending another date moves the end. After a 503, send the request again.
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/teams/{team}/end",
+    tag = "admin",
+    operation_id = "end_team",
+    request_body = TeamEndRequest,
+    params(("team" = String, Path, description = "The team's id or name"), IfMatch, ReviewQuery),
+    responses(
+        (status = 200, description = "The team as it is now", body = TeamBody),
+        (status = 409, description = "`month_closed`, `upgrade_pending`"),
+        (status = 412, description = "`version_mismatch`"),
+    ),
+)]
+pub(crate) async fn end(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(team): PathText,
+    if_match: IfMatch,
+    review: ReviewQuery,
+    request: Json<TeamEndRequest>,
+) -> Result<Response, Problem> {
+    let end = request.value.parse(if_match.version()?)?;
+
+    let target = review.target(&app, &admin).await?;
+    let result = target.service().end_team(&admin, &request.write, &team, end).await?;
+    let response = JsonResponse::ok(result, |team| TeamBody::show(&team));
+    target.respond(response.version(|team| team.version)).await
 }

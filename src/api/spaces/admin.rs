@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::response::Response;
 use mesto_booking::model::spaces::room::RoomChange;
 use mesto_booking::values::ids::SpaceId;
 use mesto_service::use_cases::bookings::channel::Channel;
@@ -12,6 +13,7 @@ use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
     SpaceDocument, show_toml,
 };
+use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
@@ -279,7 +281,7 @@ pub(crate) async fn show_desk(
     tag = "admin",
     operation_id = "change_desk",
     request_body = DeskSwitch,
-    params(("id" = String, Path, description = "The desk's id")),
+    params(("id" = String, Path, description = "The desk's id"), ReviewQuery),
     responses(
         (status = 200, description = "The desk as it is now", body = DeskBody),
         (status = 409, description = "`archived`, `month_closed`"),
@@ -289,14 +291,16 @@ pub(crate) async fn switch_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
+    review: ReviewQuery,
     request: Json<DeskSwitch>,
-) -> Result<JsonResponse<DeskBody>, Problem> {
+) -> Result<Response, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let room = request.value.of_room()?;
     let changes_room = room != RoomChange::default();
 
     // A request is one write, so it either changes a room, or assigns or switches a desk.
-    let service = &app.service;
+    let target = review.target(&app, &admin).await?;
+    let service = target.service();
     let write = &request.write;
 
     let wanted = request.value.of_desk()?;
@@ -320,7 +324,8 @@ pub(crate) async fn switch_desk(
         }
     };
 
-    Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
+    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk));
+    target.respond(response.version(|desk| desk.version)).await
 }
 
 /// Create or replace a space

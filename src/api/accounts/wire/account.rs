@@ -16,6 +16,7 @@ use super::{
     credentials::{ApiTokenBody, EmailTokenBody, OpenSessionBody, TotpBody},
     settings::InviteBody,
 };
+use crate::memberships::wire::review::DatesBody;
 use crate::{
     bookings::wire::{
         booking::{BookingBody, optional},
@@ -197,6 +198,8 @@ pub struct UserBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date)]
     pub membership_until: Option<String>,
+    /// The pauses of the membership, in order.
+    pub pauses: Vec<DatesBody>,
     /// The user's customer number; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub customer_ref: Option<String>,
@@ -444,6 +447,7 @@ impl UserBody {
             }),
             team_from: text_of(team_dates.from),
             team_until: text_of(team_dates.until),
+            pauses: user.pauses().into_iter().map(DatesBody::show).collect(),
             membership_until: text_of(user.membership_until()),
             customer_ref: text_of(user.customer_ref.as_ref()),
             team: user.team().map(|team| team.to_string()),

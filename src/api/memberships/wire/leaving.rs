@@ -1,7 +1,8 @@
-//! Request and response bodies of the end of a membership.
+//! Request and response bodies of the end of a membership or a team.
 
 use mesto_service::Failure;
 use mesto_service::use_cases::memberships::leaving::{Leaving, MembershipEnd, Undone};
+use mesto_service::use_cases::memberships::team_ending::TeamEnd;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -17,6 +18,21 @@ pub struct MembershipEndRequest {
     #[schema(format = Date, example = "2027-03-31")]
     pub until: String,
     /// Also cancels the member's later bookings and series, and their guests'; `false` if left out. Bookings that stay are not charged.
+    #[serde(default)]
+    pub cancel_bookings: Option<bool>,
+}
+
+/// The end of a team.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TeamEndRequest {
+    /// The last local day, which is included.
+    #[schema(format = Date, example = "2027-03-31")]
+    pub until: String,
+    /// Also ends its people's memberships; `true` if left out. With `false` they keep their own plans and desks.
+    #[serde(default)]
+    pub end_members: Option<bool>,
+    /// Also cancels their later bookings that nothing covers any more; `false` if left out.
     #[serde(default)]
     pub cancel_bookings: Option<bool>,
 }
@@ -58,6 +74,19 @@ impl MembershipEndRequest {
         let until = fields.parse("/until", self.until.trim());
         let cancel_bookings = self.cancel_bookings == Some(true);
         fields.finish(until.map(|until| MembershipEnd { until, cancel_bookings, expected_version }))
+    }
+}
+
+impl TeamEndRequest {
+    pub fn parse(&self, expected_version: Option<u32>) -> Result<TeamEnd, Failure> {
+        let mut fields = Fields::new();
+        let until = fields.parse("/until", self.until.trim());
+        Ok(TeamEnd {
+            until: fields.finish(until)?,
+            end_members: self.end_members != Some(false),
+            cancel_bookings: self.cancel_bookings == Some(true),
+            expected_version,
+        })
     }
 }
 

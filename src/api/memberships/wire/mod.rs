@@ -5,5 +5,7 @@ pub mod assignment;
 pub(crate) mod dates;
 pub mod leaving;
 pub mod pass;
+pub mod pause;
 pub mod plan;
+pub mod review;
 pub mod team;

@@ -106,7 +106,7 @@ impl StatementBody {
 }
 
 impl StatementLineBody {
-    fn show(row: StatementRow<'_>) -> Self {
+    pub(crate) fn show(row: StatementRow<'_>) -> Self {
         Self {
             payer: row.payer.to_string(),
             team: row.team.map(str::to_owned),
