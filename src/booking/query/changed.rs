@@ -81,9 +81,7 @@ impl Changed {
             return;
         }
 
-        self.add_members(keys::MEMBER_OF_TEAM.all_of(after, id));
-        self.add_members(keys::FUTURE_MEMBER.all_of(after, id));
-        self.add_members(keys::FORMER_MEMBER.all_of(after, id).iter().map(|former| former.user));
+        self.add_members(super::members_at_any_time(after, id));
 
         // A zone that is kept for one team is closed to everybody else.
         let (_, old_zones) = old.unwrap_or_default();

@@ -11,6 +11,7 @@ use crate::store::{Store, keys};
 use crate::values::ids::{MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId};
 use crate::values::month::Month;
 use crate::values::text::Email;
+use std::collections::BTreeSet;
 
 #[must_use]
 pub fn membership_plan(store: &dyn Store, id: MembershipPlanId) -> Option<MembershipPlan> {
@@ -118,4 +119,14 @@ pub fn former_members(store: &dyn Store, team: TeamId) -> Vec<FormerMember> {
 #[must_use]
 pub fn future_members(store: &dyn Store, team: TeamId) -> Vec<UserId> {
     keys::FUTURE_MEMBER.all_of(store, team)
+}
+
+/// A team's former, present and future members.
+#[must_use]
+pub fn members_at_any_time(store: &dyn Store, team: TeamId) -> BTreeSet<UserId> {
+    let former = former_members(store, team).into_iter().map(|former| former.user);
+    former
+        .chain(keys::MEMBER_OF_TEAM.all_of(store, team))
+        .chain(future_members(store, team))
+        .collect()
 }

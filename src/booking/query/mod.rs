@@ -73,8 +73,8 @@ pub use meetings::{
 };
 pub use memberships::{
     booked_in_month_ms, desks_of_owner, former_members, future_members, has_charges,
-    invitations_of_team, members_of_team, membership_plan, membership_plans, pass, passes,
-    plan_in_month, plan_of_user, team, team_invitation, team_invitations_to, teams,
+    invitations_of_team, members_at_any_time, members_of_team, membership_plan, membership_plans,
+    pass, passes, plan_in_month, plan_of_user, team, team_invitation, team_invitations_to, teams,
 };
 pub use people::{Presence, people};
 pub use presence::is_present_beside;

@@ -15,6 +15,7 @@ use crate::rules::authorization::{host_booked_for, own_booking, user_booked_for}
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::judge::guests::check_room_for;
+use crate::rules::bookings::origin::Origin;
 use crate::rules::bookings::undo;
 use crate::store::keys;
 use crate::values::format::Added;
@@ -115,7 +116,10 @@ impl Applier<'_> {
         }
 
         // The place must pass the rules again, since others may have taken it meanwhile.
-        let admission = Admission::by(self.view(), self.authority()?, old.user);
+        let mut admission = Admission::by(self.view(), self.authority()?, old.user);
+        if old.interval.starts() > self.now() && self.has_undone(old.index) {
+            admission = admission.with_origin(Origin::UndoOfTerms);
+        }
         let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
         check_room_for(self.view(), old.desk, &old)?;
 

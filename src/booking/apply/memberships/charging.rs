@@ -197,6 +197,9 @@ impl Applier<'_> {
                     self.promotion.spend_checks(months * CHECKS_PER_MONTH, 0);
                     // The waitlist is tried when all are settled.
                     for (key, cause) in std::mem::take(&mut self.unsettled) {
+                        if self.save_or_restore_charges(key) {
+                            continue;
+                        }
                         if is_by_date && matches!(whose, AffectedUsers::Plan(_)) {
                             self.settle_and_refund(key, cause, &[]);
                         } else {

@@ -58,7 +58,7 @@ impl Applier<'_> {
         }
 
         let index = self.stamp.index;
-        let entry = UndoableEntry { actor: self.actor, month: self.month(), is_undone: false };
+        let entry = UndoableEntry { actor: self.actor, month: self.month(), undone_until: None };
         keys::UNDOABLE_ENTRY.put(self.store, index, &entry);
         for (former, number) in changed.iter().zip(0..) {
             keys::FORMER_TERMS.put(self.store, (index, number), former);
@@ -163,7 +163,12 @@ pub(super) fn hash(terms: Option<SubjectTerms>) -> [u8; 32] {
     let bytes = match terms {
         Some(SubjectTerms::Member { dates, .. }) => {
             let pauses: Vec<_> = dates.pause_spans().map(|pause| pause.period()).collect();
-            codec::encode(&(periods(&dates.plans), periods(&dates.teams), pauses))
+            codec::encode(&(
+                periods(&dates.plans),
+                periods(&dates.teams),
+                pauses,
+                dates.pause_entries(),
+            ))
         }
         Some(SubjectTerms::Desk(owners)) => codec::encode(&periods(&owners)),
         other => codec::encode(&other),

@@ -92,8 +92,8 @@ impl Applier<'_> {
             MembershipCommand::WithdrawEnd { user, expected_version, .. } => {
                 self.atomically(|applier| applier.withdraw_end(user, expected_version))
             }
-            MembershipCommand::UndoTerms { index, .. } => {
-                self.atomically(|applier| applier.undo_terms(index))
+            MembershipCommand::UndoTerms { index, last_index, .. } => {
+                self.atomically(|applier| applier.undo_terms(index, last_index))
             }
         }
     }

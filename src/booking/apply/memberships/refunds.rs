@@ -4,6 +4,7 @@ use super::charging::CHECKS_PER_MONTH;
 use crate::apply::Applier;
 use crate::model::memberships::charges::{AllowanceKey, AllowanceSource, Cover};
 use crate::model::memberships::saved::SavedDay;
+use crate::query;
 use crate::rules::memberships::balance;
 use crate::rules::memberships::settlement::{self, SettlementCause};
 use crate::rules::memberships::terms::team_grant;
@@ -12,7 +13,6 @@ use crate::store::keys::pending_work::{AffectedUsers, PendingWork, Refund};
 use crate::values::gate;
 use crate::values::ids::{TeamId, UserId};
 use crate::values::month::Month;
-use std::collections::BTreeSet;
 
 impl Applier<'_> {
     /// Settles a member's month, and notes what teams get back.
@@ -82,9 +82,7 @@ impl Applier<'_> {
     /// Settles the present, former and future members who have overage, as many as one entry may.
     pub(in crate::apply) fn pass_on(&mut self, refund: Refund, mut after: Option<UserId>) {
         let Refund { team, month, .. } = refund;
-        let mut users = BTreeSet::from_iter(keys::MEMBER_OF_TEAM.all_of(self.store, team));
-        users.extend(keys::FUTURE_MEMBER.all_of(self.store, team));
-        users.extend(keys::FORMER_MEMBER.all_of(self.store, team).iter().map(|former| former.user));
+        let mut users = query::members_at_any_time(self.store, team);
         users.retain(|user| Some(*user) > after);
 
         for user in users {

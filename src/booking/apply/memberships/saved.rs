@@ -159,6 +159,33 @@ impl Applier<'_> {
         }
     }
 
+    /// Call this before a month is settled for new allowances of a plan or a team. It saves the
+    /// charges. If the month had these allowances a moment ago, it also settles it as an Undo, and
+    /// returns `true`.
+    pub(super) fn save_or_restore_charges(&mut self, (user, month): (UserId, Month)) -> bool {
+        if !self.is_enabled(gate::KEEPS_FORMER_TERMS) {
+            return false;
+        }
+
+        // A month without charges has no stored terms, and nothing to save.
+        let terms = settlement::terms_by_history(self.store, user, month);
+        match keys::SETTLED_MONTH.get(self.store, (month, user)) {
+            Some(settled) if settled.terms == terms => return false,
+            Some(_) => self.save_charges(user, month, SavedAction::NewTerms),
+            None => {}
+        }
+
+        let index = self.stamp.index;
+        let is_undone = |change: &SavedChange| {
+            change.index < index && change.action == SavedAction::NewTerms && change.terms == terms
+        };
+        let is_undo = self.saved_changes(user, month).iter().any(is_undone);
+        if is_undo {
+            self.settle_undoing((user, month), SettlementCause::NewTerms, is_undone);
+        }
+        is_undo
+    }
+
     /// Settles a month after a change of its member's plan or team.
     pub(super) fn settle_new_terms(&mut self, (user, month): (UserId, Month)) {
         let terms = settlement::terms_by_history(self.store, user, month);

@@ -23,10 +23,10 @@ const TOO_LATE: Refusal = Refusal::Invalid(Invalid::TooLateToUndo);
 impl Applier<'_> {
     /// Restores all terms that the entry at `index` has changed. A repeat changes nothing. It
     /// writes even if it refuses, so it must run atomically.
-    pub(super) fn undo_terms(&mut self, index: u64) -> Result<Outcome, Refusal> {
+    pub(super) fn undo_terms(&mut self, index: u64, last_index: u64) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut entry = keys::UNDOABLE_ENTRY.get(self.store, index).ok_or(TOO_LATE)?;
-        if entry.is_undone {
+        if entry.undone_until.is_some() {
             return Ok(Outcome::Done);
         }
 
@@ -43,9 +43,15 @@ impl Applier<'_> {
             self.restore_terms(former)?;
         }
 
-        entry.is_undone = true;
+        entry.undone_until = Some(last_index.min(self.stamp.index));
         keys::UNDOABLE_ENTRY.put(self.store, index, &entry);
         Ok(Outcome::Done)
+    }
+
+    /// Whether the entry at `index` is part of a change that the caller has made and undone.
+    pub(in crate::apply) fn has_undone(&self, index: u64) -> bool {
+        let nearest = keys::UNDOABLE_ENTRY.newest(self.store, Some(index + 1), 1).pop();
+        nearest.is_some_and(|entry| entry.actor == self.actor && Some(index) <= entry.undone_until)
     }
 
     fn restore_terms(&mut self, former: FormerTerms) -> Result<(), Refusal> {

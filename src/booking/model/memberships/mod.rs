@@ -127,5 +127,11 @@ pub enum MembershipCommand {
     WithdrawEnd { since: Since<11>, user: UserId, expected_version: Option<u32> },
     /// Restores the terms that the log entry at `index` has changed, unless they have changed
     /// again. It restores no booking. Operator and admins.
-    UndoTerms { since: Since<11>, index: u64 },
+    UndoTerms {
+        since: Since<11>,
+        index: u64,
+        /// The last log index of the whole change. The caller may restore the bookings that it
+        /// cancelled, whatever the allowances are.
+        last_index: u64,
+    },
 }

@@ -17,7 +17,8 @@ pub(crate) struct UndoableEntry {
     pub(crate) actor: Actor,
     /// The month in which its new allowances began. Its Undo may come in the next one.
     pub(crate) month: Month,
-    pub(crate) is_undone: bool,
+    /// Set once it is undone: the last log index of the change that it was a part of.
+    pub(crate) undone_until: Option<u64>,
 }
 
 /// Something that has terms. An Undo restores them in this order, so that a desk sees its owner's

@@ -29,6 +29,9 @@ pub enum Origin {
     },
     /// A booking that returns to the place that it has just left.
     Undo,
+    /// A booking that a change of terms has cancelled, when that change is undone. It stood under
+    /// these terms before, so only its place is judged.
+    UndoOfTerms,
     Import,
     /// An imported booking that has ended, at a desk that is out of service now.
     PastImport,
@@ -115,12 +118,14 @@ impl Origin {
             Self::Latecomer { by_staff: false } => (late,   Always,  Never,   Never,   true,  false,  false),
             Self::Latecomer { by_staff: true } => (late,    Always,  Never,   Never,   false, false,  false),
             Self::Undo                         => (late,    Never,   Never,   Never,   false, false,  false),
+            Self::UndoOfTerms                  => (visits,  Always,  Never,   ByRules, false, false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
             Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),
             Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),
             Self::Public                       => (all,     Never,   Always,  Always,  false, true,   false),
         };
-        let exceeds_allowances = matches!(self, Self::StaffWithOverage | Self::Visit);
+        let exceeds_allowances =
+            matches!(self, Self::StaffWithOverage | Self::Visit | Self::UndoOfTerms);
 
         Policy {
             rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer,

@@ -3,8 +3,6 @@
 //! A team may be of any size, so each member is a command of their own. A repeat of the request
 //! finishes what a failure has left.
 
-use std::collections::BTreeSet;
-
 use mesto_booking::model::accounts::account::{User, UserStatus};
 use mesto_booking::model::memberships::team::{Team, TeamChange};
 use mesto_booking::model::memberships::timeline::{Period, Status};
@@ -121,10 +119,7 @@ impl Service {
 }
 
 fn leavers(view: &ReadView<'_>, team: &Team, end: TeamEnd) -> Vec<Leaver> {
-    let mut ids: BTreeSet<_> = query::future_members(view.store, team.id).into_iter().collect();
-    ids.extend(query::members_of_team(view.store, team.id).iter().map(|user| user.id));
-    ids.extend(query::former_members(view.store, team.id).iter().map(|former| former.user));
-
+    let ids = query::members_at_any_time(view.store, team.id);
     let users = ids.into_iter().filter_map(|id| query::user(view.store, id));
     users
         .filter(|user| user.status != UserStatus::Erased)

@@ -9,7 +9,8 @@ use mesto_booking::values::month::Month;
 use super::MonthChange;
 use super::compare::Comparison;
 use crate::shared::ReadView;
-use crate::use_cases::statements::read::{PayerStatement, payer_statement};
+use crate::use_cases::statements::itemised::as_in_statement;
+use crate::use_cases::statements::read::PayerStatement;
 
 impl Comparison<'_> {
     pub(super) fn months(&self, payer: Payer) -> Vec<MonthChange> {
@@ -60,7 +61,8 @@ impl MonthChange {
 
 /// A payer's statement without its itemised rows, which a review does not show.
 fn lines(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<PayerStatement> {
-    let mut statement = payer_statement(view, payer, month)?;
+    let mut statement = as_in_statement(view, payer, month)?;
     statement.figures.rows = Vec::new();
+    statement.members.clear();
     Some(statement)
 }

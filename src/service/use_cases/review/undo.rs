@@ -91,7 +91,11 @@ impl Service {
 
         // Colleagues share a team's time, so their charges come back only in the reverse order.
         for index in entries.into_iter().rev() {
-            let undo = command(MembershipCommand::UndoTerms { since: Since, index });
+            let undo = command(MembershipCommand::UndoTerms {
+                since: Since,
+                index,
+                last_index: *token.0.end(),
+            });
             last = self.propose(admin.actor(), write, undo).await?.index;
         }
         Ok(last)

@@ -2,9 +2,12 @@
 
 use mesto_booking::model::statements::itemised::Row;
 use mesto_booking::model::statements::line::{Item, Line, Payer};
+use mesto_booking::query;
 use mesto_booking::rules::statements::itemised::shared;
+use mesto_booking::values::month::Month;
 
-use super::read::{PayerStatement, Statement};
+use super::read::{PayerStatement, Statement, payer_statement};
+use crate::shared::ReadView;
 
 /// A part of a line. Quantities are in hundredths of its unit, and add up to the line's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,6 +60,31 @@ impl RunningSum {
         self.0 += quantity;
         line.hundredths(self.0) - before
     }
+}
+
+/// One payer's part of a month, exactly as the whole statement has it.
+pub(crate) fn as_in_statement(
+    view: &ReadView<'_>,
+    payer: Payer,
+    month: Month,
+) -> Option<PayerStatement> {
+    let own = payer_statement(view, payer, month)?;
+
+    // Among several spaces, a team's line has the one in which its members have booked.
+    let lacks_space =
+        |line: &Line| line.unit.is_some() && line.space.is_none() && line.used + line.overage > 0;
+    let team = match payer {
+        Payer::Team(team) if own.figures.lines.iter().any(lacks_space) => team,
+        _ => return Some(own),
+    };
+
+    let mut statement = Statement::empty(view, month);
+    statement.entries.push(own);
+    for user in query::members_at_any_time(view.store, team) {
+        statement.entries.extend(payer_statement(view, Payer::Member(user), month));
+    }
+    statement.itemise_teams();
+    statement.entries.into_iter().next()
 }
 
 impl Statement {

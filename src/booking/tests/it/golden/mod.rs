@@ -23,6 +23,7 @@ mod limits;
 mod mail_outage;
 mod meetings;
 mod memberships;
+mod pauses;
 mod people;
 mod privacy_and_removal;
 mod reviews;

@@ -9,7 +9,7 @@ use mesto_booking::model::memberships::terms::MembershipChange;
 use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
 use mesto_booking::model::statements::codes::CodesChange;
 use mesto_booking::model::statements::{Correction, StatementCommand};
-use mesto_booking::values::format::{Added, Since};
+use mesto_booking::values::format::{Added, NEWEST, Since};
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::month::Month;
 use mesto_booking::{Actor, Command, Outcome, Refusal};
@@ -19,7 +19,7 @@ use crate::{
     world::{World, hour, local_of, moment},
 };
 
-fn day(number: u64) -> DayStart {
+pub(crate) fn day(number: u64) -> DayStart {
     let at = moment(number, 0);
     DayStart { date: local_of(at).date, at }
 }
@@ -39,8 +39,8 @@ fn end(user: UserId, end: DayStart) -> Command {
     })
 }
 
-pub(crate) fn world() -> World {
-    let mut world = World::new();
+pub(crate) fn world(format: u32) -> World {
+    let mut world = World { format, ..World::new() };
     let (_, _, desk) = world.make_one_desk();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let staff = Actor::Operator;
@@ -108,4 +108,46 @@ pub(crate) fn world() -> World {
     world.must(staff, membership(undo));
     world.must(staff, end(anna, day(50)));
     world
+}
+
+/// Goes on with a pause that is shortened, an Undo, and an end that is withdrawn.
+pub(crate) fn world_with_pauses() -> World {
+    let mut world = world(NEWEST);
+    let user = world.register("clara");
+    let staff = Actor::Operator;
+    let expected_version = None;
+
+    world.must(staff, membership(pause(user)));
+    world.must(
+        staff,
+        membership(MembershipCommand::Resume {
+            since: Since,
+            user,
+            day: day(55),
+            expected_version,
+        }),
+    );
+    let index = world.index;
+    world.must(
+        staff,
+        membership(MembershipCommand::UndoTerms { since: Since, index, last_index: index }),
+    );
+
+    world.must(staff, end(user, day(70)));
+    world.must(
+        staff,
+        membership(MembershipCommand::WithdrawEnd { since: Since, user, expected_version }),
+    );
+    world
+}
+
+pub(crate) fn pause(user: UserId) -> MembershipCommand {
+    MembershipCommand::Pause {
+        since: Since,
+        user,
+        start: day(50),
+        end: day(60),
+        cancel_bookings: true,
+        expected_version: None,
+    }
 }

@@ -51,7 +51,7 @@ pub(super) fn worlds() -> [(String, World); 16] {
         ("the front desk's undo and a new address", front_desk()),
         ("a review and the index of history", review()),
         ("statements", super::statements::world(NEWEST)),
-        ("membership dates", super::dates::world()),
+        ("membership dates", super::dates::world_with_pauses()),
         ("changes of a rolling series", super::series::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
