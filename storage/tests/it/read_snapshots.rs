@@ -47,6 +47,11 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
             }
         }
         assert!(entries == frozen, "the read snapshot is what was there when it began");
+        for key in frozen.keys().chain(model.keys()) {
+            assert_eq!(snapshot.get(key).expect("it can be read").as_ref(), frozen.get(key));
+        }
+        let last = snapshot.scan(&[], &[], Direction::Descending, 5).expect("it can be read");
+        assert!(last.into_iter().eq(frozen.clone().into_iter().rev().take(5)));
         assert_eq!(snapshot.digest(), digest_of(&frozen));
         assert_eq!(snapshot.applied(), &applied(frozen_index));
         drop(snapshot);

@@ -66,6 +66,7 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     2 memberships::reach_month_end,
     6 dates::change_dates,
     3 dates::end_membership,
+    3 dates::pause_membership,
     3 dates::weigh_room,
     6 dates::correct_booking,
     3 dates::leave_long_booking,

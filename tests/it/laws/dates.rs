@@ -5,6 +5,7 @@ use jiff::{ToSpan, civil::Date};
 use mesto_booking::Interval;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_service::{Admin, Context, Write};
 use serde_json::{Value, json};
 
 use super::{
@@ -87,7 +88,12 @@ pub(super) async fn end_membership(world: &mut World) -> Checked {
     let is_free = |line: &String| line.ends_with(" 0");
     Law::Totals.require(lines.iter().all(is_free), "a leaver is invoiced", &file.text)?;
 
-    if !world.rng.one_in(5) {
+    if world.rng.one_in(3) {
+        let write = Write::unkeyed(&Context::new("law"));
+        let withdrawn =
+            world.app.service.withdraw_end(&Admin::Operator, &write, &email(who), None).await;
+        Law::GivingBack.require(withdrawn.is_ok(), "an end cannot be withdrawn", withdrawn)?;
+    } else if !world.rng.one_in(4) {
         let undone = world.call("operator", format!("POST {path}/undo"), Value::Null).await?;
         Law::GivingBack.require(
             undone.status.is_success(),
@@ -96,6 +102,48 @@ pub(super) async fn end_membership(world: &mut World) -> Checked {
         )?;
     }
     Ok(())
+}
+
+/// A paused member books nothing but their own desk. The pause is then undone or withdrawn, or
+/// runs its course.
+pub(super) async fn pause_membership(world: &mut World) -> Checked {
+    let who = world.pick_member();
+    let path = format!("/admin/users/{}/membership", email(who));
+    let from = pick_date(world);
+    let until = from + 4.days();
+    let body = json!({"from": from.to_string(), "until": until.to_string(), "cancel_bookings": world.rng.chance(0.5)});
+
+    let pauses = world.user(who).pauses();
+    let applied = world.app.service.replica().applied();
+    let first_index = *applied.borrow() + 1;
+    world.may_add_excess = true;
+    world.call("operator", format!("POST {path}/pause"), body).await?;
+    if world.user(who).pauses() == pauses {
+        return Ok(());
+    }
+    let token = format!("{first_index}-{}", *applied.borrow()).parse().expect("a token");
+
+    let interval = world.pick_interval();
+    let desk = world.pick_desk();
+    let date = world.date_of(interval.starts());
+    if from < date && date < until && desk.assignments().is_empty() {
+        let body = merged(json!({"desk": desk.id.to_string()}), span(interval));
+        let booked = world.call(who, "POST /bookings", body).await?;
+        Law::Rights.require(!booked.status.is_success(), "a paused member books", (who, date))?;
+    }
+
+    match world.rng.below(5) {
+        0 => Ok(()),
+        1 | 2 => world
+            .call("operator", format!("POST {path}/resume"), json!({"from": from.to_string()}))
+            .await
+            .map(drop),
+        _ => {
+            let undone =
+                world.app.service.undo_terms(&Admin::Operator, &Context::new("law"), &token).await;
+            Law::GivingBack.require(world.user(who).pauses() == pauses, "a pause stays", undone)
+        }
+    }
 }
 
 pub(super) async fn weigh_room(world: &mut World) -> Checked {

@@ -8,7 +8,7 @@ use mesto_booking::model::accounts::account::UserStatus;
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::memberships::dates::MembershipDates;
 use mesto_booking::model::memberships::terms::{TeamTerms, Terms};
-use mesto_booking::model::memberships::timeline::Status;
+use mesto_booking::model::memberships::timeline::{Period, Status};
 use mesto_booking::rules::memberships::settlement;
 use mesto_booking::rules::memberships::terms::team_grant;
 use mesto_booking::values::format::Added;
@@ -71,7 +71,7 @@ pub(super) fn follow(world: &mut World) {
                     return settlement::terms(store, user.id, month);
                 }
                 if let Some(dates) = user.dates.as_deref() {
-                    return by_dates(store, dates, month);
+                    return by_dates(store, dates, &user.pauses(), month);
                 }
                 let next = user.next_plan.filter(|next| next.from <= month);
                 let own = next.map_or(user.plan.get(), |next| next.plan);
@@ -111,11 +111,18 @@ pub(super) fn follow(world: &mut World) {
 }
 
 /// The last plan that touches a month gives its allowances, and each team pays for its own days.
-fn by_dates(store: &dyn Store, dates: &MembershipDates, month: Month) -> Terms {
-    if month.dates().all(|date| dates.plans.on(date) == Status::Left) {
+fn by_dates(store: &dyn Store, dates: &MembershipDates, pauses: &[Period], month: Month) -> Terms {
+    let plan_on = |date| {
+        if pauses.iter().any(|pause| pause.contains(date)) {
+            Status::Left
+        } else {
+            dates.plans.on(date)
+        }
+    };
+    if month.dates().all(|date| plan_on(date) == Status::Left) {
         return Terms::default();
     }
-    let own = month.dates().filter_map(|date| dates.plans.on(date).id()).last();
+    let own = month.dates().filter_map(|date| plan_on(date).id()).last();
     let id = own.or(query::settings(store).default_plan.get());
     let plan = id.and_then(|id| query::membership_plan(store, id));
 

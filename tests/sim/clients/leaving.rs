@@ -1,5 +1,8 @@
 //! A membership with dates, from its first day to its end, in an annex.
 
+use mesto_booking::Command;
+use mesto_booking::model::memberships::MembershipCommand;
+use mesto_booking::values::format::Since;
 use serde_json::json;
 
 use super::annex::{Annex, SLOT, call, post};
@@ -57,7 +60,41 @@ impl Client {
         }
 
         self.order(call("POST", &format!("{user}/membership/undo"))).await?;
-        self.require_status(&booking, &token, "active").await
+        self.require_status(&booking, &token, "active").await?;
+
+        self.pause_and_resume(&user, &booking, &token).await?;
+        self.end_company(&team, &member).await
+    }
+
+    /// A pause is reviewed, made and withdrawn, and another one is undone.
+    async fn pause_and_resume(&mut self, user: &str, booking: &str, token: &str) -> Option<()> {
+        let path = format!("{user}/membership/pause");
+        let pause = json!({"from": date(SLOT), "until": date(SLOT + 48), "cancel_bookings": true});
+        let review = self.order(post(&format!("{path}?dry_run=true"), pause.clone())).await?.body;
+        if review["bookings"][0]["id"] != booking {
+            self.clients.shared.fail("leaving", format!("a review lacks {booking}: {review}"));
+        }
+        self.require_status(booking, token, "active").await?;
+
+        self.order(post(&path, pause)).await?;
+        self.require_status(booking, token, "cancelled").await?;
+        self.order(post(&format!("{user}/membership/resume"), json!({"from": date(SLOT)}))).await?;
+        self.require_status(booking, token, "active").await?;
+
+        let later = json!({"from": date(SLOT + 72), "until": date(SLOT + 96)});
+        let index = self.order(post(&path, later)).await?.index?;
+        let command = MembershipCommand::UndoTerms { since: Since, index, last_index: index };
+        self.propose(Command::Membership { since: Since, command }).await
+    }
+
+    /// The member's company leaves, and the member stays after all.
+    async fn end_company(&mut self, team: &str, member: &str) -> Option<()> {
+        let until = date(SLOT + 120);
+        self.order(post(&format!("admin/teams/{team}/end"), json!({"until": until}))).await?;
+
+        let user = member.parse().ok()?;
+        let command = MembershipCommand::WithdrawEnd { since: Since, user, expected_version: None };
+        self.propose(Command::Membership { since: Since, command }).await
     }
 
     async fn require_status(&mut self, booking: &str, token: &str, wanted: &str) -> Option<()> {

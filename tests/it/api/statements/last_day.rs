@@ -102,7 +102,7 @@ async fn a_later_last_day_extends_the_team_and_the_desk_and_restores_bookings() 
 }
 
 #[tokio::test]
-async fn a_last_day_within_a_pause_is_the_last_day() {
+async fn a_last_day_before_a_return_leaves_the_absence_free() {
     let club = with_anna().await;
     succeeded(club.end("anna", "03-15", true).await);
     club.set("anna", json!({"plan": "anna", "plan_from": "2026-06-01"})).await;
@@ -110,7 +110,8 @@ async fn a_last_day_within_a_pause_is_the_last_day() {
         club.read(&format!("users/{}/membership/end?until=2026-04-20", email("anna"))).await;
     assert_eq!(preview["plan"], "anna");
 
-    assert_eq!(succeeded(club.end("anna", "04-20", true).await)["membership_until"], "2026-04-20");
+    assert_eq!(succeeded(club.end("anna", "04-20", true).await)["membership_until"], "2026-03-15");
+    assert_eq!(club.lines_with("04", "anna").await, [""; 0]);
     assert_eq!(club.lines_with("06", "anna").await, [""; 0]);
     succeeded(club.undo_dates("anna").await);
     assert_eq!(club.lines_with("06", "anna plan ").await, ["anna plan 1 06-01.."]);

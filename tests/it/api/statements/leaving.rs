@@ -8,7 +8,7 @@ use crate::api::{
 };
 
 /// Anna has a plan, manages a team, has the desk, and meets in the room every Tuesday.
-async fn with_member() -> (Club, Value) {
+pub(super) async fn with_member() -> (Club, Value) {
     let club = Club::with_front_desk(&["anna", "boris"]).await;
     club.two_weeks_ahead(json!({})).await;
     club.plan("anna", &[days(5, "desk")]).await;
@@ -22,7 +22,7 @@ async fn with_member() -> (Club, Value) {
     (club, series)
 }
 
-async fn later_dates(club: &Club, name: &str) -> Vec<String> {
+pub(super) async fn later_dates(club: &Club, name: &str) -> Vec<String> {
     let list = succeeded(club.call(name, get("/api/v1/bookings")).await);
     let bookings = list["items"].as_array().expect("items").iter();
     let kept = bookings.filter(|booking| booking["status"] != "cancelled");

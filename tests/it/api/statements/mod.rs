@@ -2,6 +2,7 @@
 
 mod closing;
 mod dates;
+mod dry_runs;
 mod exceptions;
 mod invoicing;
 mod last_day;
@@ -10,7 +11,9 @@ mod leaving;
 mod lived_year;
 mod new_terms;
 mod past;
+mod pauses;
 mod sales;
+mod team_ending;
 mod upgrade;
 
 use std::collections::BTreeMap;

@@ -14,7 +14,7 @@ const LAST_DAY: &str = "2026-08-01T00:00:00Z";
 
 impl Owner {
     pub(super) async fn act(&mut self) {
-        match self.rng.below(105) {
+        match self.rng.below(125) {
             0..30 => self.book().await,
             30..36 => self.import().await,
             36..40 => self.cancel().await,
@@ -30,6 +30,7 @@ impl Owner {
             85..86 => self.move_space().await,
             86..89 => drop(self.change_dates().await),
             89..91 => self.correct_booking().await,
+            91..109 => self.review_change().await,
             _ => self.wait().await,
         }
     }
@@ -44,12 +45,12 @@ impl Owner {
         all.into()
     }
 
-    fn pick_member(&mut self) -> String {
+    pub(super) fn pick_member(&mut self) -> String {
         self.rng.pick(&self.members).clone()
     }
 
     /// Often in the hours in which a month has ended in one space only.
-    fn pick_start(&mut self, is_past: bool) -> Timestamp {
+    pub(super) fn pick_start(&mut self, is_past: bool) -> Timestamp {
         let hours = if self.rng.one_in(4) { 30 } else { 24 * 30 };
         let away = self.rng.between(if is_past { 6 } else { 1 }, hours).cast_signed();
         let hour = self.now().as_second() / 3_600 + if is_past { -away } else { away };

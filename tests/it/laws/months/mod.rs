@@ -4,6 +4,7 @@
 //! 2. Each pass and each used hour is on exactly one line of its month, net of corrections. No date
 //!    is charged twice.
 //! 3. An action that is followed by its Undo changes no statement.
+//! 4. The review of a change is the difference that it then makes.
 //!
 //! The owner keeps a book of what was sold, and reads only the API. Accounts are deleted, bookings
 //! become anonymous, members leave teams, history is imported, and the spaces lie 21 hours apart,
@@ -11,6 +12,7 @@
 
 mod actions;
 mod book;
+mod review;
 
 use self::book::Owner;
 
@@ -54,6 +56,7 @@ async fn check_months(first: u64, seeds: u64) {
         "outside_guest",
         "an erased name",
         "a no-show",
+        "a reviewed change is undone",
         "an anonymous booking",
     ];
     let missing =
