@@ -11,6 +11,9 @@
 
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
+#[path = "import/reviews.rs"]
+mod reviews;
+
 use std::fs;
 use std::io::{Cursor, Write as _};
 use std::time::{Duration, Instant};
@@ -122,18 +125,24 @@ async fn meanwhile<T>(
     (result, latencies[latencies.len() * 99 / 100])
 }
 
-/// Whether the bounds were kept.
-async fn imports(rows: usize) -> bool {
+/// A fresh cluster, with the person who books meanwhile and the hours that they can book.
+async fn start() -> (Cluster, Person, impl Iterator<Item = Cell>) {
     let cluster = Cluster::start("").await;
     cluster.space("house", DESKS).await;
     cluster.space("other", 1).await;
     let person = cluster.person("anna").await;
-    let node = cluster.leader().await;
+
     let mut cells = Vec::new();
     for day in 1..360 {
         cells.extend(cluster.cells("other", day, &person.token).await);
     }
-    let mut cells = cells.into_iter();
+    (cluster, person, cells.into_iter())
+}
+
+/// Whether the bounds were kept.
+async fn imports(rows: usize) -> bool {
+    let (cluster, person, mut cells) = start().await;
+    let node = cluster.leader().await;
     let mut are_kept = true;
     for (what, path, file, counted) in [
         ("members", "members", members(rows), "created"),
@@ -246,11 +255,15 @@ async fn run(sizes: &[usize]) {
 }
 
 fn main() {
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    if std::env::args().any(|word| word == "--reviews") {
+        return runtime.block_on(Box::pin(reviews::run()));
+    }
+
     let mut words = std::env::args().skip_while(|word| word != "--rows");
     // Among all benchmarks it has nothing to say; it takes minutes.
     let Some(sizes) = words.nth(1) else { return };
     let size = |size: &str| size.parse().expect("--rows takes numbers");
     let sizes: Vec<usize> = sizes.split(',').map(size).collect();
-    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(Box::pin(run(&sizes)));
 }

@@ -1,0 +1,86 @@
+//! The cost of reviewing a change of terms: an import of all members, and one member's pause.
+
+use std::time::Duration;
+
+use jiff::{Timestamp, ToSpan, civil::Date, tz::TimeZone};
+use mesto_testing::processes::{Cluster, OPERATOR};
+use reqwest::Method;
+use serde_json::json;
+
+use super::{DESKS, MAX_MEMORY_MIB, MAX_P99, csv, meanwhile, start, upload};
+
+const MEMBERS: usize = 3_000;
+const BOOKINGS_OF_MEMBER: usize = 20;
+const MAX_IMPORT_REVIEW: Duration = Duration::from_secs(5);
+const MAX_MEMBER_REVIEW_CPU_MS: f64 = 100.0;
+/// Processor time is counted in ticks, so one review is too short to measure.
+const MEMBER_REVIEWS: u32 = 50;
+
+/// Members in teams of ten, who have had a plan since a day.
+fn members(plan: &str, from: Date) -> Vec<u8> {
+    csv("email,name,plan,plan_from,team", MEMBERS, |n| {
+        format!("member{n}@example.org,Member {n},{plan},{from},Team {}", n / 10)
+    })
+}
+
+/// Every desk on each of 150 days, from three months ago.
+fn bookings(today: Date) -> Vec<u8> {
+    csv("email,desk,start,end", MEMBERS * BOOKINGS_OF_MEMBER, |n| {
+        let day = today - 90.days() + i64::try_from(n / DESKS).expect("it is small").days();
+        format!("member{}@example.org,D-{},{day} 09:00,{day} 17:00", n % MEMBERS, n % DESKS)
+    })
+}
+
+pub(super) async fn run() {
+    let (cluster, person, mut cells) = start().await;
+    let node = cluster.leader().await;
+    let today = TimeZone::UTC.to_datetime(Timestamp::now()).date();
+    for (name, days) in [("Flex", 10), ("Lite", 2)] {
+        let allowances = json!([{"unit": "days", "amount": days, "overage": true}]);
+        let plan = json!({"name": name, "allowances": allowances});
+        assert_eq!(cluster.post(node, "/admin/plans", OPERATOR, &plan).await.status, 201);
+    }
+
+    println!(
+        "| review of {MEMBERS} rows | seconds | more memory, MiB | p99 of other bookings, ms |"
+    );
+    println!("|---|---|---|---|");
+    let mut review = async |what: &str, file: Vec<u8>| {
+        let work = upload(&cluster, node, Method::POST, "imports/members?dry_run=true", file);
+        let (done, p99) = meanwhile((&cluster, node, &person), &mut cells, work).await;
+        let lines = done.body["review"]["months"][0]["after"].as_array().map_or(0, Vec::len);
+        assert!(lines >= MEMBERS, "{} with {lines} lines", done.status);
+
+        let seconds = done.time.as_secs_f64();
+        println!("| {what} | {seconds:.1} | {} | {} |", done.memory_mib, p99.as_millis());
+        done.time < MAX_IMPORT_REVIEW && done.memory_mib < MAX_MEMORY_MIB && p99 < MAX_P99
+    };
+
+    let first_file = members("Flex", today - 90.days());
+    let mut are_kept = review("new members", first_file.clone()).await;
+    for (path, file) in
+        [("imports/members", first_file), ("imports/bookings?space=house", bookings(today))]
+    {
+        let done = upload(&cluster, node, Method::POST, path, file).await;
+        assert_eq!(done.body["problems"], json!([]));
+    }
+    are_kept &= review("another plan for all", members("Lite", today)).await;
+
+    let cpu_ms = member_review_cpu_ms(&cluster, node, today).await;
+    println!("\nOne member's pause: {cpu_ms:.1} ms of processor time");
+    assert!(are_kept && cpu_ms < MAX_MEMBER_REVIEW_CPU_MS, "a bound was missed");
+}
+
+async fn member_review_cpu_ms(cluster: &Cluster, node: u64, today: Date) -> f64 {
+    let until = today + 60.days();
+    let pause =
+        json!({"from": today.to_string(), "until": until.to_string(), "cancel_bookings": true});
+
+    let before_ms = cluster.cpu_ms(node);
+    for n in 0..MEMBER_REVIEWS {
+        let path = format!("/admin/users/member{n}@example.org/membership/pause?dry_run=true");
+        let review = cluster.post(node, &path, OPERATOR, &pause).await.body;
+        assert_eq!(review["bookings"][0]["effect"], "cancelled", "{review}");
+    }
+    (cluster.cpu_ms(node) - before_ms) / f64::from(MEMBER_REVIEWS)
+}
