@@ -296,6 +296,8 @@ pub const LIMITS_ROLLING_SERIES: Gate = Gate(11);
 pub const HAS_PAUSES: Gate = Gate(11);
 /// Whether the days between an end and a return stay free when a last day falls among them.
 pub const KEEPS_ABSENCES: Gate = Gate(11);
+/// Whether a desk that is assigned on a member's last day ends with it in every time zone.
+pub const ENDS_LAST_DAY_ASSIGNMENTS: Gate = Gate(11);
 /// Whether the former terms are kept for the Undo of any change.
 pub const KEEPS_FORMER_TERMS: Gate = Gate(11);
 /// Whether a team that is deleted on the first of a month has ended with the month before.

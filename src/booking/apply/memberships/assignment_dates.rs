@@ -81,7 +81,7 @@ impl Applier<'_> {
         if let Some(Some(owner)) = change.id
             && let Some(end) = self.end_of_membership(owner)
             && change.end.is_none()
-            && change.start.map_or(today, |start| start.date) < end.date
+            && self.begins_before(change.start, today, end)
         {
             take_from(&mut new, owner, desk.id, end);
         }
@@ -100,6 +100,14 @@ impl Applier<'_> {
 
         self.store_owners(desk.clone(), &old, &new);
         Ok(())
+    }
+
+    /// Whether an assignment from `start`, or else from now, begins before the day `end`.
+    fn begins_before(&self, start: Option<DayStart>, today: LocalDate, end: DayStart) -> bool {
+        // That day may have begun at the desk, and not yet where the member books.
+        let is_still_member =
+            self.is_enabled(gate::ENDS_LAST_DAY_ASSIGNMENTS) && self.now() < end.at;
+        start.map_or(today < end.date || is_still_member, |start| start.date < end.date)
     }
 
     fn check_new_owner(&self, owner: UserId, desk: DeskId) -> Result<(), Refusal> {

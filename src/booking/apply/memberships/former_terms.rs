@@ -41,7 +41,12 @@ impl Applier<'_> {
 
         let mut changed = Vec::new();
         for (subject, before) in before {
-            let after = hash(self.terms_of(subject));
+            let after = self.terms_of(subject);
+            if before.is_none() && after.as_ref().is_none_or(is_bare_account) {
+                continue;
+            }
+
+            let after = hash(after);
             if after != hash(before.clone()) {
                 changed.push(FormerTerms { subject, before, after });
             }
@@ -156,6 +161,14 @@ impl Applier<'_> {
             }
         })
     }
+}
+
+/// Whether these are the terms of an account that has never had a plan, a team or an end.
+fn is_bare_account(terms: &SubjectTerms) -> bool {
+    let SubjectTerms::Member { dates, .. } = terms else {
+        return false;
+    };
+    dates.plans == Timeline::new(Status::Without) && dates.teams == Timeline::new(Status::Without)
 }
 
 /// A hash that stays the same while only time passes.

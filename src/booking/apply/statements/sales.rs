@@ -252,10 +252,14 @@ impl Applier<'_> {
         let first = self.month();
         let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
 
-        // A company that leaves with a month is usually deleted on the next morning.
-        let has_left = today.day() == 1 && self.is_enabled(gate::ENDS_DELETED_TEAMS_EARLY);
+        // A company that leaves with a month is usually deleted on the next morning. An earlier
+        // last day would change the line of a month that is over.
+        if today.day() == 1 && self.is_enabled(gate::ENDS_DELETED_TEAMS_EARLY) {
+            keys::DELETED_ON_FIRST.put(self.store, team, &Month::of(today));
+        }
+
         let period = SalesPeriod {
-            until: if has_left { today.previous() } else { Some(today) },
+            until: Some(today),
             ..old.unwrap_or(SalesPeriod { first, from: None, until: None })
         };
 

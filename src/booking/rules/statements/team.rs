@@ -21,6 +21,7 @@ pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth>
 
     let recorded = keys::TEAM_PERIOD.get(store, id).flatten();
     let own = recorded.and_then(|period| with_dates(period, dates)?.line(Item::Team, month));
+    let own = own.filter(|_| keys::DELETED_ON_FIRST.get(store, id) != Some(month));
     if own.is_none() && keys::TEAM_MONTH.get(store, (month, id)).is_none() {
         return None;
     }

@@ -227,6 +227,8 @@ pub(crate) const CLOSED_ROWS: Table<((Month, Payer), u64), Vec<Row>> = Table::ne
 pub(crate) const CORRECTED_FROM: Table<BookingId, BTreeSet<(Payer, Month)>> = Table::new(0x48);
 /// The earliest month to which a sale was backdated.
 pub(crate) const FIRST_BACKDATED: Single<Month> = Single::new(0x47);
+/// The teams that were deleted on the first of a month, and are not invoiced for it.
+pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 /// By log index.
 pub(crate) const UNDOABLE_ENTRY: Table<u64, UndoableEntry> = Table::new(0x4c);
 /// By log index, in the order in which they are restored.

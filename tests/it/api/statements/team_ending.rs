@@ -85,6 +85,6 @@ async fn a_team_that_is_deleted_on_the_first_is_not_invoiced_for_that_month() {
     club.go_to("04-01", 9).await;
 
     succeeded(club.app.send(other("DELETE", "/api/v1/admin/teams/Acme").token(OPERATOR)).await);
-    assert_eq!(club.lines("03").await, ["Acme team 1 03-02..03-31"]);
+    assert_eq!(club.lines("03").await, ["Acme team 1 03-02.."]);
     assert_eq!(club.lines("04").await, [""; 0]);
 }
