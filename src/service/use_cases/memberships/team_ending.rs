@@ -54,11 +54,24 @@ impl Service {
         name: &str,
         end: TeamEnd,
     ) -> Result<Indexed<Team>, Failure> {
-        // The dry run finds a refusal before anybody's terms have changed.
-        if !self.replica.is_dry_run() {
-            self.begin_dry_run(admin).await?.service().end_team(admin, write, name, end).await?;
+        if self.replica.is_dry_run() {
+            return self.end_each(admin, write, name, end).await;
         }
 
+        // The dry run finds a refusal before anybody's terms have changed. A later failure cannot
+        // promise that nothing has happened.
+        self.begin_dry_run(admin).await?.service().end_each(admin, write, name, end).await?;
+        self.end_each(admin, write, name, end).await.map_err(Failure::after)
+    }
+
+    #[boxed]
+    async fn end_each(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+        end: TeamEnd,
+    ) -> Result<Indexed<Team>, Failure> {
         let team = self.team(admin, Consistency::Linearizable, name).await?.value;
         let is_repeat =
             self.stored_reply(write.dedup(self, admin.actor()), write.fingerprint).await?.is_some();

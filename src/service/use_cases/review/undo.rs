@@ -69,7 +69,7 @@ impl Service {
 
         // The dry run finds a refusal before a part of the change is undone.
         self.begin_dry_run(admin).await?.service().undo_entries(admin, &write, token).await?;
-        let index = self.undo_entries(admin, &write, token).await?;
+        let index = self.undo_entries(admin, &write, token).await.map_err(Failure::after)?;
 
         self.undo_bookings(admin, &write, token, index).await.map_err(Failure::after)
     }
