@@ -70,6 +70,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("home.css", STYLE, include_bytes!("assets/home.css")),
     ("sheet.css", STYLE, include_bytes!("assets/sheet.css")),
     ("today.css", STYLE, include_bytes!("assets/today.css")),
+    ("terms.css", STYLE, include_bytes!("assets/terms.css")),
     ("mesto.css", STYLE, include_bytes!("assets/mesto.css")),
     ("admin.css", STYLE, include_bytes!("assets/admin.css")),
     ("request.js", SCRIPT, include_bytes!("assets/request.js")),

@@ -7,7 +7,7 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
-    imports, invites, mail, meetings, memberships, outbox, overview, people, removal, settings,
+    imports, invites, mail, meetings, memberships, outbox, overview, people, removal, review, settings,
     setup, spaces, statements, statistics, today, undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
@@ -104,6 +104,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/invites", invites::create)
         .post("/admin/invites/{id}/remove", invites::remove)
         // Memberships.
+        .post("/admin/undo", review::undo::submit)
         .get("/admin/plans", memberships::plans::list)
         .post("/admin/plans", memberships::plans::create)
         .get("/admin/plans/{plan}", memberships::plans::show)

@@ -3,6 +3,9 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+use std::sync::Arc;
+
+use axum::response::Response;
 use maud::{Markup, html};
 use mesto_api::{
     accounts::wire::settings::{
@@ -19,28 +22,30 @@ use mesto_booking::model::settings::{
 };
 use mesto_booking::values::gate;
 use mesto_booking::values::month::Month;
-use mesto_service::Failure;
+use mesto_service::use_cases::review::{Reviewed, UndoToken};
+use mesto_service::use_cases::settings::SettingsChange;
+use mesto_service::{Failure, Service};
 
 use super::{
     context::AdminContext,
-    form_problem,
+    done, form_problem,
     inputs::{number, require_valid},
     layout::{Section, page},
     mail,
+    review::{self, Heading},
 };
 use crate::{
     PageResult,
     memberships::{month_name, new_terms},
     shared::{
         alert::alert,
-        calls::{read, with_retries},
+        calls::read,
         context::PageContext,
         draft::{Draft, first},
         field::Field,
         form::Form,
         legal_links,
         locale::Language,
-        notice::Notice,
     },
 };
 
@@ -235,24 +240,51 @@ pub(super) fn default_plans(
 
 /// Changes the settings, if they still have the version that the form showed.
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let changed = async {
+    let ctx = &admin_ctx.ctx;
+    let response = async {
         let change = patch_of(&form)?.parse(form.text("version").parse().ok())?;
-        let write = form.write_terms();
-        let service = ctx.service();
-        let call = || service.change_settings(admin, &write, change.clone());
-        with_retries(call).await
+        match save(&admin_ctx, &form, &change).await? {
+            SettingsSaved::NotYet(review) => Ok(review),
+            SettingsSaved::Yes(undo) => {
+                let notice = review::with_undo(done(ctx, "saved"), undo);
+                Ok(notice.at(ctx, "/admin/settings", ""))
+            }
+        }
     };
 
-    match changed.await {
-        Ok(_) => {
-            let notice = Notice::new(ctx.locale.t("admin-done-saved")).named("saved");
-            Ok(notice.at(ctx, "/admin/settings", ""))
-        }
+    match response.await {
+        Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             settings_page(&admin_ctx, Some((&form, &problem))).await
         }
+    }
+}
+
+pub(super) enum SettingsSaved {
+    /// The page with the review of a new default plan.
+    NotYet(Response),
+    /// The Undo restores the default plan, and no other setting.
+    Yes(Option<UndoToken>),
+}
+
+pub(super) async fn save(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    change: &SettingsChange,
+) -> Result<SettingsSaved, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let write = &form.write();
+
+    let change = |service: Arc<Service>| async move {
+        service.change_settings(admin, write, change.clone()).await
+    };
+    match review::run(admin_ctx, form, change).await? {
+        Reviewed::Pending { review, .. } => {
+            let heading = Heading::new(Section::Settings, ctx.locale.t("review-default-plan"));
+            Ok(SettingsSaved::NotYet(review::page(admin_ctx, form, heading, &review).await?))
+        }
+        Reviewed::Saved { undo, .. } => Ok(SettingsSaved::Yes(undo)),
     }
 }
 

@@ -130,7 +130,8 @@ async function show(response, typed) {
   // Without this script the link would lead to an empty form, so it is hidden until now.
   const back = page.querySelector("a[data-back]");
   back?.removeAttribute("hidden");
-  if (back) replaced.push({ title: document.title, main: document.querySelector("#main") });
+  // A review that is shown again takes the place of the first, so that Back still leads to the form.
+  if (back && !document.querySelector("#review")) replaced.push({ title: document.title, main: document.querySelector("#main") });
   showPage(page);
   const heading = document.querySelector("#main h1");
   // The same form with other choices stays where it is.

@@ -45,7 +45,7 @@ fn limit(locale: &Locale, line: &Line) -> String {
 }
 
 /// The subject of a line, such as "Rooms (team)".
-fn subject(locale: &Locale, line: &Line) -> String {
+pub(crate) fn subject(locale: &Locale, line: &Line) -> String {
     let kinds = kinds(locale, line.kinds);
     let note = line.note.clone().unwrap_or_default();
     let named = |what: String| match &line.note {
@@ -105,12 +105,34 @@ fn in_words(locale: &Locale, line: &Line) -> Markup {
     html! {
         (subject(locale, line))
         @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) {
-            ": " (amount(locale, line, line.used))
-        }
-        @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) {
-            " / " (limit(locale, line))
+            ": " (use_in_words(locale, line))
         }
         @if matches!(line.item, Item::TeamShare(_)) { " " (overage(locale, Overage::of([line]))) }
+        (remarks(locale, line))
+    }
+}
+
+/// Such as "8 days / 10 days" for an allowance, and "8 days" for any other line.
+pub(crate) fn use_in_words(locale: &Locale, line: &Line) -> String {
+    let used = amount(locale, line, line.used);
+    match line.item {
+        Item::PlanAllowance | Item::TeamAllowance => format!("{used} / {}", limit(locale, line)),
+        _ => used,
+    }
+}
+
+/// A difference in a correction, with its sign.
+pub(crate) fn signed(locale: &Locale, line: &Line, by: i64) -> String {
+    match by {
+        _ if by == 0 || matches!(line.item, Item::PassGiven(_)) => "–".to_owned(),
+        ..0 => format!("−{}", amount(locale, line, by)),
+        _ => format!("+{}", amount(locale, line, by)),
+    }
+}
+
+/// A line's dates and code, and whether its member is suspended.
+pub(crate) fn remarks(locale: &Locale, line: &Line) -> Markup {
+    html! {
         (dates(locale, line))
         @if let Some(code) = line.code.as_ref() { " " span.tag { (code) } }
         @if line.is_suspended.is_some() { " " span.tag.bad { (locale.t("account-disabled")) } }
@@ -186,12 +208,6 @@ pub(crate) fn corrections<'a>(
     };
     let all = Vec::from_iter(entries.flat_map(of_entry));
 
-    let signed = |line: &Line, by: i64| match by {
-        _ if by == 0 || matches!(line.item, Item::PassGiven(_)) => "–".to_owned(),
-        ..0 => format!("−{}", amount(locale, line, by)),
-        _ => format!("+{}", amount(locale, line, by)),
-    };
-
     let title = locale.t("statement-corrections");
     html! {
         @if !all.is_empty() {
@@ -219,8 +235,8 @@ pub(crate) fn corrections<'a>(
                                     th scope="row" { (payer(entry)) }
                                     td { (month_name(locale, month)) }
                                     td.user-text { (subject(locale, line)) }
-                                    td { (signed(line, line.used)) }
-                                    td { (signed(line, line.overage)) }
+                                    td { (signed(locale, line, line.used)) }
+                                    td { (signed(locale, line, line.overage)) }
                                 }
                             }
                         }

@@ -274,10 +274,14 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
 /// Such as "Mar 2026".
 pub(crate) fn month_name(locale: &Locale, month: Month) -> String {
     let year = 1970 + month.number() / 12;
+    format!("{} {year}", month_alone(locale, month))
+}
+
+/// Such as "Mar".
+pub(crate) fn month_alone(locale: &Locale, month: Month) -> String {
     let number = month.number() % 12 + 1;
     let alone = i18n::translate_if_known(locale.language, &format!("month-{number}-alone"));
-    let name = alone.unwrap_or_else(|| locale.t(&format!("month-{number}-short")));
-    format!("{name} {year}")
+    alone.unwrap_or_else(|| locale.t(&format!("month-{number}-short")))
 }
 
 pub(crate) fn kind_name(locale: &Locale, kind: DeskKind) -> String {

@@ -208,8 +208,9 @@ impl Form {
         }
         let key = format!("page-{}", &hasher.finalize().to_hex()[..40]);
 
+        let is_postponed = self.first(TERMS_FROM) == Some(NEXT_MONTH);
         Write {
-            terms_start: TermsStart::ThisMonth,
+            terms_start: if is_postponed { TermsStart::NextMonth } else { TermsStart::ThisMonth },
             context: self.context.clone(),
             key: IdempotencyKey::parse(&key),
             fingerprint: Fingerprint::of(&[b"POST", self.path.as_bytes(), canonical.as_bytes()]),

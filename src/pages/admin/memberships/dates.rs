@@ -50,10 +50,14 @@ pub(in crate::admin) fn sent(form: &Form, name: &str) -> Option<Option<String>> 
     form.all(name).first().map(|_| form.optional(name))
 }
 
-/// Such as "from 1 Mar 2027, until 30 Jun 2027"; empty without dates.
+/// Such as "from Mon, 1 Mar", or "Mon, 1 Mar – Wed, 30 Jun"; empty without dates.
 pub(in crate::admin) fn in_words(locale: &Locale, period: Period) -> String {
-    let with_date = |id, date| locale.t_with(id, &[("date", locale.date(date).into())]);
-    let from = period.from.map(|date| with_date("statement-from", date));
-    let until = period.until.map(|date| with_date("pass-until", date));
-    Vec::from_iter(from.into_iter().chain(until)).join(", ")
+    let from = period.from.map(|date| locale.short_date(date));
+    let until = period.until.map(|date| locale.short_date(date));
+    match (from, until) {
+        (Some(from), Some(until)) => format!("{from} – {until}"),
+        (Some(from), None) => locale.t_with("statement-from", &[("date", from.into())]),
+        (None, Some(until)) => locale.t_with("pass-until", &[("date", until.into())]),
+        (None, None) => String::new(),
+    }
 }

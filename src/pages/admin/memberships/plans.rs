@@ -2,9 +2,9 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use std::{collections::BTreeSet, fmt::Display};
+use std::{collections::BTreeSet, fmt::Display, sync::Arc};
 
-use axum::extract::Path;
+use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{
     memberships::wire::plan::MembershipPlanChange,
@@ -14,10 +14,11 @@ use mesto_booking::model::memberships::plan::{
     MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan,
 };
 use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_service::Failure;
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::memberships::new_terms::Owner;
-use mesto_service::use_cases::memberships::plans::SpaceWithHalls;
+use mesto_service::use_cases::memberships::plans::{PlanRequest, SpaceWithHalls};
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::{Failure, Service};
 
 use super::{allowances, dates};
 use crate::{
@@ -27,6 +28,7 @@ use crate::{
         done, form_problem,
         inputs::{number, require_valid, too_many},
         layout::{Section, page},
+        review::{self, Heading},
     },
     memberships::{kind_name, terms, zones},
     shared::{
@@ -229,7 +231,33 @@ pub(super) fn checkboxes(
         .show(ctx, draft.problem())
 }
 
-async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Result<(), Failure> {
+/// Saves the form, or shows its review first.
+async fn save(
+    admin_ctx: &AdminContext,
+    plan: Option<&str>,
+    form: &Form,
+) -> Result<Response, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let request = &request_of(form)?;
+    let write = &form.write();
+    let version = form.text("version").parse().ok();
+
+    let change = |service: Arc<Service>| async move {
+        service.save_plan(admin, write, plan, request, version).await
+    };
+    match review::run(admin_ctx, form, change).await? {
+        Reviewed::Pending { review, value } => {
+            let name = value.value.name.to_string();
+            let title = ctx.locale.t_with("review-change-of", &[("name", name.into())]);
+            review::page(admin_ctx, form, Heading::new(Section::Plans, title), &review).await
+        }
+        Reviewed::Saved { undo, .. } => {
+            Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, "/admin/plans", ""))
+        }
+    }
+}
+
+fn request_of(form: &Form) -> Result<PlanRequest, Failure> {
     let mut wrong = Vec::new();
     let hours = number(form, "hours_per_month", 0..=MAX_HOURS_PER_MONTH, &mut wrong);
     let allowances = allowances::parse_rows(form, &mut wrong);
@@ -246,21 +274,17 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
         allowances: allowances.map(Some),
         code: dates::sent(form, "code"),
     };
-    let request = change.parse()?;
-
-    let write = form.write_terms();
-    let service = admin_ctx.ctx.service();
-    let version = form.text("version").parse().ok();
-    let call = || service.save_plan(&admin_ctx.admin, &write, plan, &request, version);
-    with_retries(call).await.map(|_| ())
+    change.parse()
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let Err(failure) = save(&admin_ctx, None, &form).await else {
-        return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, "/admin/plans", ""));
-    };
-    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-    list_page(&admin_ctx, Some((&form, &problem))).await
+    match save(&admin_ctx, None, &form).await {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            list_page(&admin_ctx, Some((&form, &problem))).await
+        }
+    }
 }
 
 pub(crate) async fn change(
@@ -268,11 +292,13 @@ pub(crate) async fn change(
     Path(plan): Path<String>,
     form: Form,
 ) -> PageResult {
-    let Err(failure) = save(&admin_ctx, Some(&plan), &form).await else {
-        return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, "/admin/plans", ""));
-    };
-    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
-    plan_page(&admin_ctx, &plan, Some((&form, &problem)), None).await
+    match save(&admin_ctx, Some(&plan), &form).await {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            plan_page(&admin_ctx, &plan, Some((&form, &problem)), None).await
+        }
+    }
 }
 
 pub(crate) async fn delete(

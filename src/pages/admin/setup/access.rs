@@ -20,7 +20,7 @@ use crate::{
     admin::{
         context::AdminContext,
         form_problem,
-        settings::{POLICIES, default_plans, patch_of},
+        settings::{self, POLICIES, SettingsSaved, default_plans, patch_of},
     },
     shared::{
         alert::alert,
@@ -110,7 +110,7 @@ async fn step_page(
 }
 
 pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let ctx = &admin_ctx.ctx;
     let saved = async {
         let mut change = patch_of(&form)?.parse(None)?;
         // Anybody can type an address in a domain, so it must be proven.
@@ -122,12 +122,12 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         }
 
         language::adopt(&admin_ctx).await?;
-        let write = form.write_terms();
-        with_retries(|| ctx.service().change_settings(admin, &write, change.clone())).await
+        settings::save(&admin_ctx, &form, &change).await
     };
 
     match saved.await {
-        Ok(_) => Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new())),
+        Ok(SettingsSaved::NotYet(review)) => Ok(review),
+        Ok(SettingsSaved::Yes(_)) => Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             step_page(&admin_ctx, &form.text("space"), Some((&form, &problem))).await

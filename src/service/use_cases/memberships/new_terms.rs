@@ -95,6 +95,15 @@ impl Service {
         Ok(read?.value)
     }
 
+    /// Today's date in the space that is furthest ahead, or in UTC without one. New allowances begin
+    /// with its month.
+    #[must_use]
+    pub fn latest_date(&self) -> LocalDate {
+        let in_spaces = self.read_local(|view| local_dates(view).max());
+        let in_utc = LocalDate::from_days(Instant::from_ms(self.now_ms()).day().number());
+        in_spaces.ok().and_then(|read| read.value).or(in_utc).unwrap_or(LocalDate::LAST)
+    }
+
     /// The month in which new terms begin now. `None` without a space.
     #[must_use]
     pub fn month_of_terms(&self) -> Option<Month> {

@@ -1,0 +1,139 @@
+//! The payers of a review. Those who are affected in the same way are shown together.
+
+use std::collections::HashMap;
+
+use maud::{Markup, html};
+use mesto_booking::values::month::Month;
+use mesto_service::use_cases::review::{PayerChange, Review, TimelineChange, Warning};
+
+use super::table::{self, Detail};
+use crate::admin::memberships::dates;
+use crate::admin::timeline::{self, Window};
+use crate::memberships::{lines::name_or_erased, month_name};
+use crate::shared::context::PageContext;
+use crate::shared::locale::Locale;
+
+/// Up to this many payers are shown with a drawing, and with the lines that stay the same.
+const MAX_DETAILED_PAYERS: usize = 3;
+/// Later groups are folded.
+const MAX_OPEN_GROUPS: usize = 8;
+/// More groups would make a page of several megabytes.
+const MAX_GROUPS: usize = 1_500;
+/// The names of a larger group are folded.
+const MAX_NAMES_IN_HEADING: usize = 3;
+
+/// Some payers, and what changes for each of them.
+struct Group<'a> {
+    payers: Vec<&'a PayerChange>,
+    changes: Markup,
+}
+
+pub(super) fn show(ctx: &PageContext, review: &Review) -> Markup {
+    let locale = &ctx.locale;
+    let groups = groups(ctx, review);
+    let hidden: usize = groups.iter().skip(MAX_GROUPS).map(|group| group.payers.len()).sum();
+    let has_lines = review.payers.iter().any(|payer| !payer.months.is_empty());
+
+    html! {
+        @for (position, group) in groups.iter().take(MAX_GROUPS).enumerate() {
+            @let ids: Vec<_> = group.payers.iter().map(|it| it.payer.to_string()).collect();
+            details.payer open[position < MAX_OPEN_GROUPS] data-payers=(ids.join(" ")) {
+                summary.user-text { (heading(locale, &group.payers)) }
+                @if group.payers.len() > MAX_NAMES_IN_HEADING {
+                    details {
+                        summary { (locale.t("review-all-names")) }
+                        p.user-text { (names(locale, &group.payers)) }
+                    }
+                }
+                (group.changes)
+            }
+        }
+
+        @if hidden > 0 {
+            p.alert { (locale.t_with("review-more-payers", &[("count", hidden.into())])) }
+        } @else {
+            p.fine {
+                (locale.t(if has_lines { "review-no-other-month" } else { "review-no-month" }))
+            }
+        }
+    }
+}
+
+/// The groups, with the changed invoices of existing payers first.
+fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
+    let is_detailed = review.payers.len() <= MAX_DETAILED_PAYERS;
+    let detail = if is_detailed { Detail::AllLines } else { Detail::ChangedLines };
+
+    let mut payers: Vec<_> = review.payers.iter().collect();
+    payers.sort_by_cached_key(|payer| (payer.is_new, !changes_quantities(payer)));
+
+    let mut groups: Vec<Group<'a>> = Vec::new();
+    let mut positions = HashMap::new();
+    for payer in payers {
+        let changes = html! {
+            @if is_detailed && let Some(change) = &payer.timeline { (drawing(ctx, change)) }
+            @for warning in &payer.warnings {
+                p.alert.user-text { (warning_in_words(&ctx.locale, warning)) }
+            }
+            (table::show(&ctx.locale, payer, detail))
+        };
+
+        let position = *positions.entry((payer.is_new, changes.0.clone())).or_insert(groups.len());
+        match groups.get_mut(position) {
+            Some(group) => group.payers.push(payer),
+            None => groups.push(Group { payers: vec![payer], changes }),
+        }
+    }
+    groups
+}
+
+fn changes_quantities(payer: &PayerChange) -> bool {
+    payer.months.iter().any(|month| {
+        let before = month.rows_before().into_iter().map(|row| (row.code, row.quantity));
+        let after = month.rows_after().into_iter().map(|row| (row.code, row.quantity));
+        before.ne(after)
+    })
+}
+
+fn heading(locale: &Locale, payers: &[&PayerChange]) -> Markup {
+    let (named, others) = payers.split_at(payers.len().min(MAX_NAMES_IN_HEADING));
+    html! {
+        (names(locale, named))
+        @if !others.is_empty() {
+            " " (locale.t_with("review-and-more", &[("count", others.len().into())]))
+        }
+        @if payers.iter().all(|payer| payer.is_new) {
+            " " span.tag.free { (locale.t("review-new")) }
+        }
+    }
+}
+
+fn names(locale: &Locale, payers: &[&PayerChange]) -> String {
+    let names: Vec<_> = payers.iter().map(|payer| name_or_erased(locale, &payer.name)).collect();
+    names.join(", ")
+}
+
+/// The member's new timeline, around the days that change.
+fn drawing(ctx: &PageContext, change: &TimelineChange) -> Markup {
+    let today = ctx.service().latest_date();
+    let changed_days = &change.before.steps() ^ &change.after.steps();
+    let first = Month::of(changed_days.first().copied().unwrap_or(today));
+
+    let rows = timeline::rows_of(&ctx.locale, &change.after);
+    timeline::draw(&ctx.locale, &rows, Window::over(first, &changed_days), today)
+}
+
+fn warning_in_words(locale: &Locale, warning: &Warning) -> String {
+    match warning {
+        Warning::Unlimited(period) => {
+            locale.t_with("review-unlimited", &[("dates", dates::in_words(locale, *period).into())])
+        }
+        Warning::OverLimit(month) => {
+            locale.t_with("review-over-limit", &[("month", month_name(locale, *month).into())])
+        }
+        Warning::DeskWithoutPlan(desk, day) => locale.t_with(
+            "review-desk-without-plan",
+            &[("desk", desk.clone().into()), ("date", locale.short_date(*day).into())],
+        ),
+    }
+}

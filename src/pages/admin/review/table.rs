@@ -1,0 +1,208 @@
+//! The table of one payer in a review: their dates and each month's lines, before and after.
+
+use maud::{Markup, html};
+use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::statements::line::{Item, Line, Overage};
+use mesto_booking::query::terms::{MemberTimeline, Term};
+use mesto_service::use_cases::review::{MonthChange, PayerChange, TimelineChange};
+use mesto_service::use_cases::statements::read::PayerStatement;
+use mesto_service::use_cases::statements::row::StatementRow;
+
+use crate::admin::memberships::dates;
+use crate::memberships::{lines, month_name};
+use crate::shared::locale::Locale;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Detail {
+    AllLines,
+    ChangedLines,
+}
+
+/// The lines of a month that have one subject, such as "Plan: Flex".
+struct Subject<'a> {
+    name: String,
+    item: &'static str,
+    before: Vec<StatementRow<'a>>,
+    after: Vec<StatementRow<'a>>,
+}
+
+pub(super) fn show(locale: &Locale, payer: &PayerChange, detail: Detail) -> Markup {
+    if payer.months.is_empty() && payer.timeline.is_none() {
+        return html! {};
+    }
+
+    html! {
+        table.dense {
+            thead {
+                tr {
+                    @for id in ["statement-item", "review-before", "review-after"] {
+                        th scope="col" { (locale.t(id)) }
+                    }
+                }
+            }
+            @if let Some(change) = &payer.timeline { (changed_dates(locale, change)) }
+            @for month in &payer.months { (month_rows(locale, month, detail)) }
+        }
+    }
+}
+
+/// The periods that a change takes away, beside those that it adds.
+fn changed_dates(locale: &Locale, TimelineChange { before, after }: &TimelineChange) -> Markup {
+    let kinds = periods_by_kind(locale, before).into_iter().zip(periods_by_kind(locale, after));
+
+    html! {
+        tbody {
+            tr { th.part scope="rowgroup" colspan="3" { (locale.t("review-dates")) } }
+            @for ((label, before), (_, after)) in kinds {
+                @if before != after {
+                    tr {
+                        th scope="row" { (locale.t(label)) }
+                        td.user-text { (only_in(&before, &after)) }
+                        td.user-text { (only_in(&after, &before)) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// A timeline's periods in words, under the message that names their kind.
+fn periods_by_kind(locale: &Locale, timeline: &MemberTimeline) -> [(&'static str, Vec<String>); 5] {
+    let unnamed = |periods: &[Period]| {
+        periods.iter().map(|period| dates::in_words(locale, *period)).collect()
+    };
+    [
+        ("membership-plan", terms_in_words(locale, &timeline.plans)),
+        ("team", terms_in_words(locale, &timeline.teams)),
+        ("person-desk", terms_in_words(locale, &timeline.desks)),
+        ("people-paused", unnamed(&timeline.pauses)),
+        ("terms-ended", unnamed(&timeline.absences)),
+    ]
+}
+
+fn terms_in_words<Id>(locale: &Locale, terms: &[Term<Id>]) -> Vec<String> {
+    let all = terms.iter();
+    all.map(|term| format!("{} {}", term.name, dates::in_words(locale, term.period))).collect()
+}
+
+fn only_in(own: &[String], others: &[String]) -> Markup {
+    let different: Vec<_> = own.iter().filter(|text| !others.contains(text)).collect();
+    html! {
+        @if different.is_empty() { "–" }
+        @for text in different { div { (text) } }
+    }
+}
+
+fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Markup {
+    let first = month_name(locale, change.first);
+    let months = match change.last {
+        Some(last) if last == change.first => first,
+        Some(last) => locale.t_with(
+            "review-months",
+            &[("first", first.into()), ("last", month_name(locale, last).into())],
+        ),
+        None => locale.t_with("review-months-from", &[("first", first.into())]),
+    };
+
+    html! {
+        tbody data-first=(change.first) data-last=[change.last] {
+            tr { th.part scope="rowgroup" colspan="3" { (months) } }
+            @for subject in subjects(locale, change) {
+                @let before = cell(locale, &subject.before);
+                @let after = cell(locale, &subject.after);
+                @let is_same = before.0 == after.0;
+                @if !is_same || detail == Detail::AllLines {
+                    tr.same[is_same] data-item=(subject.item) {
+                        th.user-text scope="row" { (subject.name) }
+                        (before)
+                        (after)
+                    }
+                }
+            }
+            @if let Some((before, after)) = change.before.as_ref().zip(change.after.as_ref()) {
+                (changed_details(locale, before, after))
+            }
+        }
+    }
+}
+
+fn subjects<'a>(locale: &Locale, change: &'a MonthChange) -> Vec<Subject<'a>> {
+    let mut all = Vec::new();
+    for row in change.rows_before() {
+        subject_of(locale, &mut all, &row).before.push(row);
+    }
+    for row in change.rows_after() {
+        subject_of(locale, &mut all, &row).after.push(row);
+    }
+    all
+}
+
+/// Finds the subject of a row, and adds it if it is new.
+fn subject_of<'a, 'b>(
+    locale: &Locale,
+    all: &'b mut Vec<Subject<'a>>,
+    row: &StatementRow<'a>,
+) -> &'b mut Subject<'a> {
+    let mut name = lines::subject(locale, row.line);
+    if let Some(month) = row.line.corrects {
+        let with = [("line", name.into()), ("month", month_name(locale, month).into())];
+        name = locale.t_with("review-correction", &with);
+    }
+
+    let known = all.iter().position(|subject| subject.name == name && subject.item == row.item);
+    let position = known.unwrap_or(all.len());
+    if known.is_none() {
+        all.push(Subject { name, item: row.item, before: Vec::new(), after: Vec::new() });
+    }
+    &mut all[position]
+}
+
+/// `data-quantity` is the amount to invoice, in hundredths.
+fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Markup {
+    let quantity: i64 = rows.iter().map(|row| row.quantity).sum();
+    html! {
+        td data-quantity=(quantity) {
+            @if rows.is_empty() { (locale.t("review-no-line")) }
+            @for row in rows { div { (figures(locale, row.line)) (lines::remarks(locale, row.line)) } }
+        }
+    }
+}
+
+/// Such as "1 month", or "8 h / 8 h +2 h".
+fn figures(locale: &Locale, line: &Line) -> Markup {
+    html! {
+        @if matches!(line.item, Item::PassGiven(_)) {
+            (line.used) " ×"
+        } @else if line.corrects.is_some() {
+            (lines::signed(locale, line, line.used)) ", " (locale.t("statement-overage")) " "
+            (lines::signed(locale, line, line.overage))
+        } @else if line.unit.is_none() {
+            (locale.t_with("review-month-count", &[("count", line.used.into())]))
+        } @else {
+            (lines::use_in_words(locale, line)) " " (lines::overage(locale, Overage::of([line])))
+        }
+    }
+}
+
+/// The columns of a statement that are the same on all lines of a payer, as far as they change.
+fn changed_details(locale: &Locale, before: &PayerStatement, after: &PayerStatement) -> Markup {
+    html! {
+        @for ((label, before), (_, after)) in details(before).into_iter().zip(details(after)) {
+            @if before != after {
+                tr {
+                    th scope="row" { (locale.t(label)) }
+                    td.user-text { (before.unwrap_or("–")) }
+                    td.user-text { (after.unwrap_or("–")) }
+                }
+            }
+        }
+    }
+}
+
+fn details(statement: &PayerStatement) -> [(&'static str, Option<&str>); 3] {
+    [
+        ("name", Some(statement.name())),
+        ("customer-ref", statement.customer_ref().map(|number| number.as_str())),
+        ("team", statement.figures.team.as_ref().map(|(_, name)| name.as_str())),
+    ]
+}

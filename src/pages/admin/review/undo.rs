@@ -1,0 +1,61 @@
+//! The one Undo of a change of terms: its button, and its handler.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use maud::{Markup, html};
+use mesto_service::Failure;
+use mesto_service::use_cases::memberships::restore::Restored;
+use mesto_service::use_cases::review::UndoToken;
+
+use crate::admin::context::AdminContext;
+use crate::shared::calls::with_retries;
+use crate::shared::context::PageContext;
+use crate::shared::form::Form;
+use crate::shared::locale::Locale;
+use crate::shared::notice::Notice;
+use crate::{PageError, PageResult};
+
+const PATH: &str = "/admin/undo";
+const TOKEN: &str = "change";
+
+/// Adds the Undo button, if the change can be undone.
+pub(in crate::admin) fn with_undo(notice: Notice, token: Option<UndoToken>) -> Notice {
+    match token {
+        Some(token) => notice.undo(PATH.to_owned(), [(TOKEN, token.to_string())]),
+        None => notice,
+    }
+}
+
+/// The Undo button, for a page that reports a change itself.
+pub(in crate::admin) fn undo_button(ctx: &PageContext, token: &UndoToken) -> Markup {
+    html! {
+        form.undo method="post" action=(PATH) data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name=(TOKEN) value=(token);
+            button { (ctx.locale.t("notice-undo")) }
+        }
+    }
+}
+
+pub(crate) async fn submit(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let token: UndoToken = form.text(TOKEN).parse()?;
+
+    let undone = with_retries(|| ctx.service().undo_terms(admin, &ctx.context, &token)).await;
+    let notice = match undone {
+        Ok(undone) => Notice::new(summary(&ctx.locale, undone.value)),
+        Err(Failure::Refused(_)) => Notice::refusal(ctx.locale.t("review-undo-refused")),
+        Err(failure) => return Err(PageError::of_form(failure, ctx, &form)),
+    };
+    Ok(notice.back(ctx, "/admin/users"))
+}
+
+fn summary(locale: &Locale, bookings: Restored) -> String {
+    let mut sentences = vec![locale.t("review-undone")];
+    for (id, count) in [("leaving-restored", bookings.restored), ("leaving-lost", bookings.lost)] {
+        if count > 0 {
+            sentences.push(locale.t_with(id, &[("count", count.into())]));
+        }
+    }
+    sentences.join(" ")
+}
