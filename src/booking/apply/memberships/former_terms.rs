@@ -34,7 +34,7 @@ impl Applier<'_> {
 
         let outcome = self.decide(command.clone())?;
 
-        // An import may have created some of its subjects.
+        // The command may have created some of its subjects.
         for subject in self.subjects_of(command) {
             before.entry(subject).or_insert(None);
         }
@@ -110,6 +110,11 @@ impl Applier<'_> {
             MembershipCommand::AssignDesk { desk, .. }
             | MembershipCommand::ChangeDesk { desk, .. } => [Subject::Desk(desk)].into(),
             MembershipCommand::SaveTeam { team: Some(team), .. } => [Subject::Team(team)].into(),
+            MembershipCommand::SaveTeam { team: None, ref change, .. } => {
+                let team =
+                    change.name.as_ref().and_then(|it| keys::TEAM_BY_NAME.get(self.store, it));
+                team.map(Subject::Team).into_iter().collect()
+            }
             MembershipCommand::SavePlan { plan: Some(plan), .. } => [Subject::Plan(plan)].into(),
             _ => BTreeSet::new(),
         }
