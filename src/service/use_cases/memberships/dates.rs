@@ -3,7 +3,6 @@
 use mesto_booking::Refusal;
 use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
 use mesto_booking::model::refusal::Invalid;
-use mesto_booking::query::terms::Term;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::text::TimeZoneName;
 
@@ -25,15 +24,6 @@ impl RequestedDates {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
-    }
-
-    /// These dates as a renewal: if the member has `id` on the first day already, its period keeps
-    /// its own first day. A request would otherwise move that, and drop the months between.
-    #[must_use]
-    pub fn renewing<Id: PartialEq>(self, id: &Id, terms: &[Term<Id>]) -> Self {
-        let mut own = terms.iter().filter(|term| term.id == *id);
-        let running = own.find(|term| self.from.is_some_and(|from| term.period.contains(from)));
-        Self { from: running.and_then(|term| term.period.from).or(self.from), ..self }
     }
 
     /// The change that gives these dates to `id`, or else to the present plan, team or owner.

@@ -8,9 +8,12 @@ pub mod my_team;
 pub mod new_terms;
 pub mod passes;
 pub mod pauses;
+pub mod periods;
+pub mod planned;
 pub mod plans;
 pub mod restore;
 pub mod team_ending;
+pub mod team_members;
 pub mod teams;
 
 use mesto_booking::model::memberships::MembershipCommand;

@@ -3,7 +3,7 @@
 //! A team may be of any size, so each member is a command of their own. A repeat of the request
 //! finishes what a failure has left.
 
-use mesto_booking::model::accounts::account::{User, UserStatus};
+use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::team::{Team, TeamChange};
 use mesto_booking::model::memberships::timeline::{Period, Status};
 use mesto_booking::rules::memberships::implied_dates::dates_of;
@@ -16,6 +16,8 @@ use mesto_booking::{Command, query};
 use super::balances::today_for;
 use super::dates::RequestedDates;
 use super::leaving::MembershipEnd;
+use super::planned::Planned;
+use super::team_members::people_of;
 use super::teams::{MembershipRequest, TeamRequest};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
@@ -87,6 +89,40 @@ impl Service {
         self.save_team(admin, write, Some(name), &request, end.expected_version).await
     }
 
+    /// Takes a team's last day away, and that of everybody who leaves with it.
+    #[boxed]
+    pub async fn withdraw_team_end(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+    ) -> Result<Indexed<Team>, Failure> {
+        let team = self.team(admin, Consistency::Linearizable, name).await?.value;
+
+        for (user, period) in self.read_local(|view| ending_with(view, &team))?.value {
+            let id = user.id.to_string();
+            let write = write.step(user.id);
+            if user.membership_until() == period.until {
+                self.withdraw(admin, &write, &id, Planned::End).await?;
+                continue;
+            }
+
+            let membership = MembershipRequest {
+                team: Some(Some(team.id.to_string())),
+                team_dates: RequestedDates {
+                    from: period.from.or(period.until),
+                    until: Some(None),
+                },
+                ..MembershipRequest::default()
+            };
+            let change = UserChange { membership, ..UserChange::default() };
+            self.change_user(admin, &write, &id, change).await?;
+        }
+
+        let change = TeamChange { until: Added(Some(None)), ..TeamChange::default() };
+        self.save_team(admin, write, Some(name), &TeamRequest { change, zones: None }, None).await
+    }
+
     async fn end_for(
         &self,
         admin: &Admin,
@@ -132,12 +168,23 @@ impl Service {
 }
 
 fn leavers(view: &ReadView<'_>, team: &Team, end: TeamEnd) -> Vec<Leaver> {
-    let ids = query::members_at_any_time(view.store, team.id);
-    let users = ids.into_iter().filter_map(|id| query::user(view.store, id));
-    users
-        .filter(|user| user.status != UserStatus::Erased)
-        .filter_map(|user| leaver(view, team, &user, end))
-        .collect()
+    people_of(view, team).iter().filter_map(|user| leaver(view, team, user, end)).collect()
+}
+
+/// The people whose time in a team ends on its last day, with their dates in it.
+fn ending_with(view: &ReadView<'_>, team: &Team) -> Vec<(User, Period)> {
+    let Some(last_day) = team.dates.and_then(|dates| dates.until) else {
+        return Vec::new();
+    };
+
+    let mut all = Vec::new();
+    for user in people_of(view, team) {
+        let dates = dates_of(view.judged(), &user, Month::of(today_for(view, user.id)));
+        let own = dates.teams.spans().filter(|span| span.status == Status::Has(team.id));
+        let period = own.map(|span| span.period()).find(|period| period.until == Some(last_day));
+        all.extend(period.map(|period| (user, period)));
+    }
+    all
 }
 
 fn leaver(view: &ReadView<'_>, team: &Team, user: &User, end: TeamEnd) -> Option<Leaver> {
