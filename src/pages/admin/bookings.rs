@@ -11,7 +11,6 @@ use mesto_booking::model::bookings::booking::BookingStatus;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::query::StartCursor;
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{DeskId, HallId, SpaceId};
 use mesto_booking::values::text::TimeZoneName;
 use mesto_service::Failure;
 use mesto_service::shared::schedule::at_clock;
@@ -21,7 +20,7 @@ use mesto_service::use_cases::exports::ExportKind;
 
 use super::{
     cancel,
-    context::{AdminContext, StaffContext},
+    context::StaffContext,
     imports,
     layout::{Section, page},
     people,
@@ -340,40 +339,6 @@ pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
 pub(super) fn occupant_name(ctx: &PageContext, listed: &ListedBooking) -> String {
     let own = listed.user.as_ref().map(|user| people::name(ctx, user));
     guest_name(ctx, &listed.shown.details).or(own).unwrap_or_else(|| "–".to_owned())
-}
-
-/// The next bookings in a space, or in one of its halls or at one desk.
-pub(super) async fn ahead(
-    admin_ctx: &AdminContext,
-    space: SpaceId,
-    hall: Option<HallId>,
-    desk: Option<DeskId>,
-) -> Result<Vec<ListedBooking>, Failure> {
-    let wanted = BookingList {
-        space: Some(space.to_string()),
-        hall,
-        desk,
-        user: None,
-        status: Some(BookingStatus::Active),
-        from: None,
-        to: None,
-        order: ListOrder::Start(None),
-        limit: PAGE,
-        approval: None,
-    };
-
-    let service = admin_ctx.ctx.service();
-    let staff = admin_ctx.admin.into();
-    let found = read(|consistency| service.list_bookings(&staff, consistency, &wanted)).await?;
-    let (listed, _next) = found.indexed.value;
-    Ok(listed)
-}
-
-/// Describes a booking, as in "Kate Kim, A-12, Tomorrow, 09:00–17:00".
-pub(super) fn in_words(ctx: &PageContext, listed: &ListedBooking) -> String {
-    let details = &listed.shown.details;
-    let when = ctx.interval(details.booking.interval, &details.time_zone);
-    format!("{}, {}, {when}", occupant_name(ctx, listed), details.desk_label)
 }
 
 /// Renders the bookings. With `spaces`, a column names the space of each.

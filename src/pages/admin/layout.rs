@@ -161,6 +161,21 @@ fn member_search(ctx: &PageContext) -> Markup {
     }
 }
 
+/// The tabs of a page about one thing: each with its path, its message, and whether it is open.
+pub(super) fn sub_pages(
+    ctx: &PageContext,
+    label: &str,
+    tabs: impl IntoIterator<Item = (String, &'static str, bool)>,
+) -> Markup {
+    html! {
+        nav.tabs.sub-pages aria-label=(label) {
+            @for (path, message, is_open) in tabs {
+                a href=(path) aria-current=[is_open.then_some("page")] { (ctx.locale.t(message)) }
+            }
+        }
+    }
+}
+
 /// Links to the same page of the other spaces; nothing if there is one space. `path` takes a slug.
 pub(super) fn space_tabs(
     ctx: &PageContext,

@@ -7,8 +7,8 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
-    imports, invites, mail, meetings, memberships, outbox, overview, people, removal, review, settings,
-    setup, spaces, statements, statistics, today, undo, webhooks,
+    imports, invites, mail, meetings, memberships, outbox, overview, people, removal, review,
+    settings, setup, spaces, statements, statistics, today, undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
@@ -114,15 +114,17 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/spaces/{space}/assignments", memberships::desks::assign)
         .get("/admin/teams", memberships::teams::list)
         .post("/admin/teams", memberships::teams::create)
-        .get("/admin/teams/{team}", memberships::teams::show)
+        .get("/admin/teams/{team}", memberships::team_page::show)
         .post("/admin/teams/{team}", memberships::teams::change)
         .post("/admin/teams/{team}/members", memberships::teams::add_member)
         .post("/admin/teams/{team}/delete", memberships::teams::delete)
-        .get("/admin/users/{user}/membership/end", people::leaving::ask)
-        .post("/admin/users/{user}/membership/end", people::leaving::end)
-        .post("/admin/users/{user}/membership/undo", people::leaving::undo)
-        .post("/admin/users/{user}/passes", people::membership::give_pass)
-        .post("/admin/users/{user}/passes/{pass}/delete", people::membership::remove_pass)
+        .get("/admin/teams/{team}/end", memberships::team_ending::ask)
+        .post("/admin/teams/{team}/end", memberships::team_ending::end)
+        .post("/admin/teams/{team}/keep", memberships::team_ending::withdraw)
+        .get("/admin/users/{user}/membership/{action}", people::terms::ask)
+        .post("/admin/users/{user}/membership/{action}", people::terms::submit)
+        .post("/admin/users/{user}/passes", people::passes::give_pass)
+        .post("/admin/users/{user}/passes/{pass}/delete", people::passes::remove_pass)
         .get("/admin/statement", statements::month::show)
         .post("/admin/statement", statements::month::keep_names)
         .post("/admin/statements/{month}/close", statements::month::close)

@@ -46,6 +46,7 @@ use crate::{
         form::Form,
         legal_links,
         locale::Language,
+        notice::Notice,
     },
 };
 
@@ -246,8 +247,11 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         match save(&admin_ctx, &form, &change).await? {
             SettingsSaved::NotYet(review) => Ok(review),
             SettingsSaved::Yes(undo) => {
-                let notice = review::with_undo(done(ctx, "saved"), undo);
-                Ok(notice.at(ctx, "/admin/settings", ""))
+                let notice = match undo {
+                    Some(_) => Notice::new(ctx.locale.t("default-plan-saved")).named("saved"),
+                    None => done(ctx, "saved"),
+                };
+                Ok(review::with_undo(notice, undo).at(ctx, "/admin/settings", ""))
             }
         }
     };

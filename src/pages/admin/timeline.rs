@@ -85,7 +85,8 @@ pub(super) fn rows_of(locale: &Locale, timeline: &MemberTimeline) -> Vec<Row> {
             plans.push(Bar { name: term.name.clone(), period, kind: BarKind::Main });
         }
     }
-    for (id, periods) in [("people-paused", &timeline.pauses), ("terms-ended", &timeline.absences)] {
+    for (id, periods) in [("people-paused", &timeline.pauses), ("terms-ended", &timeline.absences)]
+    {
         for period in periods {
             plans.push(Bar { name: locale.t(id), period: *period, kind: BarKind::Away });
         }

@@ -201,7 +201,7 @@ fn hours_left(locale: &Locale, allowance: &MemberMonth) -> Option<String> {
 }
 
 /// The sentence about a change of plan that is scheduled for a later date.
-pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<String> {
+fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, plan) = membership.next_plan.as_ref()?;
     let plan = plan.as_ref().map_or_else(|| locale.t("membership-no-plan"), ToString::to_string);
     Some(locale.t_with(
@@ -211,7 +211,7 @@ pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<Str
 }
 
 /// The sentence about a change of team that is scheduled for a later date.
-pub(crate) fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
+fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, team) = membership.next_team.as_ref()?;
     let team = team.as_ref().map_or_else(|| locale.t("team-no-team"), ToString::to_string);
     Some(locale.t_with(

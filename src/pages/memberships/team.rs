@@ -325,7 +325,7 @@ pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write_terms();
+    let write = form.write();
     let id = invitation_id(&id)?;
 
     let accepted = with_retries(|| ctx.service().accept_team_invitation(&caller, &write, id)).await;
@@ -354,14 +354,8 @@ pub(crate) async fn remove_member(
     form: Form,
 ) -> PageResult {
     let caller = ctx.member()?.caller;
-
-    // The days that are over stay with the team, and the member's other charges are not the
-    // manager's to see.
-    let mut write = form.write_terms();
+    let write = form.write();
     let is_postponed = write.terms_start == TermsStart::NextMonth;
-    if !is_postponed {
-        write.terms_start = TermsStart::ThisMonth;
-    }
 
     let removed = with_retries(|| ctx.service().remove_from_team(&caller, &write, &user)).await;
     let id = if is_postponed { "terms-scheduled" } else { "team-removed" };

@@ -55,9 +55,6 @@ impl PageError {
     pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
         let page = match &failure {
             Failure::Overage(uses) => overage::warning(ctx, form, uses),
-            Failure::NewTerms(effects) => {
-                crate::memberships::new_terms::warning(ctx, form, effects)
-            }
             Failure::Questions(open) => questions::page(ctx, form, open),
             Failure::Affects(bookings) => crate::admin::affected::warning(ctx, form, bookings),
             _ => {

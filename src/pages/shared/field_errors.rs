@@ -22,7 +22,7 @@ const GAP: &str = "<!--field errors-->";
 const ERROR_TAG: &str = "<p class=\"wrong";
 
 /// The limits of the domain, with the messages that name them. They all have one error code.
-const LIMITS: [(Invalid, &str); 22] = [
+const LIMITS: [(Invalid, &str); 23] = [
     (Invalid::BlockDesks, "limit-block-desks"),
     (Invalid::BlockLength, "limit-block-length"),
     (Invalid::BulkCancelLength, "limit-cancel-length"),
@@ -32,6 +32,7 @@ const LIMITS: [(Invalid, &str); 22] = [
     (Invalid::MembershipEnded, "limit-membership-ended"),
     (Invalid::NoMembershipChange, "limit-nothing-to-undo"),
     (Invalid::NothingToDate, "limit-nothing-to-date"),
+    (Invalid::NotPaused, "limit-not-paused"),
     (Invalid::DeskCapacity, "limit-desk-capacity"),
     (Invalid::DeskFeatures, "field-features-too-many"),
     (Invalid::DeskPosition, "limit-desk-position"),

@@ -55,8 +55,7 @@ pub(crate) const ANSWER_PREFIX: &str = "answers/";
 pub(crate) const OVERAGE_ACCEPTED: &str = "overage";
 /// The field of a form that has shown whom its edit affects.
 pub(crate) const EDIT_CONFIRMED: &str = "confirmed";
-/// The field that says when a new plan or team begins. Without one of its values, the form has not
-/// shown its warning.
+/// The field that says whether new terms begin with this month or the next.
 pub(crate) const TERMS_FROM: &str = "terms_from";
 pub(crate) const THIS_MONTH: &str = "this";
 pub(crate) const NEXT_MONTH: &str = "next";
@@ -215,19 +214,6 @@ impl Form {
             key: IdempotencyKey::parse(&key),
             fingerprint: Fingerprint::of(&[b"POST", self.path.as_bytes(), canonical.as_bytes()]),
         }
-    }
-
-    /// As [`Self::write`], for a form that changes a plan or a team.
-    #[must_use]
-    pub fn write_terms(&self) -> Write {
-        let terms_start = match self.first(TERMS_FROM) {
-            Some(THIS_MONTH) => TermsStart::ThisMonth,
-            Some(NEXT_MONTH) => TermsStart::NextMonth,
-            other => other
-                .and_then(|text| text.parse().ok())
-                .map_or(TermsStart::AskFirst, TermsStart::Undo),
-        };
-        Write { terms_start, ..self.write() }
     }
 
     fn first(&self, name: &str) -> Option<&str> {

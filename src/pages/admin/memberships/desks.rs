@@ -2,29 +2,33 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
+use std::sync::Arc;
+
+use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, wire::Fields};
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_service::Failure;
+use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::month::Month;
 use mesto_service::use_cases::memberships::assignments::{AssignmentRequest, NewOwner};
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::{Failure, Service};
 
 use super::dates;
 use crate::{
     PageResult,
     admin::{
-        bookings,
         context::AdminContext,
         form_problem,
         layout::{Section, page},
         people,
+        review::{self, Heading},
     },
     shared::{
         alert::alert,
-        calls::{read, with_retries},
+        calls::read,
         context::PageContext,
         field::Field,
         form::Form,
@@ -94,7 +98,6 @@ async fn list_page(
                     }
                 }
             }
-            @if dates::are_offered(ctx) { p.hint { (locale.t("assignment-end-hint")) } }
         }
 
         form.card.stack method="post" action=(action) data-send {
@@ -130,7 +133,7 @@ async fn list_page(
         .show(ctx))
 }
 
-/// Renders an assignment, with a form that ends it on a date or at once.
+/// Renders an assignment, with a form that ends it on a date, or withdraws it before it begins.
 fn row(
     ctx: &PageContext,
     action: &str,
@@ -139,6 +142,10 @@ fn row(
 ) -> Markup {
     let locale = &ctx.locale;
     let last_day = locale.t("last-day");
+
+    let today = ctx.service().latest_date();
+    let has_begun = period.from <= Some(today);
+    let suggested = if has_begun { period.until.or(Month::of(today).dates().last()) } else { None };
 
     html! {
         tr {
@@ -155,7 +162,8 @@ fn row(
                         }
                         label {
                             span.fine { (last_day) " " }
-                            input type="date" name="ending_until" aria-label={ (last_day) ": " (name) };
+                            input type="date" name="ending_until" value=[suggested] required[has_begun]
+                                aria-label={ (last_day) ": " (name) };
                         }
                     }
                     button.small aria-label={ (locale.t("assignment-end")) ": " (name) } {
@@ -177,7 +185,7 @@ pub(crate) async fn assign(
     let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
 
     match set_owner(&admin_ctx, &space, desk, &form).await {
-        Ok(notice) => Ok(notice.at(ctx, form.path(), "")),
+        Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             list_page(&admin_ctx, &space, Some((&form, &problem))).await
@@ -185,53 +193,36 @@ pub(crate) async fn assign(
     }
 }
 
-/// Sets or removes a desk's owner, and returns a notice whose Undo restores the previous one.
+/// Sets or removes a desk's owner, or shows the review of that first.
 async fn set_owner(
     admin_ctx: &AdminContext,
     space: &str,
     desk: DeskId,
     form: &Form,
-) -> Result<Notice, Failure> {
+) -> Result<Response, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let service = ctx.service();
     let staff = (*admin).into();
-    let whole =
-        read(|consistency| service.managed_space(&staff, consistency, space)).await?.indexed.value;
-    let before = whole
-        .halls
-        .iter()
-        .flat_map(|(_, desks)| desks)
-        .find(|candidate| candidate.id == desk)
-        .ok_or(Failure::NotFound("desk"))?;
+    let found = read(|consistency| ctx.service().managed_space(&staff, consistency, space)).await?;
+    let mut desks = found.indexed.value.halls.iter().flat_map(|(_, desks)| desks);
+    let stored = desks.find(|candidate| candidate.id == desk).ok_or(Failure::NotFound("desk"))?;
 
-    let request = request_of(ctx, form, before).await?;
-    let write = form.write();
-    let after = with_retries(|| service.assign_desk(admin, &write, desk, &request)).await?.value;
-
-    // The notice names the new owner, or else the one whose assignment ends.
-    let is_ending = form.all("assigned_to").is_empty();
-    let changed = changed_assignment(before, &after, is_ending).or(before.owner());
-    let owners = Vec::from_iter(changed.or(after.owner()));
-    let owners = read(|consistency| service.owners(admin, consistency, &owners)).await?;
-    let name = owners.indexed.value.iter().flatten().next().map(|user| people::name(ctx, user));
-    let arguments =
-        [("name", name.unwrap_or_default().into()), ("desk", after.label.to_string().into())];
-
-    let id = match (is_ending, request.dates.until.is_some()) {
-        (false, _) => "notice-assigned",
-        (true, false) => "notice-unassigned",
-        (true, true) => "notice-assignment-ends",
+    let request = &request_of(ctx, form, stored).await?;
+    let write = &form.write();
+    let change = |service: Arc<Service>| async move {
+        service.enter_assignment(admin, write, desk, request.clone()).await
     };
-    let mut text = ctx.locale.t_with(id, &arguments);
-    if !is_ending {
-        text.push_str(&others_at(admin_ctx, &after).await?);
-    }
 
-    let notice = Notice::new(text);
-    Ok(match undo_fields(before, &request) {
-        Some(fields) => notice.undo(form.path().to_owned(), fields),
-        None => notice,
-    })
+    let with_label = |id| ctx.locale.t_with(id, &[("desk", stored.label.to_string().into())]);
+    match review::run(admin_ctx, form, change).await? {
+        Reviewed::Pending { review, .. } => {
+            let heading = Heading::new(Section::Spaces, with_label("terms-assignment-of"));
+            review::page(admin_ctx, form, heading, &review).await
+        }
+        Reviewed::Saved { undo, .. } => {
+            let notice = Notice::new(with_label("terms-assignment-saved"));
+            Ok(review::with_undo(notice, undo).at(ctx, form.path(), ""))
+        }
+    }
 }
 
 /// The change that a form asks for. One that ends an assignment names its owner in `ending`.
@@ -241,7 +232,7 @@ async fn request_of(
     desk: &Desk,
 ) -> Result<AssignmentRequest, Failure> {
     let mut fields = Fields::new();
-    let until = form.optional("assigned_until").map(Some).or(form.has("open_end").then_some(None));
+    let until = form.optional("assigned_until").map(Some);
     let mut request = AssignmentRequest {
         owner: NewOwner::Nobody,
         dates: fields.dates("assigned_", form.optional("assigned_from").as_ref(), until.as_ref()),
@@ -264,63 +255,4 @@ async fn request_of(
         }
     }
     fields.finish(Some(request))
-}
-
-/// The owner of the assignment that a change has added, or that it has ended.
-fn changed_assignment(before: &Desk, after: &Desk, is_ending: bool) -> Option<UserId> {
-    let (desk, other) = if is_ending { (before, after) } else { (after, before) };
-    let others = other.assignments();
-    let changed = desk.assignments().into_iter().rfind(|assignment| !others.contains(assignment));
-    changed.map(|(owner, _)| owner)
-}
-
-/// The fields that give a desk its former assignment again. `None` if one form cannot do that,
-/// because the desk had several, or the change reaches back before the one that it had.
-fn undo_fields(before: &Desk, request: &AssignmentRequest) -> Option<Vec<(&'static str, String)>> {
-    let mut fields = vec![("desk", before.id.to_string())];
-    let is_dated = !request.dates.is_empty();
-
-    match before.assignments()[..] {
-        [] => fields.extend(request.dates.from.map(|from| ("assigned_from", from.to_string()))),
-        [(owner, period)] => {
-            let first = request.dates.from.or(request
-                .dates
-                .until
-                .flatten()
-                .and_then(|last| last.plus_days(1)));
-            if first.is_some() && first < period.from {
-                return None;
-            }
-            fields.push(("assigned_to", owner.to_string()));
-            fields.extend(period.from.or(first).map(|from| ("assigned_from", from.to_string())));
-            match period.until {
-                Some(until) => fields.push(("assigned_until", until.to_string())),
-                None if is_dated => fields.push(("open_end", "yes".to_owned())),
-                None => {}
-            }
-        }
-        _ => return None,
-    }
-    Some(fields)
-}
-
-/// A sentence about the next bookings that others keep at an assigned desk; empty if there are
-/// none.
-async fn others_at(admin_ctx: &AdminContext, desk: &Desk) -> Result<String, Failure> {
-    let mut kept = bookings::ahead(admin_ctx, desk.space, None, Some(desk.id)).await?;
-    kept.retain(|listed| {
-        let booking = &listed.shown.details.booking;
-        let is_anothers = |(owner, period): &(UserId, Period)| {
-            *owner != booking.user && period.contains(booking.local.date)
-        };
-        desk.assignments().iter().any(is_anothers)
-    });
-    if kept.is_empty() {
-        return Ok(String::new());
-    }
-
-    let list: Vec<_> =
-        kept.iter().take(3).map(|listed| bookings::in_words(&admin_ctx.ctx, listed)).collect();
-    let arguments = [("count", kept.len().into()), ("list", list.join("; ").into())];
-    Ok(format!(" {}", admin_ctx.ctx.locale.t_with("notice-bookings-stay", &arguments)))
 }

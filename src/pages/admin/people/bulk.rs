@@ -1,29 +1,37 @@
 //! Changes to the members that are selected in the directory.
 //!
-//! Each account is changed by a write of its own, which sets a value. So a form that is sent twice
-//! does no harm.
+//! Each account is changed by a write of its own. A new plan passes through the review.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use axum::response::Response;
 use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_api::wire::Fields;
 use mesto_booking::model::accounts::account::{AccountDetailsChange, User};
 use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_service::shared::write::TermsStart;
 use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::imports::invitations::{INVITATION_DAYS, InvitationReport};
 use mesto_service::use_cases::memberships::teams::MembershipRequest;
-use mesto_service::{Failure, Write};
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::{Failure, Service, Write};
 
-use super::{PATH, directory::PAGE, plan_name, plan_value};
+use super::{PATH, directory::PAGE, name, plan_name};
 use crate::{
     PageError, PageResult,
-    admin::context::AdminContext,
-    memberships::new_terms,
+    admin::{
+        context::AdminContext,
+        layout::Section,
+        memberships::dates,
+        review::{self, Heading},
+    },
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        errors,
         field::Field,
         form::Form,
         notice::Notice,
@@ -33,6 +41,9 @@ use crate::{
 /// The actions, which show while a row is selected.
 pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
     let locale = &ctx.locale;
+    let first_day = Field::input("date", "plan_from", locale.t("first-day"))
+        .value(ctx.service().latest_date().to_string());
+
     html! {
         // Enter on a checkbox presses the first button, which must change nothing.
         button hidden disabled {}
@@ -43,7 +54,7 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
                     span #bulk-plan { (locale.t("membership-set")) }
                     @for plan in plans { button.small name="plan" value=(plan.id) { (plan.name) } }
                     button.small name="plan" value="" { (locale.t("membership-no-plan")) }
-                    (new_terms::choice(ctx, None))
+                    @if dates::are_offered(ctx) { (first_day.show(ctx, None)) }
                 }
             }
 
@@ -66,119 +77,177 @@ fn ids(values: &[String]) -> BTreeSet<&str> {
     values.iter().flat_map(|value| value.split_whitespace()).collect()
 }
 
-/// The change that the form asks for, by the id of each account.
-fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
-    let to_plan = |plan: &str| UserChange {
-        plan: Some(Some(plan.to_owned()).filter(|plan| !plan.is_empty())),
-        ..UserChange::default()
-    };
-
-    let change = match (form.all("plan").first(), form.text("status").as_str()) {
-        (Some(plan), _) => Some(to_plan(plan)),
-        (None, status @ ("active" | "disabled")) => Some(UserChange {
-            disabled: Some(status == "disabled"),
-            details: AccountDetailsChange {
-                cancel_bookings: status == "disabled" && form.optional("cancel_bookings").is_some(),
-                ..AccountDetailsChange::default()
-            },
-            ..UserChange::default()
-        }),
-        _ => None,
-    };
-
-    let selected = ids(form.all("users")).into_iter();
-    let mut all: BTreeMap<_, _> = selected.filter_map(|id| Some((id, change.clone()?))).collect();
-
-    // Undo sends `plans`, each as `plan:members`, or `next_plans`, each as `month:plan:members`.
-    for (plan, users) in form.all("plans").iter().filter_map(|group| group.split_once(':')) {
-        all.extend(users.split_whitespace().map(|id| (id, to_plan(plan))));
-    }
-    for value in form.all("next_plans") {
-        if let [from, plan, users] = Vec::from_iter(value.split(':'))[..] {
-            let plan = Some(plan.to_owned()).filter(|plan| !plan.is_empty());
-            let next = from.parse().ok().map(|from| (plan, from));
-            let membership =
-                MembershipRequest { next_plan: Some(next), ..MembershipRequest::default() };
-            let change = UserChange { membership, ..UserChange::default() };
-            all.extend(users.split_whitespace().map(|id| (id, change.clone())));
-        }
-    }
-
-    all
-}
-
-/// The fields that give these accounts their former plans, or their former next plans.
-fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)> {
-    let mut groups: BTreeMap<String, String> = BTreeMap::new();
-    for user in before {
-        let key = match user.next_plan.get() {
-            _ if !is_postponed => plan_value(user),
-            Some(next) => {
-                format!(
-                    "{}:{}",
-                    next.from,
-                    next.plan.map(|plan| plan.to_string()).unwrap_or_default()
-                )
-            }
-            None => ":".to_owned(),
-        };
-        groups.entry(key).or_default().push_str(&format!("{} ", user.id));
-    }
-
-    let name = if is_postponed { "next_plans" } else { "plans" };
-    groups.iter().map(|(key, users)| (name, format!("{key}:{users}"))).collect()
-}
-
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     if form.has("invite") {
         return invite(&admin_ctx, &form).await;
     }
 
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let service = ctx.service();
-    let wanted = changes(&form);
-    if wanted.len() > PAGE {
-        return Err(Failure::field("/users", "too_many", format!("select at most {PAGE}")).into());
+    let changed = async {
+        let users = selected(&admin_ctx, &form).await?;
+        if form.has("plan") {
+            set_plan(&admin_ctx, &form, &users).await
+        } else {
+            set_status(&admin_ctx, &form, &users).await
+        }
+    };
+    changed.await.map_err(|failure| PageError::of_form(failure, &admin_ctx.ctx, &form))
+}
+
+/// The selected accounts that exist.
+async fn selected(admin_ctx: &AdminContext, form: &Form) -> Result<Vec<User>, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let ids = ids(form.all("users"));
+    if ids.len() > PAGE {
+        return Err(Failure::field("/users", "too_many", format!("select at most {PAGE}")));
     }
 
-    // If a new plan would change days that are over, ask once for all accounts, before any write.
-    let start = form.write_terms().terms_start;
-    let sets_plan = !form.all("plan").is_empty();
-    if sets_plan && start == TermsStart::AskFirst {
-        let users = Vec::from_iter(wanted.keys().filter_map(|id| id.parse().ok()));
-        let checked = service.check_new_plan(admin, &users, form.optional("plan").as_deref()).await;
-        if let Err(failure @ Failure::NewTerms(_)) = checked {
-            return Err(PageError::of_form(failure, ctx, &form));
+    let ids: Vec<_> = ids.into_iter().filter_map(|id| id.parse().ok()).collect();
+    let found = read(|consistency| ctx.service().owners(admin, consistency, &ids)).await?;
+    Ok(found.indexed.value.into_iter().flatten().collect())
+}
+
+/// Whether a failure concerns one account, so that the others can still be changed.
+fn is_refusal(failure: &Failure) -> bool {
+    matches!(
+        failure,
+        Failure::Refused(_) | Failure::NotFound(_) | Failure::Forbidden | Failure::Fields(_)
+    )
+}
+
+async fn set_plan(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    users: &[User],
+) -> Result<Response, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let locale = &ctx.locale;
+    let wanted = &plan_change(form)?;
+    let write = &form.write();
+
+    let change = |service: Arc<Service>| async move {
+        let mut refused = Vec::new();
+        for user in users {
+            let id = user.id.to_string();
+            match service.enter_terms(admin, &write.step(&id), &id, wanted.clone()).await {
+                Ok(_) => {}
+                Err(failure) if is_refusal(&failure) => refused.push((user, failure)),
+                Err(failure) => return Err(failure),
+            }
+        }
+        Ok(refused)
+    };
+    let reviewed = review::run(admin_ctx, form, change).await?;
+
+    let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
+    let plan = plan_name(ctx, &form.text("plan"), &plans);
+    match reviewed {
+        Reviewed::Pending { review, value: refused } => {
+            let with = [("count", users.len().into()), ("plan", plan.into())];
+            let mut heading = Heading::new(Section::Users, locale.t_with("people-set-plan", &with));
+            heading.remarks = refusals(ctx, &refused);
+            review::page(admin_ctx, form, heading, &review).await
+        }
+        Reviewed::Saved { value: refused, undo } => {
+            let changed = users.len() - refused.len();
+            let with = [("count", changed.into()), ("plan", plan.into())];
+            let text = with_refused(ctx, locale.t_with("people-plan-set", &with), refused.len());
+
+            let notice = match refused.first() {
+                Some((_, failure)) if changed == 0 => Notice::refusal(reason(ctx, failure)),
+                _ => Notice::new(text),
+            };
+            Ok(review::with_undo(notice, undo).back(ctx, PATH))
+        }
+    }
+}
+
+fn plan_change(form: &Form) -> Result<UserChange, Failure> {
+    let mut fields = Fields::new();
+    let dates = fields.dates("plan_", form.optional("plan_from").as_ref(), None);
+
+    let plan_dates = fields.finish(Some(dates))?;
+    let membership = MembershipRequest { plan_dates, ..MembershipRequest::default() };
+    Ok(UserChange { plan: Some(form.optional("plan")), membership, ..UserChange::default() })
+}
+
+/// The members who stay as they are, each with the reason.
+fn refusals(ctx: &PageContext, refused: &[(&User, Failure)]) -> Markup {
+    html! {
+        @if !refused.is_empty() {
+            div.alert #refused {
+                strong { (ctx.locale.t_with("people-not-changed", &[("count", refused.len().into())])) }
+                ul.user-text {
+                    @for (user, failure) in refused { li { (name(ctx, user)) ": " (reason(ctx, failure)) } }
+                }
+            }
+        }
+    }
+}
+
+fn reason(ctx: &PageContext, failure: &Failure) -> String {
+    let problem = Problem::from(failure.clone());
+    match problem.errors().first() {
+        Some(error) => errors::field(&ctx.locale, error),
+        None => errors::explanation(&ctx.locale, &problem),
+    }
+}
+
+/// Suspends accounts, or admits them again. Each write sets a value, so a repeat does no harm.
+async fn set_status(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    users: &[User],
+) -> Result<Response, Failure> {
+    let AdminContext { ctx, admin, caller } = admin_ctx;
+    let suspends = match form.text("status").as_str() {
+        "disabled" => true,
+        "active" => false,
+        _ => return Err(Failure::field("/status", "missing_field", "choose an action")),
+    };
+
+    let cancel_bookings = suspends && form.optional("cancel_bookings").is_some();
+    let details = AccountDetailsChange { cancel_bookings, ..AccountDetailsChange::default() };
+    let change = UserChange { disabled: Some(suspends), details, ..UserChange::default() };
+    let write = Write::unkeyed(&ctx.context);
+
+    let mut changed = Vec::new();
+    let mut refused = 0;
+    for user in users {
+        if suspends && user.id == caller.user {
+            refused += 1;
+            continue;
+        }
+
+        let id = user.id.to_string();
+        match with_retries(|| ctx.service().change_user(admin, &write, &id, change.clone())).await {
+            Ok(new) if new.value.version != user.version => changed.push(id),
+            Ok(_) => {}
+            Err(failure) if is_refusal(&failure) => refused += 1,
+            Err(failure) => return Err(failure),
         }
     }
 
-    let is_postponed = sets_plan && start == TermsStart::NextMonth;
-    let is_undo = !form.all("plans").is_empty() || !form.all("next_plans").is_empty();
-    let keeps_start = is_postponed || is_undo && start != TermsStart::AskFirst;
-    let start_to_send = keeps_start.then_some(start);
-
-    // Colleagues share a team's time, so their charges come back exactly only in the reverse order.
-    let mut wanted = Vec::from_iter(wanted);
-    if is_undo {
-        wanted.reverse();
+    let id = if suspends { "people-were-suspended" } else { "people-were-admitted" };
+    let mut text = ctx.locale.t_with(id, &[("count", changed.len().into())]);
+    if cancel_bookings {
+        text = format!("{text} {}", ctx.locale.t("people-bookings-cancelled"));
     }
 
-    let mut outcome = Outcome { before: Vec::new(), refused: 0, is_postponed, is_undo };
-    for (id, change) in &wanted {
-        match change_account(&admin_ctx, id, change, start_to_send).await {
-            Ok(old) => outcome.before.extend(old),
-            Err(
-                Failure::Refused(_)
-                | Failure::NotFound(_)
-                | Failure::Forbidden
-                | Failure::Fields(_),
-            ) => outcome.refused += 1,
-            Err(failure) => return Err(PageError::of_form(failure, ctx, &form)),
-        }
+    let mut notice = Notice::new(with_refused(ctx, text, refused));
+    if !changed.is_empty() {
+        let former = if suspends { "active" } else { "disabled" };
+        let fields = [("status", former.to_owned()), ("users", changed.join(" "))];
+        notice = notice.undo(PATH.to_owned(), fields);
     }
+    Ok(notice.back(ctx, PATH))
+}
 
-    let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
-    Ok(notice(ctx, &form, &plans, &outcome).back(ctx, PATH))
+/// Adds how many accounts could not be changed, if any.
+fn with_refused(ctx: &PageContext, text: String, refused: usize) -> String {
+    if refused == 0 {
+        return text;
+    }
+    format!("{text} {}", ctx.locale.t_with("people-not-changed", &[("count", refused.into())]))
 }
 
 async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> PageResult {
@@ -218,80 +287,4 @@ fn invitation_notice(ctx: &PageContext, report: InvitationReport) -> Notice {
     } else {
         Notice::new(text)
     }
-}
-
-/// Changes one account. Returns it as it was before, or `None` if the write changed nothing.
-/// Without a `start`, new terms begin this month.
-async fn change_account(
-    AdminContext { ctx, admin, caller }: &AdminContext,
-    id: &str,
-    change: &UserChange,
-    start: Option<TermsStart>,
-) -> Result<Option<User>, Failure> {
-    let service = ctx.service();
-    let old = read(|consistency| service.user(admin, consistency, id)).await?.indexed.value;
-    if old.id == caller.user && change.disabled == Some(true) {
-        return Err(Failure::Forbidden);
-    }
-
-    let mut unkeyed = Write::unkeyed(&ctx.context);
-    if let Some(start) = start {
-        unkeyed.terms_start = start;
-    }
-
-    let new = with_retries(|| service.change_user(admin, &unkeyed, id, change.clone())).await?;
-    Ok((new.value.version != old.version).then_some(old))
-}
-
-/// The result of one form for the selected accounts.
-struct Outcome {
-    /// The accounts that changed, as they were before.
-    before: Vec<User>,
-    refused: usize,
-    /// Whether the new plan begins next month.
-    is_postponed: bool,
-    /// Whether the form was the Undo of a change of plans.
-    is_undo: bool,
-}
-
-/// The message about an outcome, with an Undo if any account changed.
-fn notice(ctx: &PageContext, form: &Form, plans: &[MembershipPlan], outcome: &Outcome) -> Notice {
-    let locale = &ctx.locale;
-    let Outcome { before, refused, is_postponed, is_undo } = outcome;
-    let (id, undo_status) = match form.text("status").as_str() {
-        _ if *is_undo => ("people-plans-restored", None),
-        _ if *is_postponed => ("people-next-plan-set", None),
-        "disabled" => ("people-were-suspended", Some("active")),
-        "active" => ("people-were-admitted", Some("disabled")),
-        _ => ("people-plan-set", None),
-    };
-
-    let with = [
-        ("count", before.len().into()),
-        ("plan", plan_name(ctx, &form.text("plan"), plans).into()),
-    ];
-    let mut text = locale.t_with(id, &with);
-    if undo_status == Some("active") && form.optional("cancel_bookings").is_some() {
-        text = format!("{text} {}", locale.t("people-bookings-cancelled"));
-    }
-    if *refused > 0 {
-        let not_changed = locale.t_with("people-not-changed", &[("count", (*refused).into())]);
-        text = format!("{text} {not_changed}");
-    }
-
-    let undo = match undo_status {
-        Some(status) => vec![
-            ("status", status.to_owned()),
-            ("users", Vec::from_iter(before.iter().map(|user| user.id.to_string())).join(" ")),
-        ],
-        None => {
-            let mut fields =
-                undo_plans(before, *is_postponed || !form.all("next_plans").is_empty());
-            fields.push(new_terms::undo_field(ctx));
-            fields
-        }
-    };
-
-    let notice = Notice::new(text);
-    if before.is_empty() { notice } else { notice.undo(PATH.to_owned(), undo) }
 }

@@ -1,7 +1,9 @@
-//! The forms of a member's page: details, plan, team, role, suspension, the second factor, the
-//! invitation link and erasure.
+//! The forms of a member's details and access: role, suspension, the second factor, the invitation
+//! link and erasure.
 
-use axum::extract::Path;
+use std::sync::Arc;
+
+use axum::{extract::Path, response::Response};
 use maud::html;
 use mesto_api::accounts::wire::{
     account::RoleBody,
@@ -9,13 +11,17 @@ use mesto_api::accounts::wire::{
 };
 use mesto_booking::Refusal;
 use mesto_booking::model::accounts::account::{Role, User};
+use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
 use mesto_service::use_cases::memberships::leaving::MembershipEnd;
-use mesto_service::{Failure, Write};
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::{Failure, Service};
 
 use super::{
-    PATH, has_account, member, name, path, role_value, team_value,
-    terms::{self, TermsField},
+    PATH, has_account,
+    member::{self, Tab},
+    name, path, role_value, team_value,
+    terms::{self, Action},
 };
 use crate::{
     PageError, PageResult,
@@ -24,6 +30,7 @@ use crate::{
         form_problem,
         layout::{Section, page},
         memberships::dates,
+        review::{self, Heading},
     },
     shared::{
         calls::{all_spaces, read, with_retries},
@@ -40,7 +47,7 @@ async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> 
 
 /// The change that a form asks for. A field that the form lacks is left out. So is a detail that
 /// has its old value, because a cluster that is not upgraded yet may have no place for it.
-fn request(form: &Form, old: &User) -> UserChangeRequest {
+pub(super) fn request(form: &Form, old: &User) -> UserChangeRequest {
     let sent = |name| dates::sent(form, name);
     let changed = |name, stored: Option<String>| sent(name).filter(|typed| *typed != stored);
 
@@ -95,52 +102,72 @@ pub(crate) async fn change(
     Path(user): Path<String>,
     form: Form,
 ) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let old = account(&admin_ctx, &user).await?;
-
-    let changed = async {
-        let request = request(&form, &old);
-        if request.is_empty() {
-            return Ok(old.clone());
-        }
-
-        let change = request.parse(form.text("version").parse().ok())?;
-        let write = form.write_terms();
-        let call = || ctx.service().change_user(admin, &write, &user, change.clone());
-        let new = with_retries(call).await?.value;
-        if form.has("end_membership") { end_today(&admin_ctx, &form, &user).await } else { Ok(new) }
-    };
-
-    match changed.await {
-        Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new).await?.back(ctx, &path(&new))),
-        Err(failure) => {
-            let failure = match failure {
-                Failure::Refused(refused) if refused.refusal == Refusal::EmailTaken => {
-                    has_account()
-                }
-                other => other,
-            };
-            let problem = form_problem(failure, ctx, &form)?;
-            member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await
-        }
+    if let Some(action) = Action::of_fields(&form) {
+        return terms::submit_action(admin_ctx, &user, action, &form).await;
     }
+
+    let failure = match save(&admin_ctx, &user, &form).await {
+        Ok(response) => return Ok(response),
+        Err(Failure::Refused(refused)) if refused.refusal == Refusal::EmailTaken => has_account(),
+        Err(failure) => failure,
+    };
+    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    member::page_of(&admin_ctx.into(), &user, Tab::Details, Some((&form, &problem))).await
 }
 
-/// Ends the membership of a member who has just been suspended, with today as its last day.
-async fn end_today(admin_ctx: &AdminContext, form: &Form, user: &str) -> Result<User, Failure> {
+async fn save(admin_ctx: &AdminContext, user: &str, form: &Form) -> Result<Response, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let service = ctx.service();
-    let staff = (*admin).into();
-    let member = read(|consistency| service.member_details(&staff, consistency, user)).await?;
+    let old = account(admin_ctx, user).await?;
+    let request = request(form, &old);
 
-    let wanted = MembershipEnd {
+    let mut new = old.clone();
+    if !request.is_empty() {
+        let change = request.parse(form.text("version").parse().ok())?;
+        if form.has("end_membership") {
+            return suspend_and_end(admin_ctx, form, &old, &change).await;
+        }
+
+        let write = form.write();
+        let call = || ctx.service().change_user(admin, &write, user, change.clone());
+        new = with_retries(call).await?.value;
+    }
+    Ok(notice(admin_ctx, form, &old, &new).await?.back(ctx, &Tab::Details.path(&new)))
+}
+
+/// Suspends a member and makes today their last day, once that has been reviewed.
+async fn suspend_and_end(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    user: &User,
+    suspension: &UserChange,
+) -> Result<Response, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let id = &user.id.to_string();
+    let staff = (*admin).into();
+    let member = read(|consistency| ctx.service().member_details(&staff, consistency, id)).await?;
+
+    let write = &form.write();
+    let end = MembershipEnd {
         until: member.indexed.value.allowance.today,
         cancel_bookings: form.has("cancel_bookings"),
         expected_version: None,
     };
-    // Ending twice on one date changes nothing, so the write needs no key.
-    let write = Write::unkeyed(&ctx.context);
-    Ok(with_retries(|| service.end_membership(admin, &write, user, wanted)).await?.value)
+    let change = |service: Arc<Service>| async move {
+        service.change_user(admin, write, id, suspension.clone()).await?;
+        service.end_membership(admin, &write.step("end"), id, end).await
+    };
+
+    let with_name = |message| ctx.locale.t_with(message, &[("name", name(ctx, user).into())]);
+    match review::run(admin_ctx, form, change).await? {
+        Reviewed::Pending { review, .. } => {
+            let heading = Heading::new(Section::Users, with_name("person-suspend-and-end"));
+            review::page(admin_ctx, form, heading, &review).await
+        }
+        Reviewed::Saved { undo, .. } => {
+            let notice = Notice::new(with_name("person-suspended-and-ended"));
+            Ok(review::with_undo(notice, undo).back(ctx, &path(user)))
+        }
+    }
 }
 
 /// The message after a change, with an Undo if the form changed the role or the status.
@@ -158,14 +185,13 @@ async fn notice(
         let spaces = all_spaces(ctx).await?.indexed.value;
         let id = if is_risky { "person-role-unverified" } else { "person-role" };
         (id, super::role(ctx, new.role, &spaces), Some(("role", role_value(old.role))))
-    } else if has("plan") || has("next_plan/from") {
-        return terms::notice(admin_ctx, old, new, TermsField::Plan).await;
-    } else if has("team") || has("manages_team") || has("next_team/from") {
-        return terms::notice(admin_ctx, old, new, TermsField::Team).await;
+    } else if has("manages_team") {
+        let is_manager = |user: &User| user.team.is_some_and(|team| team.is_manager);
+        let id = if is_manager(new) { "person-manager" } else { "person-not-manager" };
+        let former = if is_manager(old) { "yes" } else { "no" };
+        (id, String::new(), Some(("manages_team", former.to_owned())))
     } else if has("status") && new.is_active() {
         ("person-admitted", String::new(), Some(("status", "disabled".to_owned())))
-    } else if has("end_membership") {
-        ("person-suspended-and-ended", String::new(), None)
     } else if has("status") {
         let id = if has("cancel_bookings") {
             "person-suspended-and-cancelled"
@@ -201,7 +227,8 @@ pub(crate) async fn erase(
     let old = account(&admin_ctx, &user).await?;
     if form.optional("sure").is_none() {
         let problem = Failure::field("/sure", "missing_field", "confirm the erasure").into();
-        return member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await;
+        return member::page_of(&admin_ctx.into(), &user, Tab::Details, Some((&form, &problem)))
+            .await;
     }
 
     let id = old.id.to_string();

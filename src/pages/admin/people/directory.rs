@@ -311,7 +311,7 @@ fn table(
                                 @if user.plan.is_some() {
                                     (super::plan_name(
                                         ctx,
-                                        &super::plan_value(user),
+                                        &user.plan.map(|id| id.to_string()).unwrap_or_default(),
                                         &directory.plans,
                                     ))
                                 }

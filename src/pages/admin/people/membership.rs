@@ -1,470 +1,175 @@
-//! The cards of a member's page about plan, team and passes, and the forms that give and remove a
-//! pass.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+//! The first tab of a member's page: their terms on a timeline, with the actions that change them,
+//! and what is left of this month's allowances.
 
-use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::{
-    memberships::wire::pass::NewPass,
-    problem::{Code, Problem},
-};
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
 use mesto_booking::model::memberships::charges::AllowanceSource;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::timeline::Timeline;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::query::terms::Term;
+use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
 use mesto_booking::values::month::Month;
-use mesto_service::Failure;
 use mesto_service::use_cases::accounts::directory::MemberDetails;
 
-use super::{
-    leaving,
-    member::{change_form, page_of},
-    name, path, plan_name, plan_value, team_name, team_value,
-};
-use crate::{
-    PageError, PageResult,
-    admin::{
-        context::StaffContext,
-        form_problem,
-        inputs::require_valid,
-        memberships::{allowances as fields, dates},
-    },
-    memberships::{allowances, month_name, new_terms, next_plan, next_team},
-    shared::{
-        calls::{read, with_retries},
-        context::PageContext,
-        field::Field,
-        form::Form,
-        locale::Locale,
-        notice::Notice,
-    },
-};
+use super::planned;
+use super::terms::Action;
+use crate::admin::memberships::dates;
+use crate::admin::timeline::{self, Window};
+use crate::memberships::{allowances, last_day, month_name};
+use crate::shared::context::PageContext;
+use crate::shared::locale::Locale;
 
-/// How many months ahead the form offers a change of plan.
-const MONTHS_AHEAD: usize = 12;
-/// The most plans, and the most teams, that are listed with their dates.
-const PERIODS_SHOWN: usize = 6;
-
-/// The card with the member's plan, team, use of this month and assigned desks.
-pub(super) fn card(
-    ctx: &PageContext,
-    member: &MemberDetails,
-    can_change: bool,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
+/// The card with the member's plan, team and desks.
+pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
     let locale = &ctx.locale;
+    let has_dates = dates::are_offered(ctx);
+    let can_pause = ctx.service().is_enabled(gate::HAS_PAUSES) && !member.user.has_left();
+    let is_paused = member.user.is_paused_on(member.allowance.today);
+
+    let button = |action: Action, label: &str| {
+        html! { a.button.small href=(action.path(&member.user)) { (locale.t(label)) } }
+    };
+
+    html! {
+        section.card #membership {
+            div.card-head {
+                div {
+                    h2.user-text { (title(locale, member)) }
+                    p.fine { (subtitle(locale, member, can_change)) }
+                }
+                @if can_change {
+                    div.buttons {
+                        @if !member.plans.is_empty() { (button(Action::Plan, "terms-change-plan")) }
+                        @if can_pause && is_paused { (button(Action::Resume, "terms-resume")) }
+                        @if can_pause { (button(Action::Pause, "terms-pause-button")) }
+                        @if has_dates { (button(Action::End, "terms-end")) }
+                    }
+                }
+            }
+
+            (drawing(locale, member))
+            (planned::list(ctx, member, can_change))
+
+            div.card-head {
+                (all_dates(locale, member))
+                @if can_change {
+                    div.buttons {
+                        @if !member.teams.is_empty() { (button(Action::Team, "terms-change-team")) }
+                        @if has_dates { (button(Action::Desk, "terms-change-desk")) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+pub(super) fn drawing(locale: &Locale, member: &MemberDetails) -> Markup {
+    let today = member.allowance.today;
+    let current = Month::of(today);
+    let window = Window::over(current.previous().unwrap_or(current), &member.timeline.steps());
+    timeline::draw(locale, &timeline::rows_of(locale, &member.timeline), window, today)
+}
+
+/// Such as "Resident, with G-12".
+fn title(locale: &Locale, member: &MemberDetails) -> String {
+    let today = member.allowance.today;
+    if member.user.has_left() {
+        return locale.t("terms-ended");
+    }
+
+    let plan = running(&member.timeline.plans, today).next().map(|term| term.name.clone());
+    let plan = plan.unwrap_or_else(|| locale.t("membership-no-plan"));
+    let desks: Vec<_> = running(&member.timeline.desks, today).map(|it| it.name.as_str()).collect();
+    if desks.is_empty() {
+        return plan;
+    }
+    locale.t_with("terms-with-desks", &[("plan", plan.into()), ("desks", desks.join(", ").into())])
+}
+
+/// The member's team, the default plan if it applies, and a running pause or the end.
+fn subtitle(locale: &Locale, member: &MemberDetails, has_links: bool) -> Markup {
+    let MemberDetails { user, timeline, allowance, .. } = member;
+    let today = allowance.today;
+    let pause = timeline.pauses.iter().find(|pause| pause.contains(today));
+
+    let mut parts = Vec::new();
+    if running(&timeline.plans, today).next().is_none()
+        && user.plan_in(allowance.month).is_none()
+        && let Some(plan) = &allowance.plan
+    {
+        parts
+            .push(locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())]));
+    }
+    if let Some(pause) = pause {
+        parts.push(format!("{}: {}", locale.t("people-paused"), dates::in_words(locale, *pause)));
+    }
+    parts.extend(last_day(locale, allowance));
+    if timeline.plans.last().is_some_and(|plan| plan.period.until.is_none()) {
+        parts.push(locale.t("terms-no-end"));
+    }
+
+    html! {
+        @for team in running(&timeline.teams, today) {
+            @if has_links {
+                a.user-text href={ "/admin/teams/" (team.id) } { (team.name) }
+            } @else {
+                span.user-text { (team.name) }
+            }
+            @if user.team.is_some_and(|team| team.is_manager) {
+                " " span.tag { (locale.t("team-manager")) }
+            }
+            @if !parts.is_empty() { " · " }
+        }
+        span.user-text { (parts.join(" · ")) }
+    }
+}
+
+fn running<Id>(terms: &[Term<Id>], today: LocalDate) -> impl Iterator<Item = &Term<Id>> {
+    terms.iter().filter(move |term| term.period.contains(today))
+}
+
+/// The timeline in words, with the periods that lie outside its drawing.
+fn all_dates(locale: &Locale, member: &MemberDetails) -> Markup {
+    let rows = timeline::rows_of(locale, &member.timeline);
+    html! {
+        details #all-dates {
+            summary { (locale.t("terms-all-dates")) }
+            dl.facts {
+                @for row in &rows {
+                    dt { (row.label) }
+                    dd.who.user-text {
+                        @if row.bars.is_empty() { (locale.t("membership-none")) }
+                        @for bar in &row.bars { div { (timeline::in_words(locale, bar)) } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The card with the member's use of this month.
+pub(super) fn month_card(locale: &Locale, member: &MemberDetails, has_links: bool) -> Markup {
     let month = &member.allowance;
-    let length = |ms| locale.length(ms).into();
+    let booked = ("booked", locale.length(month.booked_ms).into());
+    let use_in_words = match month.left_ms() {
+        Some(left) => {
+            locale.t_with("person-booked-and-left", &[booked, ("left", locale.length(left).into())])
+        }
+        None => locale.t_with("person-booked", &[booked]),
+    };
 
     // Passes have a card of their own.
     let mut balances = month.balances.clone();
     balances.retain(|balance| !matches!(balance.source, AllowanceSource::Pass(_)));
 
     html! {
-        section.card #membership {
-            h2 { (locale.t("membership")) }
-            (plan_section(ctx, member, can_change, sent))
-            (team_section(ctx, member, can_change, sent))
+        section.card #this-month {
+            div.card-head {
+                h2 { (month_name(locale, month.month)) }
+                @if has_links {
+                    a href={ "/admin/statement/" (member.user.id) } { (locale.t("statement-own")) }
+                }
+            }
             (allowances::balances(locale, &balances))
-
-            dl.facts {
-                dt { (locale.t("person-this-month")) }
-                dd.who {
-                    @if let Some(left) = month.left_ms() {
-                        (locale.t_with(
-                            "person-booked-and-left",
-                            &[("booked", length(month.booked_ms)), ("left", length(left))],
-                        ))
-                    } @else {
-                        (locale.t_with("person-booked", &[("booked", length(month.booked_ms))]))
-                    }
-                    @if can_change {
-                        " · "
-                        a href={ "/admin/statement/" (member.user.id) } { (locale.t("statement")) }
-                    }
-                }
-
-                @for assigned in &member.desks {
-                    dt { (locale.t("person-desk")) }
-                    dd.who { (assigned.desk.label) ", " (assigned.space.details.name) }
-                }
-            }
-            (leaving::section(ctx, member, can_change))
+            p.fine { (use_in_words) }
         }
     }
-}
-
-/// The fields that say when a new plan or team begins.
-fn start_fields(ctx: &PageContext, prefix: &str, sent: Option<(&Form, &Problem)>) -> Markup {
-    if dates::are_offered(ctx) {
-        dates::fields(ctx, prefix, sent)
-    } else {
-        new_terms::choice(ctx, None)
-    }
-}
-
-/// A member's latest plans or teams, with their dates.
-fn periods<Id: Copy + Eq>(
-    locale: &Locale,
-    timeline: Option<&Timeline<Id>>,
-    name: impl Fn(Id) -> String,
-) -> Markup {
-    let spans = timeline.into_iter().flat_map(Timeline::spans);
-    let all = Vec::from_iter(spans.filter_map(|span| Some((span.status.id()?, span.period()))));
-
-    html! {
-        @if !all.is_empty() {
-            ul.periods {
-                @for (id, period) in &all[all.len().saturating_sub(PERIODS_SHOWN)..] {
-                    li.user-text { (name(*id)) " " span.fine { (dates::in_words(locale, *period)) } }
-                }
-            }
-        }
-    }
-}
-
-/// The value of a select field: the one of a refused form that has the field, or else the stored
-/// one.
-fn chosen(sent: Option<(&Form, &Problem)>, name: &str, stored: String) -> String {
-    sent.and_then(|(form, _)| form.all(name).first().cloned()).unwrap_or(stored)
-}
-
-/// The member's plan and next plan, as forms or as text.
-fn plan_section(
-    ctx: &PageContext,
-    member: &MemberDetails,
-    can_change: bool,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
-    let problem = sent.map(|(_, problem)| problem);
-    let locale = &ctx.locale;
-    let user = &member.user;
-    let allowance = &member.allowance;
-
-    let plans = member.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
-    let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
-    let months = std::iter::successors(Some(allowance.month.next()), |month| Some(month.next()))
-        .take(MONTHS_AHEAD)
-        .map(|month: Month| (month.to_string(), month_name(locale, month)));
-
-    let current = chosen(sent, "plan", plan_value(user));
-    let plan_field = Field::select("plan", locale.t("membership-plan"), plans.clone(), &current);
-    let next_field = Field::select("next_plan/plan", locale.t("next-plan-which"), plans, &current);
-    let from_field = Field::select("next_plan/from", locale.t("next-plan-from"), months, "");
-    let errors = problem.map_or(&[][..], Problem::errors);
-    let is_next_refused = errors.iter().any(|error| error.pointer.starts_with("/next_plan"));
-
-    html! {
-        @if can_change && !member.plans.is_empty() {
-            (change_form(ctx, user, &html! {
-                (plan_field.show(ctx, problem))
-                (start_fields(ctx, "plan_", sent))
-                button { (locale.t("membership-set")) }
-            }))
-        } @else {
-            p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } }
-        }
-        (periods(locale, user.dates.as_deref().map(|dates| &dates.plans), |id| {
-            plan_name(ctx, &id.to_string(), &member.plans)
-        }))
-        @if let Some(plan) = &allowance.plan && user.plan_in(allowance.month).is_none() {
-            p.hint {
-                (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())]))
-            }
-        }
-
-        @if let Some(next) = next_plan(locale, allowance) {
-            @if can_change {
-                (change_form(ctx, user, &html! {
-                    p { (next) }
-                    button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) }
-                }))
-            } @else {
-                p { (next) }
-            }
-        } @else if can_change && !member.plans.is_empty() && !dates::are_offered(ctx) {
-            details #next-plan open[is_next_refused] {
-                summary { (locale.t("next-plan")) "…" }
-                (change_form(ctx, user, &html! {
-                    (next_field.show(ctx, problem))
-                    (from_field.show(ctx, problem))
-                    button { (locale.t("next-plan-set")) }
-                }))
-            }
-        }
-    }
-}
-
-/// The member's team and next team, as forms or as text.
-fn team_section(
-    ctx: &PageContext,
-    member: &MemberDetails,
-    can_change: bool,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
-    let problem = sent.map(|(_, problem)| problem);
-    let locale = &ctx.locale;
-    let user = &member.user;
-    let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
-    let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
-    let is_manager = user.team.is_some_and(|membership| membership.is_manager);
-
-    let team =
-        Field::select("team", locale.t("team"), teams, &chosen(sent, "team", team_value(user)));
-    let manages = Field::checkbox("manages_team", locale.t("team-manages"), is_manager);
-
-    html! {
-        @if can_change && !member.teams.is_empty() {
-            (change_form(ctx, user, &html! {
-                (team.show(ctx, problem))
-                (start_fields(ctx, "team_", sent))
-                button { (locale.t("team-set")) }
-                input type="hidden" name="manages_team" value="no";
-                @if is_manager { input type="hidden" name="was_manager" value="yes"; }
-                (manages.show(ctx, problem))
-            }))
-        } @else if user.team().is_some() {
-            p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) }
-        }
-        (periods(locale, user.dates.as_deref().map(|dates| &dates.teams), |id| {
-            team_name(ctx, Some(id), &member.teams)
-        }))
-
-        @if let Some(next) = next_team(locale, &member.allowance) {
-            @if can_change {
-                (change_form(ctx, user, &html! {
-                    p.user-text { (next) }
-                    button.small name="next_team/from" value="" { (locale.t("team-withdraw")) }
-                }))
-            } @else {
-                p.user-text { (next) }
-            }
-        }
-    }
-}
-
-/// Whether nothing would spend this pass, because the member's plan and team limit none of its
-/// kinds of desk.
-fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
-    let is_limited = |kind| {
-        let monthly = member
-            .allowance
-            .balances
-            .iter()
-            .filter(|balance| !matches!(balance.source, AllowanceSource::Pass(_)));
-        let of_kind = Vec::from_iter(
-            monthly
-                .map(|balance| balance.allowance)
-                .filter(|allowance| allowance.kinds.includes(kind)),
-        );
-        !of_kind.is_empty() && of_kind.iter().all(|allowance| allowance.amount.is_some())
-    };
-
-    !DeskKind::ALL.into_iter().any(|kind| pass.allowance.kinds.includes(kind) && is_limited(kind))
-}
-
-/// The card with the member's passes and the form that gives one.
-pub(super) fn passes(
-    ctx: &PageContext,
-    member: &MemberDetails,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
-    let locale = &ctx.locale;
-    let action = format!("{}/passes", path(&member.user));
-
-    // The refused form may be another form of this page.
-    let sent = sent.filter(|(form, _)| !form.all("unit").is_empty());
-    let one_desk_day = Allowance {
-        unit: Unit::Days,
-        amount: Some(1),
-        kinds: [DeskKind::Desk].into_iter().collect(),
-        overage: false,
-    };
-
-    let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let expiry =
-        Field::input("date", "expires_on", locale.t("pass-expires")).value(typed("expires_on"));
-    let name = Field::text("name", locale.t("pass-name")).value(typed("name"));
-    let code = Field::text("code", locale.t("invoice-code")).value(typed("code"));
-    let first_day =
-        sent.map_or_else(|| member.allowance.today.to_string(), |_| typed("covers_from"));
-    let first_day = Field::input("date", "covers_from", locale.t("pass-from"))
-        .value(first_day)
-        .refused_as(Code::MonthClosed);
-    let problem = sent.map(|(_, problem)| problem);
-
-    html! {
-        section.card #passes {
-            h2 { (locale.t("passes")) }
-            @if !member.passes.is_empty() {
-                ul.rows {
-                    @for pass in member.passes.iter().rev() {
-                        (pass_row(ctx, member, pass, &action))
-                    }
-                }
-            }
-
-            details open[sent.is_some()] {
-                summary { (locale.t("pass-give")) "…" }
-                form.stack method="post" action=(action) data-send {
-                    (ctx.hidden_fields())
-                    div.allowance {
-                        (fields::terms(ctx, sent, "", (Some(&one_desk_day), false)))
-                    }
-                    div.columns {
-                        @if dates::are_offered(ctx) { (first_day.show(ctx, problem)) }
-                        (expiry.show(ctx, problem))
-                    }
-                    div.columns {
-                        @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
-                            (name.show(ctx, problem))
-                        }
-                        @if dates::are_offered(ctx) { (code.show(ctx, problem)) }
-                    }
-                    p.hint { (locale.t("pass-hint")) }
-                    button { (locale.t("pass-give")) }
-                }
-            }
-        }
-    }
-}
-
-/// One pass, with the form that removes it. `action` is the path of the member's passes.
-fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str) -> Markup {
-    let locale = &ctx.locale;
-    let used = allowances::quantity(locale, pass.allowance.unit, pass.used);
-
-    html! {
-        li id=(pass.id) {
-            span {
-                strong.user-text {
-                    @if let Some(name) = pass.name.as_ref() { (name) " · " }
-                    (allowances::describe(locale, &pass.allowance))
-                }
-                br;
-                span.fine {
-                    (locale.t_with("pass-used", &[("used", used.into())]))
-                    @if let Some(first) = pass.covers_from.get() {
-                        ", " (locale.t_with("statement-from", &[("date", first.to_string().into())]))
-                    }
-                    @if let Some(last) = pass.expires_on {
-                        ", " (locale.t_with("pass-until", &[("date", last.to_string().into())]))
-                    }
-                    @if pass.used == 0 && is_idle(member, pass) { ". " (locale.t("pass-idle")) }
-                }
-            }
-
-            details {
-                summary.grave { (locale.t("team-remove")) "…" }
-                form method="post" action={ (action) "/" (pass.id) "/delete" } data-send {
-                    (ctx.hidden_fields())
-                    p.hint { (locale.t("pass-remove-why")) }
-                    @if dates::are_offered(ctx) {
-                        label.check {
-                            input type="checkbox" name="mistake" value="yes";
-                            " " (locale.t("pass-mistake"))
-                        }
-                    }
-                    button.small.danger { (locale.t("pass-remove")) }
-                }
-            }
-        }
-    }
-}
-
-async fn details(staff_ctx: &StaffContext, user: &str) -> Result<MemberDetails, PageError> {
-    let StaffContext { ctx, staff, .. } = staff_ctx;
-    let found = read(|consistency| ctx.service().member_details(staff, consistency, user)).await;
-    Ok(found.map_err(super::hidden)?.indexed.value)
-}
-
-/// Reads the pass that a form describes.
-fn pass_of_form(form: &Form) -> Result<NewPass, Failure> {
-    let mut wrong = Vec::new();
-    let terms = fields::parse(form, "", &mut wrong);
-    require_valid(wrong)?;
-    let Some(terms) = terms else {
-        return Err(Failure::field("/kinds", "missing_field", "choose what it is for"));
-    };
-
-    // A blank amount is unlimited, which is rarely meant for a pass that never ends.
-    let expires_on = form.optional("expires_on");
-    if terms.amount.is_none() && expires_on.is_none() {
-        return Err(Failure::field("/amount", "missing_field", "give an amount or an expiry"));
-    }
-
-    Ok(NewPass {
-        unit: terms.unit,
-        amount: terms.amount,
-        kinds: terms.kinds,
-        overage: None,
-        expires_on,
-        name: form.optional("name"),
-        covers_from: form.optional("covers_from"),
-        code: form.optional("code"),
-    })
-}
-
-pub(crate) async fn give_pass(
-    staff_ctx: StaffContext,
-    Path(user): Path<String>,
-    form: Form,
-) -> PageResult {
-    let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let member = details(&staff_ctx, &user).await?;
-
-    let given = async {
-        let wanted = pass_of_form(&form)?.parse()?;
-        let write = form.write();
-
-        with_retries(|| ctx.service().give_pass(staff, &write, &user, &wanted)).await
-    };
-
-    match given.await {
-        Ok(pass) => {
-            let pass = pass.value;
-            let page = path(&member.user);
-            let with = [
-                ("name", name(ctx, &member.user).into()),
-                ("value", allowances::describe(&ctx.locale, &pass.allowance).into()),
-            ];
-            let mut text = ctx.locale.t_with("person-pass", &with);
-            if is_idle(&member, &pass) {
-                text = format!("{text} {}", ctx.locale.t("pass-idle"));
-            }
-
-            // A pass with a first day may have been spent at once.
-            let undo_fields = pass.covers_from.map(|_| ("mistake", "yes".to_owned()));
-            Ok(Notice::new(text)
-                .undo(format!("{page}/passes/{}/delete", pass.id), undo_fields)
-                .at(ctx, &page, "passes"))
-        }
-        Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
-            page_of(&staff_ctx, &user, Some((&form, &problem))).await
-        }
-    }
-}
-
-pub(crate) async fn remove_pass(
-    staff_ctx: StaffContext,
-    Path((user, pass)): Path<(String, String)>,
-    form: Form,
-) -> PageResult {
-    let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let member = details(&staff_ctx, &user).await?;
-    let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
-
-    let write = form.write();
-    let removed =
-        with_retries(|| ctx.service().remove_pass(staff, &write, &user, pass, form.has("mistake")))
-            .await;
-    removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-
-    let text =
-        ctx.locale.t_with("person-pass-removed", &[("name", name(ctx, &member.user).into())]);
-    Ok(Notice::new(text).at(ctx, &path(&member.user), "passes"))
 }

@@ -1,11 +1,14 @@
 //! People: the directory, a page for each member, and changes to one account or to many.
 
+mod bookings;
 pub(super) mod bulk;
 pub(super) mod changes;
+mod details;
 pub(super) mod directory;
-pub(super) mod leaving;
 pub(super) mod member;
-pub(super) mod membership;
+mod membership;
+pub(super) mod passes;
+mod planned;
 pub(super) mod terms;
 
 use maud::{Markup, html};
@@ -23,6 +26,11 @@ const PATH: &str = "/admin/users";
 
 pub(super) fn path(user: &User) -> String {
     format!("{PATH}/{}", user.id)
+}
+
+/// Names a user in the query of another page.
+fn user_param(user: &User) -> String {
+    user.email.as_ref().map_or_else(|| user.id.to_string(), ToString::to_string)
 }
 
 /// A user's name, or their address, or a word for an erased account.
@@ -64,11 +72,6 @@ fn role_value(role: Role) -> String {
         Role::Admin => "admin".to_owned(),
         Role::FrontDesk(space) => format!("front_desk:{space}"),
     }
-}
-
-/// A user's plan as the value of a form field: its id, or empty.
-fn plan_value(user: &User) -> String {
-    user.plan.map(|id| id.to_string()).unwrap_or_default()
 }
 
 /// The name of the plan with the id `value`, or the words for no plan.

@@ -21,7 +21,7 @@ use mesto_service::use_cases::review::{BookingEffect, Review, Reviewed, Warning}
 use mesto_service::use_cases::settings::SettingsChange;
 use mesto_service::{Failure, Service};
 
-pub(super) use self::undo::{undo_button, with_undo};
+pub(super) use self::undo::{undo_button, with_undo, with_undo_to};
 use super::context::AdminContext;
 use super::layout::{self, Section};
 use crate::memberships::month_name;

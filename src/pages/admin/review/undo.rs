@@ -11,17 +11,33 @@ use crate::admin::context::AdminContext;
 use crate::shared::calls::with_retries;
 use crate::shared::context::PageContext;
 use crate::shared::form::Form;
+use crate::shared::links;
 use crate::shared::locale::Locale;
 use crate::shared::notice::Notice;
 use crate::{PageError, PageResult};
 
 const PATH: &str = "/admin/undo";
 const TOKEN: &str = "change";
+const NEXT_PAGE: &str = "next";
 
 /// Adds the Undo button, if the change can be undone.
 pub(in crate::admin) fn with_undo(notice: Notice, token: Option<UndoToken>) -> Notice {
     match token {
         Some(token) => notice.undo(PATH.to_owned(), [(TOKEN, token.to_string())]),
+        None => notice,
+    }
+}
+
+/// As [`with_undo`], but the Undo leads to `page` and not back.
+pub(in crate::admin) fn with_undo_to(
+    notice: Notice,
+    token: Option<UndoToken>,
+    page: &str,
+) -> Notice {
+    match token {
+        Some(token) => {
+            notice.undo(PATH.to_owned(), [(TOKEN, token.to_string()), (NEXT_PAGE, page.to_owned())])
+        }
         None => notice,
     }
 }
@@ -47,7 +63,11 @@ pub(crate) async fn submit(admin_ctx: AdminContext, form: Form) -> PageResult {
         Err(Failure::Refused(_)) => Notice::refusal(ctx.locale.t("review-undo-refused")),
         Err(failure) => return Err(PageError::of_form(failure, ctx, &form)),
     };
-    Ok(notice.back(ctx, "/admin/users"))
+
+    Ok(match links::own(&form.text(NEXT_PAGE)) {
+        Some(page) => notice.at(ctx, page, ""),
+        None => notice.back(ctx, "/admin/users"),
+    })
 }
 
 fn summary(locale: &Locale, bookings: Restored) -> String {

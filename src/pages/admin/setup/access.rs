@@ -127,7 +127,9 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
 
     match saved.await {
         Ok(SettingsSaved::NotYet(review)) => Ok(review),
-        Ok(SettingsSaved::Yes(_)) => Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new())),
+        Ok(SettingsSaved::Yes(_)) => {
+            Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new()))
+        }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             step_page(&admin_ctx, &form.text("space"), Some((&form, &problem))).await

@@ -61,6 +61,7 @@ pub(crate) async fn show(
             }
             (month_links(locale, &path, month))
         }
+        (people::member::tabs(ctx, user, people::member::Tab::Statements))
         (lines::card(locale, statement, entry))
         (imports::statement_links(ctx, month, Some(Payer::Member(user.id))))
 

@@ -10,6 +10,7 @@ use mesto_booking::model::accounts::account::{Role, User, UserStatus};
 use mesto_booking::model::memberships::pass::Pass;
 use mesto_booking::model::memberships::plan::MembershipPlan;
 use mesto_booking::model::memberships::team::Team;
+use mesto_booking::query::terms::MemberTimeline;
 use mesto_booking::query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter, is_stranger};
 use mesto_booking::rules::imports::needs_invitation;
 use mesto_booking::values::ids::{MembershipPlanId, TeamId, UserId};
@@ -20,7 +21,6 @@ use crate::shared::collation::{self, compare};
 use crate::shared::text::{AddressPrefix, PersonSearch};
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Staff, boxed};
 use crate::use_cases::Service;
-use crate::use_cases::memberships::assignments::{AssignedDesk, desks_of};
 use crate::use_cases::memberships::balances::{MemberMonth, member_month};
 use crate::use_cases::memberships::plans::plan_named;
 use crate::use_cases::memberships::teams::team_named;
@@ -87,7 +87,7 @@ pub struct MemberDetails {
     pub allowance: MemberMonth,
     pub teams: Vec<Team>,
     pub passes: Vec<Pass>,
-    pub desks: Vec<AssignedDesk>,
+    pub timeline: MemberTimeline,
     pub needs_invitation: bool,
     pub has_second_factor: bool,
 }
@@ -371,19 +371,24 @@ impl Service {
         self.read(staff, consistency, |view| {
             let user = member_named(view, name)?;
 
+            let allowance = member_month(view, user.id, None);
+
             // The front desk sees only the assigned desks in its own space.
-            let mut desks = desks_of(view, user.id);
-            desks.retain(|assigned| {
-                view.caller.is_none_or(|caller| caller.manages(assigned.space.id))
+            let mut timeline = MemberTimeline::of(view.judged(), &user, allowance.month);
+            timeline.desks.retain(|term| {
+                let space = query::desk(view.store, term.id).map(|desk| desk.space);
+                view.caller.is_none_or(|caller| {
+                    caller.role == Role::Admin || space.is_some_and(|space| caller.manages(space))
+                })
             });
 
             let factor = query::second_factor(view.store, user.id);
             Ok(MemberDetails {
                 plans: plans_by_name(view),
-                allowance: member_month(view, user.id, None),
+                allowance,
                 teams: teams_by_name(view),
                 passes: query::passes(view.store, user.id),
-                desks,
+                timeline,
                 needs_invitation: needs_invitation(view.store, &user),
                 has_second_factor: factor.is_some_and(|factor| factor.confirmed_at.is_some()),
                 user,

@@ -33,10 +33,6 @@ notice-cancelled = Buchung von { $desk } für { $name } storniert: { $when }
 notice-restored = Buchung von { $desk } für { $name } wiederhergestellt: { $when }
 notice-assigned = { $desk } ist { $name } fest zugewiesen.
 notice-unassigned = { $desk } ist { $name } nicht mehr zugewiesen.
-notice-bookings-stay = { $count ->
-        [one] { $count } fremde Buchung bleibt
-       *[other] { $count } fremde Buchungen bleiben
-    }: { $list }
 audit-moved = Buchung von { $name } auf { $desk } geändert: { $when }
 audit-no-show = { $name } hat nicht eingecheckt, { $desk } wurde freigegeben.
 audit-imported = Importierte Buchungen: { $value }

@@ -30,10 +30,6 @@ people-plan-set = Tarif für { $count ->
         [one] { $count } Person
        *[other] { $count } Personen
     } in „{ $plan }“ geändert.
-people-plans-restored = Früherer Tarif für { $count ->
-        [one] { $count } Person
-       *[other] { $count } Personen
-    } wiederhergestellt.
 people-were-suspended = { $count ->
         [one] { $count } Person
        *[other] { $count } Personen
@@ -53,7 +49,6 @@ person-past = Letzte Buchungen
 person-all-bookings = Alle Buchungen
 person-history = Verlauf
 person-all-history = Gesamter Verlauf
-person-this-month = Dieser Monat
 person-booked = { $booked } gebucht
 person-booked-and-left = { $booked } gebucht, { $left } übrig
 person-desk = Fester Arbeitsplatz

@@ -62,3 +62,59 @@ review-undo-refused = Das lässt sich nicht mehr rückgängig machen: Die Beding
 review-change-of = { $name } ändern
 review-default-plan = Standardtarif ändern
 terms-ended = Mitgliedschaft beendet
+default-plan-saved = Gespeichert. Rückgängig stellt nur den früheren Standardtarif wieder her.
+
+## The pages of a member and of a team
+
+person-tab-membership = Mitgliedschaft
+person-tab-statements = Abrechnungen
+person-tab-details = Angaben und Zugang
+terms-team-details = Angaben und Kontingente
+terms-with-desks = { $plan }, mit { $desks }
+terms-no-end = Unbefristet
+terms-all-dates = Alle Zeiträume
+terms-planned = Geplant
+terms-pause = Pause
+terms-change-plan = Tarif ändern
+terms-change-team = Team ändern
+terms-change-desk = Platz ändern
+terms-change-allowances = Kontingente ändern
+terms-pause-button = Pausieren
+terms-resume = Fortsetzen
+terms-end = Beenden
+terms-add-member = Mitglied hinzufügen
+terms-plan-of = Tarif von { $name } ändern
+terms-team-of = Team von { $name } ändern
+terms-desk-of = Platz von { $name } ändern
+terms-pause-of = Mitgliedschaft von { $name } pausieren
+terms-resume-of = Mitgliedschaft von { $name } fortsetzen
+terms-withdraw-of = Änderung für { $name } zurückziehen
+terms-end-team = Team { $name } beenden
+terms-create-team = Team { $name } anlegen
+terms-delete-team = Team { $name } löschen
+terms-no-undo = Das lässt sich nicht rückgängig machen.
+terms-assignment-of = Zuweisung von { $desk } ändern
+terms-assignment-saved = Die Zuweisung von { $desk } ist gespeichert.
+terms-review = Änderung prüfen
+terms-saved = Die Mitgliedschaft von { $name } ist gespeichert.
+terms-no-end-hint = Leer lassen für unbefristet.
+terms-new-desk = Neuer Platz
+terms-no-desk = Kein neuer Platz
+terms-desk-assigned = zugewiesen
+terms-give-up = { $desk } ab dem ersten Tag abgeben
+terms-pause-why = Für einen ganz pausierten Monat wird kein Tarif abgerechnet. Team, Plätze und alles nach der Pause bleiben.
+terms-pause-cancel = Buchungen während der Pause stornieren
+terms-resume-from = Erster Tag nach der Pause
+terms-end-why = Tarif, Team und Plätze enden nach dem letzten Tag. Das Konto bleibt.
+terms-end-cancel = Spätere Buchungen stornieren und Serien beenden
+terms-end-members = Auch die Mitgliedschaften seiner Mitglieder beenden
+terms-end-members-hint = Sonst behalten sie ihre eigenen Tarife und Plätze, die weiter abgerechnet werden.
+person-suspend-and-end = { $name } sperren und die Mitgliedschaft heute beenden
+person-suspended-and-ended = { $name } ist gesperrt, und die Mitgliedschaft endet heute. Rückgängig stellt nur die Mitgliedschaft wieder her.
+person-manager = { $name } verwaltet jetzt das Team.
+person-not-manager = { $name } verwaltet das Team nicht mehr.
+people-set-plan = Tarif „{ $plan }“ für { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    } festlegen
+limit-not-paused = An diesem Tag ist die Mitgliedschaft nicht pausiert.

@@ -33,10 +33,6 @@ notice-cancelled = Booking of { $desk } for { $name } cancelled: { $when }
 notice-restored = Booking of { $desk } for { $name } restored: { $when }
 notice-assigned = { $desk } assigned to { $name }.
 notice-unassigned = { $desk } is no longer assigned to { $name }.
-notice-bookings-stay = { $count ->
-        [one] { $count } booking by somebody else stays
-       *[other] { $count } bookings by others stay
-    }: { $list }
 audit-moved = Booking of { $name } changed to { $desk }: { $when }
 audit-no-show = { $name } did not check in, and { $desk } was released.
 audit-imported = Bookings imported: { $value }

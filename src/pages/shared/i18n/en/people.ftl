@@ -30,10 +30,6 @@ people-plan-set = Plan changed to “{ $plan }” for { $count ->
         [one] { $count } person
        *[other] { $count } people
     }.
-people-plans-restored = Previous plan restored for { $count ->
-        [one] { $count } person
-       *[other] { $count } people
-    }.
 people-were-suspended = { $count ->
         [one] { $count } person
        *[other] { $count } people
@@ -53,7 +49,6 @@ person-past = Recent bookings
 person-all-bookings = All bookings
 person-history = History
 person-all-history = Full history
-person-this-month = This month
 person-booked = { $booked } booked
 person-booked-and-left = { $booked } booked, { $left } left
 person-desk = Assigned desk

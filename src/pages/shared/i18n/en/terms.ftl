@@ -62,3 +62,59 @@ review-undo-refused = This can no longer be undone: the terms have changed again
 review-change-of = Change { $name }
 review-default-plan = Change the default plan
 terms-ended = Membership ended
+default-plan-saved = Saved. Undo restores only the former default plan.
+
+## The pages of a member and of a team
+
+person-tab-membership = Membership
+person-tab-statements = Statements
+person-tab-details = Details and access
+terms-team-details = Details and allowances
+terms-with-desks = { $plan }, with { $desks }
+terms-no-end = No end date
+terms-all-dates = All dates
+terms-planned = Planned
+terms-pause = Pause
+terms-change-plan = Change plan
+terms-change-team = Change team
+terms-change-desk = Change desk
+terms-change-allowances = Change allowances
+terms-pause-button = Pause
+terms-resume = Resume
+terms-end = End
+terms-add-member = Add a member
+terms-plan-of = Change the plan of { $name }
+terms-team-of = Change the team of { $name }
+terms-desk-of = Change the desk of { $name }
+terms-pause-of = Pause the membership of { $name }
+terms-resume-of = Resume the membership of { $name }
+terms-withdraw-of = Withdraw a change for { $name }
+terms-end-team = End the team { $name }
+terms-create-team = Create the team { $name }
+terms-delete-team = Delete the team { $name }
+terms-no-undo = This can't be undone.
+terms-assignment-of = Change who has { $desk }
+terms-assignment-saved = The assignment of { $desk } is saved.
+terms-review = Review the change
+terms-saved = The membership of { $name } is saved.
+terms-no-end-hint = Leave it empty for no end.
+terms-new-desk = New desk
+terms-no-desk = No new desk
+terms-desk-assigned = assigned
+terms-give-up = Give up { $desk } from the first day
+terms-pause-why = A month that is paused throughout invoices no plan. The team, desks and everything after the pause stay.
+terms-pause-cancel = Cancel the bookings during the pause
+terms-resume-from = First day back
+terms-end-why = The plan, the team and the desks end after the last day. The account stays.
+terms-end-cancel = Cancel the later bookings, and end the recurring ones
+terms-end-members = Also end the memberships of its people
+terms-end-members-hint = Otherwise they keep their own plans and desks, which are still invoiced.
+person-suspend-and-end = Suspend { $name }, and end the membership today
+person-suspended-and-ended = { $name } is suspended, and the membership ends today. Undo restores only the membership.
+person-manager = { $name } now manages the team.
+person-not-manager = { $name } no longer manages the team.
+people-set-plan = Set the plan “{ $plan }” for { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }
+limit-not-paused = The membership is not paused on this day.

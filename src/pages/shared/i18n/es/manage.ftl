@@ -33,10 +33,6 @@ notice-cancelled = Reserva de { $desk } para { $name } cancelada: { $when }
 notice-restored = Reserva de { $desk } para { $name } restablecida: { $when }
 notice-assigned = { $desk } asignado a { $name }.
 notice-unassigned = { $desk } ya no está asignado a { $name }.
-notice-bookings-stay = { $count ->
-        [one] Se mantiene { $count } reserva de otra persona
-       *[other] Se mantienen { $count } reservas de otras personas
-    }: { $list }
 audit-moved = Reserva de { $name } cambiada a { $desk }: { $when }
 audit-no-show = { $name } no registró su llegada y se liberó { $desk }.
 audit-imported = Reservas importadas: { $value }

@@ -30,10 +30,6 @@ people-plan-set = Plan cambiado a «{ $plan }» para { $count ->
         [one] { $count } persona
        *[other] { $count } personas
     }.
-people-plans-restored = Plan anterior restablecido para { $count ->
-        [one] { $count } persona
-       *[other] { $count } personas
-    }.
 people-were-suspended = Acceso suspendido para { $count ->
         [one] { $count } persona
        *[other] { $count } personas
@@ -53,7 +49,6 @@ person-past = Reservas recientes
 person-all-bookings = Todas las reservas
 person-history = Historial
 person-all-history = Historial completo
-person-this-month = Este mes
 person-booked = Reservado: { $booked }
 person-booked-and-left = Reservado: { $booked }, quedan { $left }
 person-desk = Puesto asignado

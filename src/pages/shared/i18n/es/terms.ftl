@@ -62,3 +62,59 @@ review-undo-refused = Ya no se puede deshacer: las condiciones han vuelto a camb
 review-change-of = Cambiar { $name }
 review-default-plan = Cambiar el plan predeterminado
 terms-ended = Membresía finalizada
+default-plan-saved = Guardado. Deshacer solo restaura el plan predeterminado anterior.
+
+## The pages of a member and of a team
+
+person-tab-membership = Membresía
+person-tab-statements = Resúmenes
+person-tab-details = Datos y acceso
+terms-team-details = Datos y cupos
+terms-with-desks = { $plan }, con { $desks }
+terms-no-end = Sin fecha de fin
+terms-all-dates = Todas las fechas
+terms-planned = Previsto
+terms-pause = Pausa
+terms-change-plan = Cambiar plan
+terms-change-team = Cambiar equipo
+terms-change-desk = Cambiar puesto
+terms-change-allowances = Cambiar cupos
+terms-pause-button = Pausar
+terms-resume = Reanudar
+terms-end = Finalizar
+terms-add-member = Añadir un miembro
+terms-plan-of = Cambiar el plan de { $name }
+terms-team-of = Cambiar el equipo de { $name }
+terms-desk-of = Cambiar el puesto de { $name }
+terms-pause-of = Pausar la membresía de { $name }
+terms-resume-of = Reanudar la membresía de { $name }
+terms-withdraw-of = Retirar un cambio de { $name }
+terms-end-team = Finalizar el equipo { $name }
+terms-create-team = Crear el equipo { $name }
+terms-delete-team = Eliminar el equipo { $name }
+terms-no-undo = Esto no se puede deshacer.
+terms-assignment-of = Cambiar la asignación de { $desk }
+terms-assignment-saved = La asignación de { $desk } se ha guardado.
+terms-review = Revisar el cambio
+terms-saved = La membresía de { $name } se ha guardado.
+terms-no-end-hint = Déjelo vacío si no hay fin.
+terms-new-desk = Nuevo puesto
+terms-no-desk = Ningún puesto nuevo
+terms-desk-assigned = asignado
+terms-give-up = Dejar { $desk } desde el primer día
+terms-pause-why = Un mes pausado por completo no factura ningún plan. El equipo, los puestos y todo lo posterior a la pausa se mantienen.
+terms-pause-cancel = Cancelar las reservas durante la pausa
+terms-resume-from = Primer día de vuelta
+terms-end-why = El plan, el equipo y los puestos terminan después del último día. La cuenta se mantiene.
+terms-end-cancel = Cancelar las reservas posteriores y terminar las periódicas
+terms-end-members = Finalizar también las membresías de sus miembros
+terms-end-members-hint = De lo contrario conservan sus planes y puestos, que se siguen facturando.
+person-suspend-and-end = Suspender a { $name } y finalizar hoy la membresía
+person-suspended-and-ended = Se ha suspendido a { $name } y la membresía termina hoy. Deshacer solo restaura la membresía.
+person-manager = { $name } ahora gestiona el equipo.
+person-not-manager = { $name } ya no gestiona el equipo.
+people-set-plan = Asignar el plan «{ $plan }» a { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }
+limit-not-paused = La membresía no está en pausa ese día.

@@ -33,10 +33,6 @@ notice-cancelled = Réservation de { $desk } pour { $name } annulée : { $when }
 notice-restored = Réservation de { $desk } pour { $name } rétablie : { $when }
 notice-assigned = { $desk } attribué à { $name }.
 notice-unassigned = { $desk } n’est plus attribué à { $name }.
-notice-bookings-stay = { $count ->
-        [one] { $count } réservation d’un tiers est conservée
-       *[other] { $count } réservations de tiers sont conservées
-    } : { $list }
 audit-moved = Réservation de { $name } modifiée, { $desk } : { $when }
 audit-no-show = { $name } n’a pas confirmé son arrivée, et { $desk } a été libéré.
 audit-imported = Réservations importées : { $value }

@@ -30,10 +30,6 @@ people-plan-set = Formule changée en « { $plan } » pour { $count ->
         [one] { $count } personne
        *[other] { $count } personnes
     }.
-people-plans-restored = Formule précédente rétablie pour { $count ->
-        [one] { $count } personne
-       *[other] { $count } personnes
-    }.
 people-were-suspended = Accès suspendu pour { $count ->
         [one] { $count } personne
        *[other] { $count } personnes
@@ -53,7 +49,6 @@ person-past = Réservations récentes
 person-all-bookings = Toutes les réservations
 person-history = Historique
 person-all-history = Historique complet
-person-this-month = Ce mois-ci
 person-booked = Réservé : { $booked }
 person-booked-and-left = Réservé : { $booked }, reste { $left }
 person-desk = Poste attribué

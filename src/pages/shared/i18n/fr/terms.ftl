@@ -62,3 +62,59 @@ review-undo-refused = Il n’est plus possible d’annuler : les conditions ont 
 review-change-of = Modifier { $name }
 review-default-plan = Changer la formule par défaut
 terms-ended = Abonnement terminé
+default-plan-saved = Enregistré. L’annulation ne rétablit que l’ancienne formule par défaut.
+
+## The pages of a member and of a team
+
+person-tab-membership = Abonnement
+person-tab-statements = Relevés
+person-tab-details = Coordonnées et accès
+terms-team-details = Informations et forfaits
+terms-with-desks = { $plan }, avec { $desks }
+terms-no-end = Sans date de fin
+terms-all-dates = Toutes les dates
+terms-planned = Prévu
+terms-pause = Pause
+terms-change-plan = Changer de formule
+terms-change-team = Changer d’équipe
+terms-change-desk = Changer de poste
+terms-change-allowances = Modifier les forfaits
+terms-pause-button = Mettre en pause
+terms-resume = Reprendre
+terms-end = Résilier
+terms-add-member = Ajouter un membre
+terms-plan-of = Changer la formule de { $name }
+terms-team-of = Changer l’équipe de { $name }
+terms-desk-of = Changer le poste de { $name }
+terms-pause-of = Mettre en pause l’abonnement de { $name }
+terms-resume-of = Reprendre l’abonnement de { $name }
+terms-withdraw-of = Annuler une modification pour { $name }
+terms-end-team = Résilier l’équipe { $name }
+terms-create-team = Créer l’équipe { $name }
+terms-delete-team = Supprimer l’équipe { $name }
+terms-no-undo = Cette action est irréversible.
+terms-assignment-of = Modifier l’attribution de { $desk }
+terms-assignment-saved = L’attribution de { $desk } est enregistrée.
+terms-review = Vérifier la modification
+terms-saved = L’abonnement de { $name } est enregistré.
+terms-no-end-hint = Laissez vide s’il n’y a pas de fin.
+terms-new-desk = Nouveau poste
+terms-no-desk = Pas de nouveau poste
+terms-desk-assigned = attribué
+terms-give-up = Libérer { $desk } à partir du premier jour
+terms-pause-why = Un mois entièrement en pause ne facture aucune formule. L’équipe, les postes et tout ce qui suit la pause sont conservés.
+terms-pause-cancel = Annuler les réservations pendant la pause
+terms-resume-from = Premier jour de retour
+terms-end-why = La formule, l’équipe et les postes prennent fin après le dernier jour. Le compte est conservé.
+terms-end-cancel = Annuler les réservations ultérieures et terminer les séries
+terms-end-members = Résilier aussi les abonnements de ses membres
+terms-end-members-hint = Sinon, ils gardent leurs formules et leurs postes, qui restent facturés.
+person-suspend-and-end = Suspendre { $name } et résilier l’abonnement aujourd’hui
+person-suspended-and-ended = Le compte de { $name } est suspendu et l’abonnement prend fin aujourd’hui. L’annulation ne rétablit que l’abonnement.
+person-manager = { $name } gère désormais l’équipe.
+person-not-manager = { $name } ne gère plus l’équipe.
+people-set-plan = Attribuer la formule « { $plan } » à { $count ->
+        [one] { $count } personne
+       *[other] { $count } personnes
+    }
+limit-not-paused = L’abonnement n’est pas en pause ce jour-là.

@@ -30,7 +30,6 @@ notice-cancelled = { $name }: бронь { $desk } отменена, { $when }
 notice-restored = { $name }: бронь { $desk } возвращена, { $when }
 notice-assigned = { $name }: закреплён стол { $desk }.
 notice-unassigned = { $name }: стол { $desk } больше не закреплён.
-notice-bookings-stay = Чужие брони остаются ({ $count }): { $list }
 audit-moved = { $name }: бронь изменена на { $desk }, { $when }
 audit-no-show = { $name }: нет отметки о приходе, место { $desk } освобождено.
 audit-imported = Импортировано броней: { $value }

@@ -78,3 +78,61 @@ review-undo-refused = Это уже нельзя отменить: услови�
 review-change-of = Изменить: { $name }
 review-default-plan = Изменить тариф по умолчанию
 terms-ended = Членство окончено
+default-plan-saved = Сохранено. Отмена вернёт только прежний тариф по умолчанию.
+
+## The pages of a member and of a team
+
+person-tab-membership = Членство
+person-tab-statements = Ведомости
+person-tab-details = Данные и доступ
+terms-team-details = Данные и лимиты
+terms-with-desks = { $plan }, стол { $desks }
+terms-no-end = Без даты окончания
+terms-all-dates = Все даты
+terms-planned = В планах
+terms-pause = Пауза
+terms-change-plan = Сменить тариф
+terms-change-team = Сменить команду
+terms-change-desk = Сменить стол
+terms-change-allowances = Изменить лимиты
+terms-pause-button = Приостановить
+terms-resume = Возобновить
+terms-end = Завершить
+terms-add-member = Добавить участника
+terms-plan-of = Смена тарифа: { $name }
+terms-team-of = Смена команды: { $name }
+terms-desk-of = Смена стола: { $name }
+terms-pause-of = Пауза в членстве: { $name }
+terms-resume-of = Возобновление членства: { $name }
+terms-withdraw-of = Отзыв изменения: { $name }
+terms-end-team = Уход команды: { $name }
+terms-create-team = Создание команды: { $name }
+terms-delete-team = Удаление команды: { $name }
+terms-no-undo = Это нельзя отменить.
+terms-assignment-of = Закрепление стола { $desk }
+terms-assignment-saved = Закрепление стола { $desk } сохранено.
+terms-review = Проверить изменение
+terms-saved = Условия сохранены: { $name }.
+terms-no-end-hint = Оставьте пустым, если срока нет.
+terms-new-desk = Новый стол
+terms-no-desk = Без нового стола
+terms-desk-assigned = закреплён
+terms-give-up = Освободить { $desk } с первого дня
+terms-pause-why = За месяц, целиком проведённый на паузе, тариф не начисляется. Команда, столы и всё после паузы сохраняются.
+terms-pause-cancel = Отменить брони на время паузы
+terms-resume-from = Первый день после паузы
+terms-end-why = Тариф, команда и столы заканчиваются после последнего дня. Учётная запись остаётся.
+terms-end-cancel = Отменить более поздние брони и завершить серии
+terms-end-members = Завершить и членство её участников
+terms-end-members-hint = Иначе их тарифы и столы сохраняются и по-прежнему попадают в счёт.
+person-suspend-and-end = Заблокировать и завершить членство сегодня: { $name }
+person-suspended-and-ended = { $name }: доступ закрыт, членство заканчивается сегодня. Отмена вернёт только членство.
+person-manager = { $name } теперь управляет командой.
+person-not-manager = { $name } больше не управляет командой.
+people-set-plan = Тариф «{ $plan }» для { $count ->
+        [one] { $count } человека
+        [few] { $count } человек
+        [many] { $count } человек
+       *[other] { $count } человек
+    }
+limit-not-paused = В этот день членство не на паузе.

@@ -1,0 +1,133 @@
+//! The bookings on a member's page.
+
+use maud::{Markup, html};
+use mesto_booking::model::accounts::account::{Role, User};
+use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_service::Failure;
+use mesto_service::shared::shown_booking::ListedBooking;
+use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder};
+
+use super::user_param;
+use crate::admin::{cancel, context::StaffContext};
+use crate::shared::{calls::read, context::PageContext, links};
+
+/// The most upcoming bookings that are read.
+const MAX_UPCOMING: usize = 200;
+/// The most bookings of each list on the tab of bookings, and on the first tab.
+const MAX_LISTED: usize = 25;
+const MAX_COMING_UP: usize = 5;
+
+/// The member's bookings that are not over, the next one first.
+pub(super) async fn upcoming(
+    staff_ctx: &StaffContext,
+    user: &User,
+) -> Result<Vec<ListedBooking>, Failure> {
+    let mut upcoming = read_list(staff_ctx, user, BookingStatus::Active, MAX_UPCOMING).await?;
+    upcoming.sort_by_key(|listed| listed.shown.details.booking.interval);
+    Ok(upcoming)
+}
+
+/// The card with the next few bookings.
+pub(super) async fn coming_up(staff_ctx: &StaffContext, user: &User) -> Result<Markup, Failure> {
+    let mut upcoming = upcoming(staff_ctx, user).await?;
+    upcoming.truncate(MAX_COMING_UP);
+    Ok(upcoming_card(&staff_ctx.ctx, user, &upcoming))
+}
+
+pub(super) async fn tab(staff_ctx: &StaffContext, user: &User) -> Result<Markup, Failure> {
+    let ctx = &staff_ctx.ctx;
+    let mut upcoming = upcoming(staff_ctx, user).await?;
+    upcoming.truncate(MAX_LISTED);
+    let past = read_list(staff_ctx, user, BookingStatus::Past, MAX_LISTED).await?;
+
+    Ok(html! {
+        (upcoming_card(ctx, user, &upcoming))
+        @if !past.is_empty() {
+            section.card { h2 { (ctx.locale.t("person-past")) } (booking_table(ctx, &past)) }
+        }
+    })
+}
+
+fn upcoming_card(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        section.card #bookings {
+            div.card-head {
+                h2 { (locale.t("next")) }
+                a href=(links::with_query("/admin/bookings", [("user", user_param(user))])) {
+                    (locale.t("person-all-bookings"))
+                }
+            }
+            @if upcoming.is_empty() {
+                p.fine { (locale.t("person-no-bookings")) }
+            } @else {
+                (booking_table(ctx, upcoming))
+            }
+        }
+    }
+}
+
+/// A member's bookings with this status, latest start first. The front desk gets only those of its
+/// space.
+async fn read_list(
+    staff_ctx: &StaffContext,
+    user: &User,
+    status: BookingStatus,
+    limit: usize,
+) -> Result<Vec<ListedBooking>, Failure> {
+    let wanted = BookingList {
+        space: match staff_ctx.caller.role {
+            Role::FrontDesk(space) => Some(space.to_string()),
+            Role::Admin | Role::Member => None,
+        },
+        hall: None,
+        desk: None,
+        user: Some(user.id.to_string()),
+        status: Some(status),
+        from: None,
+        to: None,
+        order: ListOrder::LatestStart(None),
+        limit,
+        approval: None,
+    };
+
+    let service = staff_ctx.ctx.service();
+    let found =
+        read(|consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted)).await?;
+    Ok(found.indexed.value.0)
+}
+
+fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
+    let locale = &ctx.locale;
+    let now_ms = ctx.service().now_ms();
+
+    html! {
+        table.dense {
+            tbody {
+                @for listed in bookings {
+                    @let details = &listed.shown.details;
+                    @let booking = &listed.shown.details.booking;
+                    tr id=(booking.id) {
+                        th scope="row" {
+                            a href={ "/bookings/" (booking.id) } { (details.desk_label) }
+                        }
+                        td {
+                            (ctx.interval(booking.interval, &details.time_zone))
+                            @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
+                            @if booking.released_at.is_some() {
+                                " "
+                                span.tag.bad { (locale.t("kind-no-show")) }
+                            }
+                            (crate::bookings::unavailable_tag(ctx, booking))
+                        }
+                        td.do {
+                            @if booking.interval.starts().as_ms() > now_ms {
+                                (cancel::link(ctx, listed, ctx.back()))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
