@@ -75,8 +75,8 @@ impl From<Failure> for Problem {
                 format!("this node lacks data key {key}; an operator must put back its key file"),
             ),
 
-            // Defects. The first three are warnings, which a page shows instead of failing.
-            Failure::Overage(_) | Failure::Affects(_) | Failure::NewTerms(_) => {
+            // Defects. The first two are warnings, which a page shows instead of failing.
+            Failure::Overage(_) | Failure::Affects(_) => {
                 Self::defect("a page has not shown its warning")
             }
             Failure::Internal(what) => Self::defect(what),

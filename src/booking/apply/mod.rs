@@ -71,7 +71,7 @@ use bookings::series::SeriesNotes;
 use bookings::waitlist::promotion::Promotion;
 pub use lost_keys::remove_unreadable;
 pub use overlay::Overlay;
-pub use preview::{Preview, preview, preview_terms, read_after};
+pub use preview::{Preview, preview, read_after};
 pub use reset_time::reset_time;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.

@@ -1,12 +1,11 @@
 //! Previews: the effects of a command, without deciding it.
 
-use super::{Applier, Promotion};
+use super::Applier;
 use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;
 use crate::model::command::Command;
 use crate::model::memberships::charges::{AllowanceSource, quantities};
 use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::terms::ProposerCalendar;
 use crate::model::reply::Outcome;
 use crate::rules::authorization::managed_team;
 use crate::rules::bookings::dry_run::{self, DryRun};
@@ -14,7 +13,6 @@ use crate::rules::memberships::balance::{self, AllowanceUse};
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
 use crate::values::ids::index_of;
-use crate::values::month::Month;
 use crate::values::stamp::Stamp;
 use std::collections::BTreeSet;
 
@@ -47,47 +45,6 @@ pub fn read_after<T>(
     })
 }
 
-/// How many entries' worth of settling a preview of new terms does. That covers about a thousand
-/// members.
-const MAX_TERMS_STEPS: usize = 8;
-
-/// Reads the state that commands which change terms would leave. `read` also learns whether all
-/// members are settled in it. A command that would be refused does nothing.
-pub fn preview_terms<T>(
-    view: View<'_>,
-    index: u64,
-    actor: Actor,
-    timing: ProposerCalendar,
-    commands: Vec<Command>,
-    read: impl FnOnce(View<'_>, bool) -> T,
-) -> T {
-    on_scratch(view, index, actor, |applier, _| {
-        applier.proposed_month = Some(Month::of(timing.today));
-        applier.timing = Some(timing);
-
-        let mut steps_left = MAX_TERMS_STEPS;
-        let mut is_complete = true;
-        for command in commands {
-            // As in the log, no command is decided while work is left over.
-            if is_complete && applier.decide(command).is_ok() {
-                applier.settle_marked();
-            }
-
-            // Settling goes on in timers, so play the entries that would fire them.
-            loop {
-                applier.begin_next_entry();
-                is_complete = applier.fire_due().is_ok();
-                if is_complete || steps_left == 0 {
-                    break;
-                }
-                steps_left -= 1;
-            }
-        }
-
-        read(applier.view(), is_complete)
-    })
-}
-
 /// Runs `work` on the entry after `index`, which writes to a scratch store. It also gets the state
 /// before its own writes.
 fn on_scratch<T>(
@@ -112,14 +69,6 @@ fn on_scratch<T>(
 }
 
 impl Applier<'_> {
-    /// Goes on to the next log index, with fresh ordinals and a fresh budget of work.
-    fn begin_next_entry(&mut self) {
-        self.stamp.index += 1;
-        self.promotion = Promotion::default();
-        self.next_ordinal = 0;
-        self.next_event = 0;
-    }
-
     fn preview(&mut self, before: &dyn Store, command: Command) -> Preview {
         let bookings = match self.decide(command) {
             Ok(Outcome::Booking(booking)) => vec![booking],

@@ -2,43 +2,10 @@
 
 use super::shown_booking::ListedBooking;
 use crate::shared::FieldError;
-use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::bookings::review::Unavailable;
 use mesto_booking::model::meetings::question::Question;
-use mesto_booking::model::memberships::charges::AllowanceKey;
-use mesto_booking::values::month::Month;
 use serde_json::Value;
 use std::collections::BTreeMap;
-
-/// The effects of new terms on the days that are over.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Effects {
-    pub month: Month,
-    pub members: Vec<Effect>,
-    /// Whether others are affected too, or may be.
-    pub has_more: bool,
-    /// Whether the change has dates of its own. It is then shown with the later bookings that would
-    /// exceed a limit, and cannot begin with another month instead.
-    pub is_dated: bool,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Effect {
-    pub user: User,
-    pub before: Past,
-    pub after: Past,
-}
-
-/// A member's month so far.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Past {
-    /// The plan of the month, if the member has had it before today.
-    pub plan: Option<String>,
-    /// Minutes or days, by who pays and by whether they are overage.
-    pub charges: BTreeMap<(AllowanceKey, bool), u32>,
-    /// Whether the member could book without any limit in the end.
-    pub is_unlimited: bool,
-}
 
 /// The answers of a request by key: JSON values from the API, and texts from a form.
 pub type GivenAnswers = BTreeMap<String, Value>;

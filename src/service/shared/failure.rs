@@ -7,7 +7,7 @@ use mesto_booking::values::text::TimeZoneName;
 use mesto_booking::{Interval, Refusal};
 use serde_json::{Value, json};
 
-use crate::shared::confirmation::{AffectedBookings, Effects, OpenQuestions};
+use crate::shared::confirmation::{AffectedBookings, OpenQuestions};
 use crate::shared::replica::{ControlError, ProposeError, ReadError};
 use crate::shared::text::Expected;
 
@@ -32,8 +32,6 @@ pub enum Failure {
     Overage(Vec<AllowanceUse>),
     /// A form's edit would affect bookings, and its user has not seen them.
     Affects(Box<AffectedBookings>),
-    /// A form's new terms would change days that are over, and its user has not seen how.
-    NewTerms(Box<Effects>),
     /// No valid access token.
     Unauthenticated,
     /// An access token whose time is over.
@@ -171,7 +169,7 @@ impl Failure {
     /// Whether a form is to be sent again after its user has been asked something.
     #[must_use]
     pub fn is_question(&self) -> bool {
-        matches!(self, Self::Questions(_) | Self::Overage(_) | Self::Affects(_) | Self::NewTerms(_))
+        matches!(self, Self::Questions(_) | Self::Overage(_) | Self::Affects(_))
     }
 
     /// The state machine's refusal, if this is one.
@@ -192,7 +190,6 @@ impl Failure {
                 | Self::Questions(_)
                 | Self::Overage(_)
                 | Self::Affects(_)
-                | Self::NewTerms(_)
                 | Self::NotFound(_)
                 | Self::Forbidden
                 | Self::Unverified

@@ -2,7 +2,6 @@
 
 use super::limits::IDEMPOTENCY_KEY_BYTES;
 use crate::shared::Context;
-use mesto_booking::values::month::Month;
 use mesto_booking::{Fingerprint, Outcome};
 use std::fmt;
 
@@ -77,13 +76,7 @@ pub struct Proposed {
 pub enum TermsStart {
     #[default]
     ThisMonth,
-    /// This month, unless that changes days that are over. Then the write fails with
-    /// [`Failure::NewTerms`](crate::shared::Failure::NewTerms).
-    AskFirst,
     NextMonth,
-    /// The Undo of a change that was made in this month. It begins there, even if the month has
-    /// ended in the last hours.
-    Undo(Month),
 }
 
 #[cfg(test)]

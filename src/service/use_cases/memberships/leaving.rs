@@ -111,13 +111,6 @@ impl Service {
         preview.await?.transpose()
     }
 
-    /// Whether a member's last dated change is an ending, as far as this node knows.
-    #[must_use]
-    pub fn can_undo_ending(&self, user: UserId) -> bool {
-        let last = self.read_local(|view| leaving::last_change(view.store, user));
-        last.is_ok_and(|last| last.value.is_some_and(|last| !last.endings.is_empty()))
-    }
-
     /// Gives a membership its last day.
     ///
     /// # Errors

@@ -21,7 +21,7 @@ use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::SpaceId;
-use mesto_booking::{Command, Instant, query};
+use mesto_booking::{Command, query};
 
 use crate::shared::ReadView;
 use crate::shared::local_time::LocalTime;
@@ -46,10 +46,7 @@ pub(crate) fn all_spaces(view: &ReadView<'_>) -> Vec<Space> {
 
 /// Today's date in each space that is in use.
 pub(crate) fn local_dates(view: &ReadView<'_>) -> impl Iterator<Item = LocalDate> {
-    local_dates_at(view, view.now)
-}
-
-fn local_dates_at(view: &ReadView<'_>, at: Instant) -> impl Iterator<Item = LocalDate> {
     let in_use = all_spaces(view).into_iter().filter(|space| !space.is_archived());
-    in_use.map(move |space| LocalTime::of(at, &space.details.time_zone).date)
+    let now = view.now;
+    in_use.map(move |space| LocalTime::of(now, &space.details.time_zone).date)
 }
