@@ -34,6 +34,15 @@ const PAGES: &[&str] = &[
     "/admin/today/day.json?space=nevsky",
     "/admin/users",
     "/admin/users/anna@example.com",
+    "/admin/users/anna@example.com?tab=bookings",
+    "/admin/users/anna@example.com?tab=details",
+    "/admin/users/anna@example.com?tab=history",
+    "/admin/users/anna@example.com/membership/plan",
+    "/admin/users/anna@example.com/membership/team",
+    "/admin/users/anna@example.com/membership/desk",
+    "/admin/users/anna@example.com/membership/pause",
+    "/admin/users/anna@example.com/membership/resume",
+    "/admin/users/anna@example.com/membership/end",
     "/admin/setup/access",
     "/admin/spaces/nevsky/statistics",
     "/admin/spaces/nevsky/statistics.csv?table=hours",
@@ -102,6 +111,10 @@ const ACTIONS: &[&str] = &[
     "/admin/teams/tem_0000000002000",
     "/admin/teams/tem_0000000002000/members",
     "/admin/teams/tem_0000000002000/delete",
+    "/admin/teams/tem_0000000002000/end",
+    "/admin/teams/tem_0000000002000/keep",
+    "/admin/users/anna@example.com/membership/pause",
+    "/admin/undo",
     "/admin/identity-providers",
     "/admin/identity-providers/idp_0000000002000",
     "/admin/identity-providers/idp_0000000002000/delete",
@@ -311,7 +324,7 @@ async fn users_are_suspended_and_reactivated() {
     let mut root = admin(&app).await;
     let list = root.open("/admin/users?q=anna").await;
     let path = list.links("/admin/users/usr_").remove(0);
-    let bar = &root.open(&path).await.form_with(&path, "status");
+    let bar = &root.open(&format!("{path}?tab=details")).await.form_with(&path, "status");
     let suspended = root.submit(bar).await;
     assert!(root.follow(&suspended).await.text.contains("is suspended"));
     let response = anna.open("/bookings").await;
@@ -319,7 +332,7 @@ async fn users_are_suspended_and_reactivated() {
     let again = root.submit(&bar.clone().fill("status", "active")).await;
     assert_eq!(again.status, StatusCode::PRECONDITION_FAILED, "the version has changed");
     let mine = root.open("/admin/users?email=root").await;
-    let mine = root.open(&mine.links("/admin/users/usr_")[0]).await;
+    let mine = root.open(&format!("{}?tab=details", mine.links("/admin/users/usr_")[0])).await;
     assert!(!mine.text.contains("id=\"access\""), "{}", mine.text);
 }
 

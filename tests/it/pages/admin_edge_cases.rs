@@ -133,7 +133,7 @@ async fn every_space_is_known_however_many_there_are() {
 
     let mut root = admin(&app).await;
     let people = root.open("/admin/users?q=desk@").await;
-    let people = root.open(&people.links("/admin/users/usr_")[0]).await;
+    let people = root.open(&format!("{}?tab=details", people.links("/admin/users/usr_")[0])).await;
     let own = people.text.split(" selected>Front desk: Space 100<").count();
     assert_eq!(own, 2, "who presses “Change” changes nothing by it");
     for path in ["/find", "/admin/bookings", "/admin/invites", "/admin/webhooks"] {
@@ -373,7 +373,7 @@ async fn administrator_removes_a_lost_second_factor() {
     let anna = app.member("anna@example.com").await;
     let mut root = admin(&app).await;
     let people = root.open("/admin/users?q=anna").await;
-    let people = &people.links("/admin/users/usr_")[0];
+    let people = &format!("{}?tab=details", people.links("/admin/users/usr_")[0]);
     let list = root.open(people).await;
     assert!(!list.text.contains("second-factor"), "{}", list.text);
     turn_on(&app, &anna).await;

@@ -255,7 +255,7 @@ async fn mistakes_in_plans_teams_and_integrations_stand_at_their_fields() {
 
     for path in ["/admin/plans", "/admin/teams"] {
         let form = valid_form(&mut root, path, path, &[("name", "Taken")]).await;
-        let saved = root.submit(&form).await;
+        let saved = root.save(&form).await;
         says(&root.follow(&saved).await, "Saved.");
 
         let form = valid_form(&mut root, path, path, &[("name", "Flex")]).await;

@@ -5,7 +5,8 @@ use serde_json::json;
 use super::{
     admin::admin,
     browser::Browser,
-    statements::{id_of, page_of, undo_of},
+    review::undo_of,
+    statements::{id_of, page_of},
 };
 use crate::api::club::{Club, days, email, hours, local, succeeded, with_overage};
 
@@ -32,7 +33,9 @@ async fn ending_a_membership_shows_what_it_takes_and_can_be_undone() {
     let mut root = admin(&club.app).await;
     let anna = page_of(&club, "anna").await;
     let path = root.open(&anna).await.links(&format!("{anna}/membership/end")).remove(0);
-    let preview = root.open(&path).await;
+    let form = root.open(&path).await.form(&path);
+    assert_eq!(form.value("until"), "2026-03-31");
+    let preview = root.submit(&form.fill("cancel_bookings", "yes")).await;
     assert!(
         preview.links("/bookings/").contains(&format!("/bookings/{later}")),
         "{}",
@@ -40,9 +43,7 @@ async fn ending_a_membership_shows_what_it_takes_and_can_be_undone() {
     );
     assert_eq!(statements(&club).await, before);
 
-    let form = preview.forms(&path).pop().expect("the form that ends it");
-    assert_eq!(form.value("until"), "2026-03-31");
-    let sent = root.submit(&form.fill("cancel_bookings", "yes")).await;
+    let sent = root.confirm(&preview).await;
     assert_eq!(club.lines("04").await, [""; 0]);
     let mut member = Browser::signed_in_as(&club.app, &email("anna")).await;
     assert!(member.open("/membership").await.text.contains("Last day of the membership"));
@@ -62,13 +63,14 @@ async fn a_later_plan_shows_the_bookings_that_it_does_not_cover_first() {
     let mut root = admin(&club.app).await;
     let anna = page_of(&club, "anna").await;
     let passes_only = id_of(&club, "plans/Passes%20only").await;
-    for (plan, warning) in [(&passes_only[..], "Overage (plan)"), ("", "without any limit")] {
-        let form = root.open(&anna).await.form_with(&anna, "plan_from");
+    for (plan, warning) in [(&passes_only[..], "permits no overage"), ("", "without any limit")] {
+        let path = format!("{anna}/membership/plan");
+        let form = root.open(&path).await.form(&path);
         let asked = root.submit(&form.fill("plan", plan).fill("plan_from", "2026-04-01")).await;
         assert!(asked.text.contains(warning), "{}", asked.text);
         assert_eq!(statements(&club).await, before);
 
-        let sent = root.submit(&asked.form(&anna).fill("terms_from", "this")).await;
+        let sent = root.confirm(&asked).await;
         assert_ne!(club.lines("04").await, before[1]);
         let undo = undo_of(&mut root, &sent).await;
         root.submit(&undo).await;
@@ -84,7 +86,7 @@ async fn a_refused_date_is_explained_and_kept_in_its_field() {
     succeeded(club.close("03").await);
 
     let mut root = admin(&club.app).await;
-    let anna = page_of(&club, "anna").await;
+    let anna = page_of(&club, "anna").await + "/membership/plan";
     let flex = id_of(&club, "plans/Flex").await;
     for (from, until, why) in [
         ("2026-03-20", "", "reaches into a closed month"),
@@ -107,10 +109,10 @@ async fn suspending_offers_to_end_the_membership() {
     let (club, _) = with_anna().await;
     let mut root = admin(&club.app).await;
     let anna = page_of(&club, "anna").await;
-    let page = root.open(&anna).await;
+    let page = root.open(&format!("{anna}?tab=details")).await;
     assert!(page.text.contains("name=\"end_membership\""));
 
-    root.submit(&page.form_with(&anna, "status").fill("end_membership", "yes")).await;
+    root.save(&page.form_with(&anna, "status").fill("end_membership", "yes")).await;
     assert_eq!(club.lines_with("03", "anna plan ").await, ["anna plan 1 03-02..03-04 suspended"]);
     assert_eq!(club.lines("04").await, [""; 0]);
 }
@@ -122,7 +124,7 @@ async fn a_desk_is_assigned_and_given_back_on_dates_with_an_undo_of_each() {
     let path = "/admin/spaces/berlin/assignments";
     let assign = async |root: &mut Browser<'_>| {
         let form = root.open(path).await.form_with(path, "assigned_from").fill("desk", &club.desk);
-        root.submit(&form.fill("assigned_to", &email("boris")).fill("assigned_from", "2026-04-01"))
+        root.save(&form.fill("assigned_to", &email("boris")).fill("assigned_from", "2026-04-01"))
             .await
     };
 
@@ -135,7 +137,7 @@ async fn a_desk_is_assigned_and_given_back_on_dates_with_an_undo_of_each() {
 
     assign(&mut root).await;
     let form = root.open(path).await.form_with(path, "ending_until");
-    let sent = root.submit(&form.fill("ending_until", "2026-04-30")).await;
+    let sent = root.save(&form.fill("ending_until", "2026-04-30")).await;
     assert_eq!(club.lines_with("05", "boris").await, [""; 0]);
     let undo = undo_of(&mut root, &sent).await;
     root.submit(&undo).await;

@@ -25,9 +25,10 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     let user = get(&format!("/api/v1/admin/users/{ANNA}")).token(OPERATOR);
     let user = app.succeeds(user).await;
     let action = format!("/admin/users/{}", user["id"].as_str().expect("an id"));
-    let form = root.open(&action).await.form_with(&action, "plan");
+    let path = format!("{action}/membership/plan");
+    let form = root.open(&path).await.form(&path);
     let plan = plan_page.trim_start_matches("/admin/plans/");
-    let given = root.submit(&form.fill("plan", plan)).await;
+    let given = root.save(&form.fill("plan", plan)).await;
     assert!(given.header("location").starts_with(&action), "{given:?}");
 
     let token = app.access(ANNA).await;
@@ -82,7 +83,7 @@ async fn an_owner_releases_a_desk_and_takes_it_back() {
     let form = root.open(path).await.form(path).fill("desk", &desk);
     let refused = root.submit(&form.clone().fill("assigned_to", "nobody@example.com")).await;
     assert!(refused.text.contains("No account uses this email address."));
-    let assigned = root.submit(&form.fill("assigned_to", ANNA)).await;
+    let assigned = root.save(&form.fill("assigned_to", ANNA)).await;
     let unassign = root.follow(&assigned).await.form(path);
     assert!(offers(&mut anna, "A-1").await && !offers(&mut boris, "A-1").await);
 
@@ -109,6 +110,7 @@ async fn an_owner_releases_a_desk_and_takes_it_back() {
     app.succeeds(post(&cancel).token(&token)).await;
     assert_eq!(anna.submit(&take_back).await.status, StatusCode::SEE_OTHER);
     assert!(!offers(&mut boris, "A-1").await);
-    assert_eq!(root.submit(&unassign).await.status, StatusCode::SEE_OTHER);
+    let unassign = unassign.fill("ending_until", "2026-03-02");
+    assert_eq!(root.save(&unassign).await.status, StatusCode::SEE_OTHER);
     assert!(offers(&mut boris, "A-1").await);
 }

@@ -159,7 +159,7 @@ async fn columns_are_assigned_and_another_node_imports_only_what_was_previewed()
     let users = root.open("/admin/users").await;
     let anna = root.open("/admin/users?q=anna").await;
     let anna = anna.links("/admin/users/usr_").remove(0);
-    let form = root.open(&anna).await.form(&format!("{anna}/invitation"));
+    let form = root.open(&format!("{anna}?tab=details")).await.form(&format!("{anna}/invitation"));
     let page = root.submit(&form).await;
     let link = format!("value=\"http://{HOST}{PASSWORD_RESET_PATH}?token=");
     assert!(page.text.contains(&link), "{page:?}");

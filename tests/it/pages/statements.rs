@@ -1,10 +1,11 @@
-//! Month's end, waivers, visits and the warning before new terms, without scripts.
+//! Month's end, waivers, visits and the review of new terms, without scripts.
 
 use serde_json::json;
 
 use super::{
     admin::admin,
-    browser::{Browser, Form, forms_in},
+    browser::{Browser, forms_in},
+    review::undo_of,
 };
 use crate::api::{
     club::{Club, days, email, hours, succeeded, with_overage},
@@ -18,14 +19,6 @@ pub(super) async fn id_of(club: &Club, path: &str) -> String {
 
 pub(super) async fn page_of(club: &Club, name: &str) -> String {
     format!("/admin/users/{}", id_of(club, &format!("users/{}", email(name))).await)
-}
-
-/// The Undo of the message that follows a form.
-pub(super) async fn undo_of(browser: &mut Browser<'_>, sent: &Response) -> Form {
-    let page = browser.follow(sent).await.text;
-    let (_, toast) = page.split_once("class=\"banner done toast").expect("a message");
-    let action = toast.split("action=\"").nth(1).and_then(|it| it.split('"').next());
-    forms_in(toast, action.expect("an Undo")).remove(0)
 }
 
 /// Anna has had a plan of 5 days since the start of March and has used them. It is the 28th.
@@ -49,27 +42,22 @@ async fn new_terms_show_what_they_do_to_past_days_and_undo_restores_the_statemen
     let team = id_of(&club, "teams/Acme").await;
     let before = [club.lines("03").await, club.lines("04").await];
     for (field, value, effect) in [
-        ("plan", "", "No plan"),
-        ("plan", &smaller, "Overage (plan)"),
-        ("team", &team, "Overage (team)"),
+        ("plan", "", "without any limit"),
+        ("plan", &smaller, "0 days / 0 days +5 days"),
+        ("team", &team, "2 h / 2 h +6 h"),
     ] {
-        for (from, changed) in [("this", 0), ("next", 1)] {
-            let form = root.open(&anna).await.form_with(&anna, field);
-            let asked = root.submit(&form.fill(field, value)).await;
-            assert!(
-                asked.text.contains("This changes days that are over")
-                    && asked.text.contains(effect),
-                "{}",
-                asked.text
-            );
+        for (from, keeps_march) in [("2026-03-01", false), ("2026-04-01", true)] {
+            let path = format!("{anna}/membership/{field}");
+            let form = root.open(&path).await.form(&path).fill(field, value);
+            let review = root.submit(&form.fill(&format!("{field}_from"), from)).await;
+            assert!(keeps_march || review.words().contains(effect), "{}", review.words());
             assert_eq!(club.lines("03").await, before[0]);
-            let sent = root.submit(&asked.form(&anna).fill("terms_from", from)).await;
-            let after = [club.lines_with("03", "allowance").await, club.lines("04").await];
-            assert_eq!(
-                after[0].iter().all(|it| before[0].contains(it)) && after[0].len() == 3,
-                changed == 1,
-                "{field} {from}: {after:?}"
-            );
+
+            let sent = root.confirm(&review).await;
+            let after = club.lines_with("03", "allowance").await;
+            let is_kept = after.iter().all(|it| before[0].contains(it)) && after.len() == 3;
+            assert_eq!(is_kept, keeps_march, "{field} {from}: {after:?}");
+
             let undo = undo_of(&mut root, &sent).await;
             root.submit(&undo).await;
             assert_eq!([club.lines("03").await, club.lines("04").await], before, "{field} {from}");
@@ -84,8 +72,9 @@ async fn an_undo_of_new_terms_reaches_a_month_that_has_ended_since() {
     let mut root = admin(&club.app).await;
     let anna = page_of(&club, "anna").await;
     let before = [club.lines("03").await, club.lines("04").await];
-    let form = root.open(&anna).await.form_with(&anna, "plan");
-    let sent = root.submit(&form.fill("plan", "").fill("terms_from", "this")).await;
+    let path = format!("{anna}/membership/plan");
+    let form = root.open(&path).await.form(&path);
+    let sent = root.save(&form.fill("plan", "").fill("plan_from", "2026-03-01")).await;
     let undo = undo_of(&mut root, &sent).await;
     assert_ne!(club.lines("03").await, before[0]);
     club.go_to("04-01", 1).await;
@@ -119,18 +108,22 @@ async fn a_plan_for_many_asks_too_and_can_wait_for_the_next_month() {
         id_of(&club, "users/boris@example.com").await,
     ]
     .join(" ");
-    for from in ["this", "next"] {
+    for from in ["2026-03-01", "2026-04-01"] {
         let mut form = root.open("/admin/users").await.form_with("/admin/users", "form");
         form.fields.retain(|(name, _)| ["form", "key", "page"].contains(&name.as_str()));
-        let asked = root.submit(&form.fill("users", &users).fill("plan", "")).await;
+        let form = form.fill("users", &users).fill("plan", "").fill("plan_from", from);
+        let asked = root.submit(&form).await;
         assert!(
             asked.text.contains("anna@example.com") && asked.text.contains("boris@example.com"),
             "{}",
             asked.text
         );
-        let sent = root.submit(&asked.form("/admin/users").fill("terms_from", from)).await;
+        let sent = root.confirm(&asked).await;
         assert_eq!(club.lines_with("04", "plan").await, [""; 0]);
-        assert_eq!(club.lines_with("03", "plan 1").await.len(), if from == "next" { 2 } else { 0 });
+        assert_eq!(
+            club.lines_with("03", "plan 1").await.len(),
+            if from == "2026-04-01" { 2 } else { 0 }
+        );
         let undo = undo_of(&mut root, &sent).await;
         root.submit(&undo).await;
         assert_eq!([club.lines("03").await, club.lines("04").await], before, "{from}");
@@ -151,12 +144,12 @@ async fn new_allowances_and_a_default_plan_can_begin_with_the_next_month() {
     {
         let form = root.open(path).await.form(path);
         let asked = root.submit(&form.fill(field, value)).await;
-        assert!(asked.text.contains("This changes days that are over"), "{}", asked.text);
-        root.submit(&asked.form(path).fill("terms_from", "next")).await;
+        assert!(asked.words().contains("Start in Apr 2026"), "{}", asked.text);
+        root.save(&asked.review_form("terms_from")).await;
         assert!(root.open(path).await.text.contains("holds from Apr 2026"));
     }
     let form = root.open(&page).await.form(&page);
-    root.submit(&form.fill("hours_per_month", "99")).await;
+    root.save(&form.fill("hours_per_month", "99")).await;
     assert_eq!(club.lines("03").await, before);
     club.book("carl", &club.desk, "03-30", (9, 10)).await;
     club.book("carl", &club.desk, "04-01", (9, 10)).await;
@@ -263,7 +256,7 @@ async fn a_plan_that_gains_rooms_next_month_has_none_until_then() {
     let page = format!("/admin/plans/{}", id_of(&club, "plans/anna").await);
     let mut form = root.open(&page).await.form(&page).fill("terms_from", "next");
     form.fields.extend(["desk", "room"].map(|it| ("kinds".to_owned(), it.to_owned())));
-    assert_eq!(root.submit(&form).await.status, 303);
+    assert_eq!(root.save(&form).await.status, 303);
     club.change("plans/anna", json!({"hours_per_month": 99})).await;
     club.try_book("anna", &club.room, "03-30", (9, 10)).await.is_problem(409, "not_in_plan");
     club.book("anna", &club.room, "04-01", (9, 10)).await;
@@ -280,8 +273,9 @@ async fn a_manager_who_is_moved_manages_no_other_team_and_its_page_has_only_its_
     club.go_to("03-20", 9).await;
     let mut root = admin(&club.app).await;
     let anna = page_of(&club, "anna").await;
-    let form = root.open(&anna).await.form_with(&anna, "team");
-    root.submit(&form.fill("team", beta).fill("terms_from", "this")).await;
+    let path = format!("{anna}/membership/team");
+    let form = root.open(&path).await.form(&path);
+    root.save(&form.fill("team", beta).fill("team_from", "2026-03-20")).await;
     let account = club.read("users/anna@example.com").await;
     assert_eq!(account["manages_team"], false, "{account}");
     let page = root.open(&format!("/admin/statement?team={beta}")).await.text;

@@ -70,14 +70,14 @@ async fn a_change_of_many_plans_keeps_the_search_and_can_be_undone() {
     let page = admin.open(&format!("{USERS}?q=fischer")).await;
     let selected = format!("{} {}", id_of(&app, "zoe").await, id_of(&app, "tom").await);
     let form = page.forms(USERS).pop().expect("the table's form");
-    let sent = admin.submit(&form.fill("users", &selected).fill("plan", "Fixed")).await;
+    let sent = admin.save(&form.fill("users", &selected).fill("plan", "Fixed")).await;
     assert!(sent.header("location").starts_with("/admin/users?q=fischer&done="));
     let page = admin.follow(&sent).await;
     assert!(notice(&page).contains("for 2 people"), "{}", page.text);
     let [zoe, tom] = plans().await;
     assert!(zoe == tom && zoe != before[0] && !zoe.is_null());
 
-    admin.submit(&page.form(USERS)).await;
+    admin.submit(&page.form("/admin/undo")).await;
     assert_eq!(plans().await, before);
 }
 
@@ -86,9 +86,10 @@ async fn a_message_shows_only_to_the_browser_and_the_page_that_it_was_made_for()
     let app = Fixture::with_space().await;
     let mut admin = office(&app).await;
     let path = format!("{USERS}/{}", id_of(&app, "kate").await);
-    let form = admin.open(&path).await.form(&path).fill("plan", "");
-    let sent = admin.submit(&form).await;
-    assert!(notice(&admin.follow(&sent).await).contains("Plan of Kate &lt;b&gt;Kim changed"));
+    let action = format!("{path}/membership/plan");
+    let form = admin.open(&action).await.form(&action).fill("plan", "");
+    let sent = admin.save(&form).await;
+    assert!(notice(&admin.follow(&sent).await).contains("of Kate &lt;b&gt;Kim is saved"));
     assert!(!sent.header("location").contains("Kate"));
     assert_eq!(notice(&admin.open(&format!("{path}?done=other")).await), "");
     let mut other = Browser::signed_in_as(&app, "root@example.com").await;
@@ -100,7 +101,7 @@ async fn a_members_page_changes_details_and_erases_only_when_confirmed() {
     let app = Fixture::with_space().await;
     let mut admin = office(&app).await;
     let path = format!("{USERS}/{}", id_of(&app, "tom").await);
-    let page = admin.open(&path).await;
+    let page = admin.open(&format!("{path}?tab=details")).await;
     let details = page
         .forms(&path)
         .into_iter()
@@ -118,7 +119,7 @@ async fn a_members_page_changes_details_and_erases_only_when_confirmed() {
     assert_eq!(admin.submit(&erase).await.status, 422);
     let erased = admin.submit(&erase.fill("sure", "yes")).await;
     assert!(notice(&admin.follow(&erased).await).contains("Tom Fischer is deleted"));
-    let page = admin.open(&path).await.text;
+    let page = admin.open(&format!("{path}?tab=details")).await.text;
     assert!(!page.contains("Fischer") && !page.contains("Has a key"), "{page}");
 }
 
@@ -139,10 +140,16 @@ async fn the_front_desk_reads_members_only_where_the_setting_is_on() {
     let settings = app.succeeds(get("/api/v1/admin/settings").token(OPERATOR)).await;
     assert_eq!(settings["registration"]["policy"], "invitation");
     assert!(desk.open("/admin/today?q=fischer").await.text.contains("Tom Fischer"));
-    let page = desk.open(&path).await;
+    let page = desk.open(&format!("{path}?tab=details")).await;
     assert!(page.text.contains("tom@example.com") && page.forms(&path).is_empty());
     let token = page.form("/preferences");
-    for action in [USERS.to_owned(), path.clone(), format!("{path}/erase")] {
+    for action in [
+        USERS.to_owned(),
+        path.clone(),
+        format!("{path}/erase"),
+        format!("{path}/membership/end"),
+        "/admin/undo".to_owned(),
+    ] {
         let mut form = token.clone().fill("status", "disabled").fill("sure", "yes");
         form.action = action;
         assert_eq!(desk.submit(&form).await.status, 404);
