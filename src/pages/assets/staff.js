@@ -1,4 +1,5 @@
 // The staff pages: an action keeps its place, a table follows its search while one types, and rows can be selected.
+import { words } from "./send.js";
 
 const PLACE = "mesto-place";
 const PAUSE_MS = 150;
@@ -33,6 +34,18 @@ document.addEventListener("submit", ({ target }) => {
   sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, content: contentTop(), inner, typed: [...edits] }));
 });
 
+/**
+ * The page says "Saved" of another form, so a kept edit must say that it is not.
+ * @param {HTMLElement} field
+ */
+function markUnsaved(field) {
+  const remark = document.createElement("p");
+  remark.className = "wrong";
+  remark.textContent = words.unsaved;
+  (field.closest(".field") ?? field.parentElement)?.append(remark);
+  field.closest("details")?.setAttribute("open", "");
+}
+
 function restorePlace() {
   /** @type {{ path: string, top: number, content: number, inner: [string, number, number][], typed: [string, string][] } | null} */
   const place = JSON.parse(sessionStorage.getItem(PLACE) ?? "null");
@@ -40,7 +53,9 @@ function restorePlace() {
   const typed = new Map(place?.path === location.pathname ? place.typed : []);
   for (const { field, key } of keptFields()) {
     const value = typed.get(key);
-    if (value !== undefined && !(field instanceof HTMLSelectElement && [...field.options].every((it) => it.value !== value))) field.value = value;
+    if (value === undefined || (field instanceof HTMLSelectElement && [...field.options].every((it) => it.value !== value))) continue;
+    field.value = value;
+    if (isEdited(field)) markUnsaved(field);
   }
   const message = document.querySelector(".toast");
   if (!message) return;

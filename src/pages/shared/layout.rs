@@ -389,6 +389,7 @@ fn script_messages(locale: &Locale) -> String {
         "js-not-live",
         "js-not-booked",
         "js-reopen",
+        "js-unsaved",
     ];
     let messages =
         messages.map(|id| (id.trim_start_matches("js-").to_owned(), locale.t(id).into()));

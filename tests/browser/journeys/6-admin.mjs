@@ -466,6 +466,7 @@ const managing = {
     await page.locator(".toast", { hasText: "cancelled" }).waitFor();
     await page.goto(`/admin/users?email=${encodeURIComponent(email)}`);
     await page.locator(".directory tbody th a").click();
+    await page.getByRole("link", { name: "Details and access" }).click();
     await page.click("#suspend summary");
     await page.click("#suspend button");
     await page.locator(".toast", { hasText: "is suspended" }).waitFor();
@@ -486,6 +487,9 @@ const pages = {
   bookings: "/admin/bookings",
   today: "/admin/today",
   users: "/admin/users",
+  member: "/admin/users/member@example.com",
+  "member-details": "/admin/users/member@example.com?tab=details",
+  "member-desk": "/admin/users/member@example.com/membership/desk",
   statistics: "/admin/spaces/nevsky/statistics",
   audit: "/admin/audit",
   cluster: "/admin/cluster",

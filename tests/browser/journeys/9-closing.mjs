@@ -102,20 +102,16 @@ export const alone = {
     assert.match(await member.innerText("#corrections"), /−2\sh/);
     await looked(member, phone, "own-statement");
 
-    // On the first of a month no day is over, and nothing is asked.
-    const yesterday = new Date(Date.now() - 86400000).toISOString();
-    if (yesterday.slice(0, 7) === new Date(Date.now() + 86400000).toISOString().slice(0, 7)) {
-      await api("POST", "/bookings", { token: admin, body: { user: email, desk: room.id, starts_at: `${yesterday.slice(0, 10)}T10:00:00Z`, record_visit: true } });
-      await owner.goto(`/admin/users/${id}`);
-      await looked(owner, desktop, "member-terms");
-      await owner.selectOption("#membership select[name=plan]", "");
-      await owner.getByRole("button", { name: "Set plan" }).click();
-      await owner.locator("#new-terms").waitFor();
-      await looked(owner, desktop, "new-terms");
-      await owner.click("#new-terms button.main");
-      await toast(owner, "From ");
-      assert.equal((await api("GET", `/admin/users/${id}`, { token: admin })).next_plan.plan, null);
-    }
+    await owner.goto(`/admin/users/${id}`);
+    await looked(owner, desktop, "member-terms");
+    await owner.getByRole("link", { name: "Change plan" }).click();
+    await owner.selectOption("main select[name=plan]", "");
+    await owner.getByRole("button", { name: "Review the change" }).click();
+    await owner.locator("#review").waitFor();
+    await looked(owner, desktop, "new-terms");
+    await owner.click("#review button.main");
+    await toast(owner, "is saved");
+    assert.equal((await api("GET", `/admin/users/${id}`, { token: admin })).next_plan.plan, null);
     for (const page of [owner, member]) clean(page);
     if (first !== 1) await cluster("start", first);
     await api("DELETE", "/admin/spaces/annex", { token: admin, body: { cancel_bookings: true } });

@@ -22,6 +22,8 @@ const pages = {
   editor: "/admin/spaces/nevsky/new-hall",
   statistics: "/admin/spaces/nevsky/statistics",
   users: "/admin/users",
+  member: "/admin/users/member@example.com",
+  pause: "/admin/users/member@example.com/membership/pause",
   settings: "/admin/settings",
   mail: "/admin/mail?provider=microsoft",
   cluster: "/admin/cluster",

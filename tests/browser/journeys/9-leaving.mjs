@@ -1,4 +1,4 @@
-// An owner on a phone corrects yesterday's booking, ends a membership while the leader is killed, and undoes that.
+// An owner on a phone corrects yesterday's booking, pauses a membership, ends it while the leader is killed, and takes both back.
 import assert from "node:assert/strict";
 import { ADMIN, api, clean, cluster, kill, leader, looked, person, register, signIn, token } from "../lib.mjs";
 
@@ -50,20 +50,35 @@ export const alone = {
 
     await owner.goto(`/admin/users/${id}`);
     await looked(owner, phone, "member-with-dates");
-    await owner.getByRole("link", { name: "End membership" }).click();
-    await owner.fill("input[type=date][name=until]", dayFromNow(2));
-    await owner.locator(`#results [name=until][value='${dayFromNow(2)}']`).waitFor({ state: "attached" });
-    await owner.getByRole("link", { name: "Salon" }).waitFor();
-    await looked(owner, phone, "end-membership");
+    const change = async (action, fields) => {
+      await owner.getByRole("link", { name: action, exact: true }).click();
+      for (const [name, value] of Object.entries(fields)) await owner.fill(`main [name=${name}]`, value);
+      await looked(owner, phone, `${action}-form`);
+      await owner.getByRole("button", { name: "Review the change" }).click();
+      await owner.locator("#review").getByText("1 booking will be cancelled").waitFor();
+      await looked(owner, phone, `${action}-review`);
+    };
 
+    await change("Pause", { from: dayFromNow(3), until: dayFromNow(70) });
+    await owner.getByRole("link", { name: "Back" }).click();
+    assert.equal(await owner.inputValue("main [name=until]"), dayFromNow(70));
+    await owner.getByRole("button", { name: "Review the change" }).click();
+    await owner.click("#review button.main");
+    await toast(owner, "is saved");
+    await owner.getByRole("button", { name: "Undo" }).click();
+    await toast(owner, "Bookings restored: 1");
+
+    await change("End", { until: dayFromNow(2) });
     const first = await leader();
     if (first !== 1) kill(first);
-    await owner.click("#results button.main");
-    await toast(owner, "Last day of");
+    await owner.click("#review button.main");
+    await toast(owner, "is saved");
     assert.equal(await status(), "cancelled");
 
-    await owner.getByRole("button", { name: "Keep the membership" }).click();
-    await toast(owner, "Bookings restored: 1");
+    await owner.getByRole("button", { name: "Withdraw" }).click();
+    await owner.locator("#review").getByText("1 booking will be restored").waitFor();
+    await owner.click("#review button.main");
+    await owner.locator("#membership").getByText("No end date").waitFor();
     assert.equal(await status(), "active");
 
     for (const page of [owner, member]) clean(page);

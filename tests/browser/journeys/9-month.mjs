@@ -29,7 +29,10 @@ async function create(page, path, name, [kinds, amount, unit], overage) {
   await page.selectOption("[name='allowances/0/unit']", unit);
   await page.setChecked("[name='allowances/0/overage']", overage);
   await looked(page, { language: "en" }, path.split("/").at(-1));
-  await Promise.all([page.waitForURL(/done=saved/), page.click("main form.card button.main")]);
+  await page.click("main form.card button.main");
+  // A new team is a line of the statement, and a new plan is none yet.
+  if (path === "/admin/teams") await page.click("#review button.main");
+  await page.waitForURL(/done=saved/);
 }
 
 export const alone = {

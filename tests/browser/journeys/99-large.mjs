@@ -145,15 +145,12 @@ export const alone = {
       await page.waitForURL(/plan=/);
       await click(page.locator("[data-select-all]"));
       await click(page.getByRole("button", { name: "No plan" }));
-      // On the first of a month no day is over, and nothing is asked.
-      const apply = page.getByRole("button", { name: "Apply to all of" });
-      await apply.or(toast(page, `for ${shown} people`)).waitFor();
-      if (await apply.isVisible()) await click(apply);
+      await click(page.locator("#review button.main"));
       await toast(page, `for ${shown} people`).waitFor();
     });
     assert.equal(await onPlan(), before - shown);
     await page.getByRole("button", { name: "Undo" }).click();
-    await toast(page, "restored").waitFor();
+    await toast(page, "undone").waitFor();
     assert.equal(await onPlan(), before);
     clean(page);
   },
@@ -192,19 +189,24 @@ export const alone = {
     await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
   },
 
-  async "edits on a member's page outlast its other forms, and rooms are counted in hours"() {
+  async "edits on a member's page outlast its other forms and say that they are unsaved, and rooms are counted in hours"() {
     const page = await open(ADMIN);
     const [{ id }] = (await api("GET", "/admin/users?q=farid.fischer", { token: await token(ADMIN) })).items;
     await page.goto(`/admin/users/${id}`);
-    await page.selectOption("[name=plan]", { label: "Flex 100" });
-    await page.fill("[name=note]", "Owes a key");
     await page.locator("#passes > details summary").click();
     await page.selectOption("#passes [name=kinds]", "room");
     assert.equal(await page.inputValue("#passes [name=unit]"), "hours");
     await page.locator("#passes form:has([name=unit]) button").click();
     await page.locator("#passes li", { hasText: "1 h" }).waitFor();
-    await page.waitForLoadState();
-    assert.deepEqual([await page.locator("[name=plan] :checked").innerText(), await page.inputValue("[name=note]")], ["Flex 100", "Owes a key"]);
+
+    await page.getByRole("link", { name: "Details and access" }).click();
+    await page.click("#role summary");
+    await page.selectOption("[name=role]", "admin");
+    await page.fill("[name=note]", "Owes a key");
+    await page.click("#details button");
+    await toast(page, "saved").waitFor();
+    await page.locator("#role").getByText("Not saved yet").waitFor();
+    assert.equal(await page.inputValue("[name=role]"), "admin");
 
     await page.goto(`/admin/spaces/foundry/book?kind=room&date=${day(10)}`);
     const timeIn = async (name) => Date.parse(`${day(10)}T${await page.inputValue(`#sheet [name=${name}]`)}Z`);

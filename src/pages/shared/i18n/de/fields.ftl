@@ -25,3 +25,4 @@ field-not-a-date = Geben Sie ein gültiges Datum ein, z. B. 2027-05-03.
 field-not-a-time = Geben Sie eine Uhrzeit ein, z. B. 09:30.
 field-not-after-start = Das Ende muss nach dem Beginn liegen.
 field-expected-items = Diese Liste darf höchstens { $max } Einträge haben.
+js-unsaved = Noch nicht gespeichert

@@ -25,3 +25,4 @@ field-not-a-date = Enter a date that exists, e.g. 2027-05-03.
 field-not-a-time = Enter a time of day, e.g. 09:30.
 field-not-after-start = The end must be after the start.
 field-expected-items = Keep this list to { $max } or fewer.
+js-unsaved = Not saved yet

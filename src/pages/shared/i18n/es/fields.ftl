@@ -25,3 +25,4 @@ field-not-a-date = Introduzca una fecha que exista, p. ej., 2027-05-03.
 field-not-a-time = Introduzca una hora, p. ej., 09:30.
 field-not-after-start = El final debe ser posterior al inicio.
 field-expected-items = Esta lista admite como máximo { $max } elementos.
+js-unsaved = Aún sin guardar

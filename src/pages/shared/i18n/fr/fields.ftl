@@ -25,3 +25,4 @@ field-not-a-date = Saisissez une date qui existe, p. ex. 2027-05-03.
 field-not-a-time = Saisissez une heure, p. ex. 09:30.
 field-not-after-start = La fin doit être postérieure au début.
 field-expected-items = Cette liste accepte au plus { $max } éléments.
+js-unsaved = Pas encore enregistré
