@@ -144,7 +144,7 @@ pub(super) fn draw(locale: &Locale, rows: &[Row], window: Window, today: LocalDa
                 svg role="img" aria-label=(describe(locale, row)) {
                     @for bar in &row.bars { (draw_bar(locale, bar, window, today)) }
                     @if shows_today {
-                        line.today x1=(percent(now)) x2=(percent(now)) y1="0" y2="100%" {
+                        line.present x1=(percent(now)) x2=(percent(now)) y1="0" y2="100%" {
                             title { (locale.t("date-today")) }
                         }
                     }
@@ -194,12 +194,9 @@ fn draw_bar(locale: &Locale, bar: &Bar, window: Window, today: LocalDate) -> Mar
 
 /// A row in words, for those who cannot see it.
 fn describe(locale: &Locale, row: &Row) -> String {
-    let bars: Vec<_> = row.bars.iter().map(|bar| in_words(locale, bar)).collect();
+    let bars: Vec<_> =
+        row.bars.iter().map(|bar| dates::named(locale, &bar.name, bar.period)).collect();
     if bars.is_empty() { locale.t("membership-none") } else { bars.join("; ") }
-}
-
-pub(super) fn in_words(locale: &Locale, bar: &Bar) -> String {
-    format!("{} {}", bar.name, dates::in_words(locale, bar.period)).trim_end().to_owned()
 }
 
 fn percent(value: f64) -> String {

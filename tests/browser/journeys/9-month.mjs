@@ -52,8 +52,9 @@ export const alone = {
     for (const account of people.slice(2)) await change(account, { team: TEAM });
     await owner.fill("#members [name=user]", people[0][0]);
     await owner.click("#members form.inline button");
-    await toast(owner, TEAM);
-    await owner.locator("#members tr", { hasText: "Somebody" }).filter({ hasNotText: "@" }).getByRole("button", { name: "Make manager" }).click();
+    await owner.click("#review button.main");
+    await toast(owner, "is saved");
+    await owner.locator("#members li", { hasText: "Somebody" }).filter({ hasNotText: "@" }).getByRole("button", { name: "Make manager" }).click();
     await toast(owner, "now manages");
     await looked(owner, { language: "en" }, "team-of-owner");
 

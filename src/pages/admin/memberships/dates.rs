@@ -61,3 +61,13 @@ pub(in crate::admin) fn in_words(locale: &Locale, period: Period) -> String {
         (None, None) => String::new(),
     }
 }
+
+/// Such as "Flex, from Mon, 1 Mar".
+pub(in crate::admin) fn named(locale: &Locale, name: &str, period: Period) -> String {
+    let dates = in_words(locale, period);
+    if name.is_empty() || dates.is_empty() {
+        format!("{name}{dates}")
+    } else {
+        format!("{name}, {dates}")
+    }
+}

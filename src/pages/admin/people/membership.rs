@@ -137,7 +137,7 @@ fn all_dates(locale: &Locale, member: &MemberDetails) -> Markup {
                     dt { (row.label) }
                     dd.who.user-text {
                         @if row.bars.is_empty() { (locale.t("membership-none")) }
-                        @for bar in &row.bars { div { (timeline::in_words(locale, bar)) } }
+                        @for bar in &row.bars { div { (dates::named(locale, &bar.name, bar.period)) } }
                     }
                 }
             }

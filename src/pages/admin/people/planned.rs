@@ -101,7 +101,7 @@ fn steps<Id>(
     timeline: &MemberTimeline,
 ) -> Vec<(LocalDate, String)> {
     let in_words = |term: &Term<Id>, period| {
-        format!("{}: {} {}", locale.t(label), term.name, dates::in_words(locale, period))
+        format!("{}: {}", locale.t(label), dates::named(locale, &term.name, period))
     };
     let is_followed = |day| {
         let mut later = terms.iter().map(|term| &term.period).chain(&timeline.absences);

@@ -125,7 +125,7 @@ pub(super) async fn page(
 pub(super) fn contents(ctx: &PageContext, review: &Review) -> Markup {
     let offer = html! {
         @if is_anybody_unlimited(review) {
-            p.banner.waiting {
+            p.banner {
                 span { (ctx.locale.t("review-unlimited-why")) }
                 a href="/admin/settings#default-plan" target="_blank" {
                     (ctx.locale.t("default-plan"))
@@ -193,7 +193,7 @@ async fn default_plan_offer(
     );
 
     Ok(html! {
-        form.banner.waiting #default-plan-offer method="post" action=(form.path()) data-send {
+        form.banner #default-plan-offer method="post" action=(form.path()) data-send {
             (resent_fields(ctx, form, &[DEFAULT_PLAN]))
             p { (locale.t(if is_offered { "review-unlimited-why" } else { "default-plan-hint" })) }
             (plan.show(ctx, None))

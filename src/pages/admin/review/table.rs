@@ -81,8 +81,7 @@ fn periods_by_kind(locale: &Locale, timeline: &MemberTimeline) -> [(&'static str
 }
 
 fn terms_in_words<Id>(locale: &Locale, terms: &[Term<Id>]) -> Vec<String> {
-    let all = terms.iter();
-    all.map(|term| format!("{} {}", term.name, dates::in_words(locale, term.period))).collect()
+    terms.iter().map(|term| dates::named(locale, &term.name, term.period)).collect()
 }
 
 fn only_in(own: &[String], others: &[String]) -> Markup {
