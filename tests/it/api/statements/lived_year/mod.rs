@@ -1,22 +1,31 @@
 //! A year at two spaces, in which people join, change, pause and leave.
 //!
 //! Two offices enter the same facts on different days and with different mistakes. Each month they
-//! must get the same statement, and it must equal the test's own count.
+//! must get the same statement, and it must equal the test's own count. A third office uses the
+//! pages, where each change must also equal its [review](clerk).
 //!
 //! `MESTO_YEAR_SEED` chooses another year. With `MESTO_YEAR_FILES`, the files and the test's totals
 //! are written to that folder, for `scripts/hledger`.
 
+mod clerk;
 mod facts;
 mod office;
+mod on_pages;
 
-use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Write as _,
+    fs,
+    path::Path,
+};
 
 use jiff::{ToSpan, civil::Date};
 use mesto_testing::rng::Rng;
 
 use self::{
     facts::{FIRST_DAY, Facts, Quantities, months},
-    office::{Office, diary},
+    office::{Office, Way, diary},
+    on_pages::TRIALS,
 };
 use super::rows;
 use crate::api::{
@@ -30,15 +39,19 @@ const PRICES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/guide/invoicing/
 type Files = [String; 2];
 
 /// Returns the files of each month as they were just before its closing.
-async fn live(facts: &Facts, rng: Rng) -> BTreeMap<Date, Files> {
-    let diary = diary(facts, rng);
-    let mut office = Office::open(facts).await;
+async fn live(facts: &Facts, mut rng: Rng, way: Way) -> BTreeMap<Date, Files> {
+    let diary = diary(facts, &mut rng);
+    let mut office = Office::open(facts, way).await;
     let mut all = BTreeMap::new();
+    let mut tried = BTreeSet::new();
 
     for day in FIRST_DAY.series(1.day()) {
         office.go_to(day).await;
         eprintln!("{day}");
         office.work(diary.get(&day).map_or(&[], Vec::as_slice)).await;
+        if way == Way::Pages && day.day() == 20 && day.month() % 2 == 0 {
+            tried.append(&mut office.try_others(&mut rng).await);
+        }
 
         let month = day.first_of_month() - 1.month();
         if day.day() == 2 && day > FIRST_DAY {
@@ -50,6 +63,8 @@ async fn live(facts: &Facts, rng: Rng) -> BTreeMap<Date, Files> {
             break;
         }
     }
+
+    assert!(way == Way::Api || tried == BTreeSet::from(TRIALS), "only {tried:?} changed a line");
 
     // Only the outside customer's name has been erased since.
     for (month, files) in &all {
@@ -136,13 +151,31 @@ fn totals(quantities: &Quantities) -> String {
     file
 }
 
-#[tokio::test]
-async fn the_statement_does_not_depend_on_when_a_fact_was_entered() {
+fn seed() -> u64 {
     let seed = std::env::var("MESTO_YEAR_SEED").map_or(2026, |seed| seed.parse().expect("a seed"));
     eprintln!("MESTO_YEAR_SEED={seed}");
+    seed
+}
+
+#[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
+async fn each_change_on_a_page_equals_its_review_and_can_be_undone() {
+    let seed = seed();
     let facts = Facts::new(seed);
-    let one = live(&facts, Rng::new(seed, "one office")).await;
-    let other = live(&facts, Rng::new(seed, "another office")).await;
+    let files = live(&facts, Rng::new(seed, "a third office"), Way::Pages).await;
+
+    for month in months() {
+        let [statement, _] = &files[&month];
+        assert_eq!(quantities(statement), facts.invoiced(month), "{month}\n{statement}");
+    }
+}
+
+#[tokio::test]
+async fn the_statement_does_not_depend_on_when_a_fact_was_entered() {
+    let seed = seed();
+    let facts = Facts::new(seed);
+    let one = live(&facts, Rng::new(seed, "one office"), Way::Api).await;
+    let other = live(&facts, Rng::new(seed, "another office"), Way::Api).await;
 
     for month in months() {
         let invoiced = facts.invoiced(month);

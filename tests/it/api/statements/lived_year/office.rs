@@ -52,18 +52,18 @@ fn day_between(rng: &mut Rng, first: Date, last: Date) -> Date {
     *rng.pick(&days)
 }
 
-pub(super) fn diary(facts: &Facts, mut rng: Rng) -> Diary {
+pub(super) fn diary(facts: &Facts, rng: &mut Rng) -> Diary {
     let mut diary = Diary::new();
-    add_changes(&mut diary, facts, &mut rng);
-    add_stays(&mut diary, facts, &mut rng);
+    add_changes(&mut diary, facts, rng);
+    add_stays(&mut diary, facts, rng);
 
     for &(member, from) in &facts.passes {
         // A member has one pass in a month, which is entered after the last month's.
-        let day = day_between(&mut rng, from.first_of_month() + 2.days(), deadline(from));
+        let day = day_between(rng, from.first_of_month() + 2.days(), deadline(from));
         let right = Task::Pass { member, from, days: PASS_DAYS };
         if rng.one_in(3) {
             diary.entry(day).or_default().push(Task::Pass { member, from, days: 100 });
-            let later = day_between(&mut rng, day, deadline(from));
+            let later = day_between(rng, day, deadline(from));
             diary.entry(later).or_default().extend([Task::TakeBackPass(member), right]);
         } else {
             diary.entry(day).or_default().push(right);
@@ -130,14 +130,23 @@ fn add_stays(diary: &mut Diary, facts: &Facts, rng: &mut Rng) {
     }
 }
 
+/// How an office enters changes of terms.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Way {
+    Api,
+    Pages,
+}
+
 pub(super) struct Office<'a> {
     pub(super) club: Club,
     facts: &'a Facts,
-    users: Vec<Value>,
+    way: Way,
+    pub(super) today: Date,
+    pub(super) users: Vec<Value>,
     /// Ids by label.
-    places: BTreeMap<String, String>,
+    pub(super) places: BTreeMap<String, String>,
     /// Ids by the number of the stay.
-    bookings: BTreeMap<usize, String>,
+    pub(super) bookings: BTreeMap<usize, String>,
     last_passes: BTreeMap<usize, String>,
     waiting: Vec<Task>,
 }
@@ -155,7 +164,7 @@ fn allowance(unit: &str, amount: impl Into<Value>, kind: &str, code: &str) -> Va
 }
 
 impl<'a> Office<'a> {
-    pub(super) async fn open(facts: &'a Facts) -> Self {
+    pub(super) async fn open(facts: &'a Facts, way: Way) -> Self {
         let names = Vec::from_iter((0..MEMBERS).map(name));
         let club = Club::new(&Vec::from_iter(names.iter().map(String::as_str))).await;
         club.app.admin(&email("owner")).await;
@@ -180,6 +189,8 @@ impl<'a> Office<'a> {
         Self {
             club,
             facts,
+            way,
+            today: FIRST_DAY,
             users,
             places,
             bookings: BTreeMap::new(),
@@ -189,7 +200,8 @@ impl<'a> Office<'a> {
     }
 
     /// Goes to 23:00 in the eastern space, when all stays of the day are over in both.
-    pub(super) async fn go_to(&self, day: Date) {
+    pub(super) async fn go_to(&mut self, day: Date) {
+        self.today = day;
         let evening = day.at(23, 0, 0, 0).in_tz(SPACES[1].1).expect("a time zone").timestamp();
         self.club.app.clock.set_ms(evening.as_millisecond().unsigned_abs());
         self.club.fire_all_timers().await;
@@ -208,6 +220,9 @@ impl<'a> Office<'a> {
     async fn perform(&mut self, task: Task) {
         eprintln!("{task:?}");
         match task {
+            Task::Change { member, from, change } if self.way == Way::Pages => {
+                self.change_on_page(member, from, change).await;
+            }
             Task::Change { member, from, change } => self.change(member, from, change).await,
             Task::Undo(member) => drop(succeeded(self.club.undo_dates(&name(member)).await)),
             Task::Pass { member, from, days } => match self.give_pass(member, from, days).await {
