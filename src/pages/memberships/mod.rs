@@ -85,6 +85,8 @@ async fn page(
                 @if allowance.has_ended {
                     h2 { (locale.t("membership-no-plan")) }
                     p { (locale.t("membership-ended-why")) }
+                } @else if allowance.pause.is_some_and(|pause| pause.contains(allowance.today)) {
+                    h2 { (locale.t("people-paused")) }
                 } @else if let Some(plan) = &allowance.plan {
                     h2 { (plan.name) }
                     (terms(locale, plan, &places))
@@ -92,6 +94,7 @@ async fn page(
                     h2 { (locale.t("membership-no-plan")) }
                     @if allowance.team.is_none() { p { (locale.t("membership-no-plan-why")) } }
                 }
+                @if let Some(pause) = pause(locale, allowance) { p { (pause) } }
                 @if let Some(end) = last_day(locale, allowance) { p { (end) } }
                 @if let Some(next) = next_plan(locale, allowance) { p { (next) } }
                 @if let Some(next) = next_team(locale, allowance) { p.user-text { (next) } }
@@ -151,6 +154,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
         @if allowance.has_ended {
             div.banner.waiting data-membership { p { (locale.t("membership-ended-why")) } }
         } @else if allowance.plan.is_some()
+            || allowance.pause.is_some()
             || allowance.team.is_some()
             || !allowance.balances.is_empty()
             || !desks.is_empty()
@@ -178,6 +182,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                         }
                         (allowances::balances(locale, &balances))
                     }
+                    @if let Some(pause) = pause(locale, &allowance) { p { (pause) } }
                     @if let Some(end) = last_day(locale, &allowance) { p { (end) } }
                     @for own in &desks { p { (desks::title(locale, own)) } }
                 }
@@ -218,6 +223,14 @@ fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
         "next-plan-is",
         &[("month", start_name(locale, *from).into()), ("plan", team.into())],
     ))
+}
+
+/// The sentence about a running or a planned pause.
+fn pause(locale: &Locale, membership: &MemberMonth) -> Option<String> {
+    let pause = membership.pause?;
+    let with =
+        [("from", locale.date(pause.from?).into()), ("until", locale.date(pause.until?).into())];
+    Some(locale.t_with("membership-paused", &with))
 }
 
 /// The sentence about the end of a membership, if it has one.

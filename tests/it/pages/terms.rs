@@ -318,3 +318,17 @@ async fn the_fields_of_older_pages_lead_to_the_same_review() {
     root.confirm(&review).await;
     assert_eq!(plans(&club).await, "Flex Lite Lite Lite Lite Lite");
 }
+
+#[tokio::test]
+async fn a_paused_member_is_not_told_that_their_membership_has_ended() {
+    let club = with_flex().await;
+    let pause = json!({"from": "2026-04-01", "until": "2026-04-30"});
+    succeeded(club.admin_post("users/anna@example.com/membership/pause", &pause).await);
+    club.go_to("04-10", 9).await;
+
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    for path in ["/membership", "/bookings"] {
+        let words = anna.open(path).await.words();
+        assert!(words.contains("paused from Wednesday, 1 April") && !words.contains("has ended"));
+    }
+}

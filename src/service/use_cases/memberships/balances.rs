@@ -4,6 +4,7 @@
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::dates::Upcoming;
 use mesto_booking::model::memberships::plan::MembershipPlan;
+use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::query;
@@ -42,6 +43,8 @@ pub struct MemberMonth {
     pub until: Option<LocalDate>,
     /// Whether the member's plan or membership has ended, so that they can book nothing today.
     pub has_ended: bool,
+    /// The running pause, or else the next one.
+    pub pause: Option<Period>,
 }
 
 impl MemberMonth {
@@ -93,10 +96,16 @@ pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>
     let next_team =
         user.as_ref().and_then(User::upcoming_team).filter(|next| !is_the_end(next.from));
 
+    let mut pauses = user.iter().flat_map(User::pauses);
+    let pause = pauses.find(|pause| !pause.ends_before(today));
+    let is_paused = pause.is_some_and(|pause| pause.contains(today));
+
     MemberMonth {
         today,
         until,
-        has_ended: query::plan_access(view.judged(), id, today) == PlanAccess::Nothing,
+        pause,
+        has_ended: !is_paused
+            && query::plan_access(view.judged(), id, today) == PlanAccess::Nothing,
         plan,
         month,
         booked_ms: query::booked_in_month_ms(view.store, id, month),

@@ -125,9 +125,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     }
 }
 problem-not-in-plan = Nicht in Ihrem Tarif enthalten
-problem-not-in-plan-why = Ihr Tarif umfasst diesen Standort, diese Zone oder diese Art von Platz nicht.
+problem-not-in-plan-why = Ihr Tarif umfasst diesen Tag, diesen Standort, diese Zone oder diese Art von Platz nicht.
 problem-not-in-plan-of-guest = Nicht im Tarif dieses Mitglieds enthalten
-problem-not-in-plan-of-guest-why = Der Tarif des Mitglieds umfasst diesen Standort, diese Zone oder diese Art von Platz nicht.
+problem-not-in-plan-of-guest-why = Der Tarif des Mitglieds umfasst diesen Tag, diesen Standort, diese Zone oder diese Art von Platz nicht.
 problem-desk-assigned = Dieser Platz ist jemand anderem zugewiesen
 problem-desk-assigned-why = Er ist nur an Tagen buchbar, an denen diese Person ihn freigegeben hat.
 problem-desk-not-assigned = Dieser Platz ist nicht zugewiesen

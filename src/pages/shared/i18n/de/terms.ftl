@@ -118,3 +118,4 @@ people-set-plan = Tarif „{ $plan }“ für { $count ->
        *[other] { $count } Personen
     } festlegen
 limit-not-paused = An diesem Tag ist die Mitgliedschaft nicht pausiert.
+membership-paused = Ihre Mitgliedschaft pausiert von { $from } bis { $until }. Die Tage danach können Sie buchen.

@@ -128,9 +128,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     }
 }
 problem-not-in-plan = Not included in your plan
-problem-not-in-plan-why = Your membership plan doesn't include this space, zone or type of desk.
+problem-not-in-plan-why = Your membership doesn't include this day, space, zone or type of desk.
 problem-not-in-plan-of-guest = Not included in this member's plan
-problem-not-in-plan-of-guest-why = Their membership plan doesn't include this space, zone or type of desk.
+problem-not-in-plan-of-guest-why = Their membership doesn't include this day, space, zone or type of desk.
 problem-desk-assigned = This desk is assigned to someone else
 problem-desk-assigned-why = It can be booked only on days when its owner has released it.
 problem-desk-not-assigned = This desk isn't assigned

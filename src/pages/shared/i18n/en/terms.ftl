@@ -118,3 +118,4 @@ people-set-plan = Set the plan “{ $plan }” for { $count ->
        *[other] { $count } people
     }
 limit-not-paused = The membership is not paused on this day.
+membership-paused = Your membership is paused from { $from } to { $until }. You can book the days after that.

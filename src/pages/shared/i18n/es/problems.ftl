@@ -128,9 +128,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     }
 }
 problem-not-in-plan = No incluido en su plan
-problem-not-in-plan-why = Su plan no incluye este espacio, zona o tipo de puesto.
+problem-not-in-plan-why = Su plan no incluye este día, espacio, zona o tipo de puesto.
 problem-not-in-plan-of-guest = No incluido en el plan de este miembro
-problem-not-in-plan-of-guest-why = El plan del miembro no incluye este espacio, zona o tipo de puesto.
+problem-not-in-plan-of-guest-why = El plan del miembro no incluye este día, espacio, zona o tipo de puesto.
 problem-desk-assigned = Este puesto está asignado a otra persona
 problem-desk-assigned-why = Solo se puede reservar los días en que su titular lo libera.
 problem-desk-not-assigned = Este puesto no está asignado

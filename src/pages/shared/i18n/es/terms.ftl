@@ -118,3 +118,4 @@ people-set-plan = Asignar el plan «{ $plan }» a { $count ->
        *[other] { $count } personas
     }
 limit-not-paused = La membresía no está en pausa ese día.
+membership-paused = Su membresía está en pausa del { $from } al { $until }. Puede reservar los días posteriores.

@@ -128,9 +128,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     }
 }
 problem-not-in-plan = Non compris dans votre formule
-problem-not-in-plan-why = Votre formule ne comprend pas cet espace, cette zone ou ce type de poste.
+problem-not-in-plan-why = Votre formule ne comprend pas ce jour, cet espace, cette zone ou ce type de poste.
 problem-not-in-plan-of-guest = Non compris dans la formule de ce membre
-problem-not-in-plan-of-guest-why = Sa formule ne comprend pas cet espace, cette zone ou ce type de poste.
+problem-not-in-plan-of-guest-why = Sa formule ne comprend pas ce jour, cet espace, cette zone ou ce type de poste.
 problem-desk-assigned = Ce poste est attribué à quelqu’un d’autre
 problem-desk-assigned-why = Il ne peut être réservé que les jours où son titulaire l’a libéré.
 problem-desk-not-assigned = Ce poste n’est pas attribué

@@ -118,3 +118,4 @@ people-set-plan = Attribuer la formule « { $plan } » à { $count ->
        *[other] { $count } personnes
     }
 limit-not-paused = L’abonnement n’est pas en pause ce jour-là.
+membership-paused = Votre abonnement est en pause du { $from } au { $until }. Vous pouvez réserver les jours suivants.

@@ -130,9 +130,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     }
 }
 problem-not-in-plan = Не входит в ваш тариф
-problem-not-in-plan-why = Ваш тариф не включает это пространство, зону или тип места.
+problem-not-in-plan-why = Ваш тариф не включает этот день, пространство, зону или тип места.
 problem-not-in-plan-of-guest = Не входит в тариф участника
-problem-not-in-plan-of-guest-why = Тариф участника не включает это пространство, зону или тип места.
+problem-not-in-plan-of-guest-why = Тариф участника не включает этот день, пространство, зону или тип места.
 problem-desk-assigned = Стол закреплён за другим участником
 problem-desk-assigned-why = Его можно забронировать только на дни, когда владелец его освободил.
 problem-desk-not-assigned = Стол ни за кем не закреплён

@@ -136,3 +136,4 @@ people-set-plan = Тариф «{ $plan }» для { $count ->
        *[other] { $count } человек
     }
 limit-not-paused = В этот день членство не на паузе.
+membership-paused = Ваше членство на паузе: { $from } – { $until }. Дни после неё бронировать можно.
