@@ -19,6 +19,44 @@ function booking(desk, days, from, to) {
   return { desk, starts_at: at(from), ends_at: at(to) };
 }
 
+/** @param {number} months from this one */
+function firstOfMonth(months) {
+  const now = new Date();
+  return new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + months, 1));
+}
+
+/** @param {Date} date */
+const dateOf = (date) => date.toISOString().slice(0, 10);
+
+/**
+ * Gives a member of the large example a desk, and a later change of plan.
+ * @returns {Promise<string>} the path of their page
+ */
+async function memberWithPlans() {
+  const admin = await token(ADMIN);
+  const email = "farid.fischer@foundry.example";
+  const [hall] = (await api("GET", "/spaces/foundry", { token: admin })).halls;
+  await api("PATCH", `/admin/desks/${hall.desks[0].id}`, { token: admin, body: { assigned_to: email } });
+  const { id } = await api("PATCH", `/admin/users/${email}`, { token: admin, body: { plan: "Unlimited", plan_from: dateOf(firstOfMonth(4)) } });
+  return `/admin/users/${id}`;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} member the path of their page
+ * @param {string} suffix
+ */
+async function reviewPause(page, member, suffix) {
+  await page.goto(member);
+  await save(page, `member${suffix}`);
+
+  await page.goto(`${member}/membership/pause`);
+  await page.fill("main [name=until]", dateOf(new Date(firstOfMonth(3).getTime() - 1)));
+  await page.click(".terms-form button.main");
+  await page.locator("#review").waitFor();
+  await save(page, `review${suffix}`);
+}
+
 /**
  * Books a third of the first hall's desks, and gives the member a hold, a series and a booking.
  * @returns {Promise<string>} the hall's id
@@ -121,6 +159,7 @@ const { error } = await travel("pictures", async () => {
   }
 
   await addLargeExample();
+  const member = await memberWithPlans();
   for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
     const admin = await person({ language });
     await admin.setViewportSize({ width: 1366, height: 800 });
@@ -129,6 +168,7 @@ const { error } = await travel("pictures", async () => {
       await admin.goto(path);
       await save(admin, name + suffix);
     }
+    await reviewPause(admin, member, suffix);
     await planMeeting(admin, language === "ru" ? "Планёрка" : "Design sync");
     await save(admin, `calendar${suffix}`);
   }
