@@ -5,7 +5,8 @@ use crate::model::bookings::feed::{Feed, RoomFeed};
 use crate::model::ledger::LedgerRecord;
 use crate::model::spaces::block::Block;
 use crate::model::spaces::layout::Desk;
-use crate::store::{Store, keys, lookups};
+use crate::store::{Store, View, keys, lookups};
+use crate::values::gate;
 use crate::values::ids::{BookingId, UserId};
 use crate::values::instant::{Instant, Interval};
 use crate::values::secret::TokenHash;
@@ -35,14 +36,15 @@ pub fn room_feeds(store: &dyn Store, user: UserId) -> Vec<RoomFeed> {
 
 /// Whether a user may see when a desk is busy.
 #[must_use]
-pub fn may_follow_room(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
+pub fn may_follow_room(View { store, format, .. }: View<'_>, user: UserId, desk: &Desk) -> bool {
     let account = super::user(store, user);
     let space = super::space(store, desk.space);
     let Some((account, space)) = account.zip(space) else {
         return false;
     };
 
-    let is_hidden = space.is_private() && lookups::is_stranger(store, &account);
+    let has_left = gate::LIMITS_FORMER_MEMBERS.is_enabled(format) && account.is_former_member();
+    let is_hidden = space.is_private() && (has_left || lookups::is_stranger(store, &account));
     account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
 }
 

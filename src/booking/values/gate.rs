@@ -292,6 +292,9 @@ pub const IGNORES_CASE_OF_CUSTOMERS: Gate = Gate(10);
 pub const NAMES_LIMITS: Gate = Gate(11);
 /// Whether an account's rolling series are limited, in all and on one desk at one time.
 pub const LIMITS_ROLLING_SERIES: Gate = Gate(11);
+/// Whether somebody who has left, or is paused, can no longer book or cancel a group for others,
+/// expect a visitor, or follow a private room.
+pub const LIMITS_FORMER_MEMBERS: Gate = Gate(11);
 /// Whether a membership can be [paused](crate::model::memberships::pause).
 pub const HAS_PAUSES: Gate = Gate(11);
 /// Whether the days between an end and a return stay free when a last day falls among them.

@@ -188,7 +188,7 @@ impl<'a> Home<'a> {
         html! {
             (self.switch())
             @match self.day() {
-                None if self.member.caller.is_stranger => {},
+                None if self.ctx.is_stranger() => {},
                 None => (empty::no_spaces(self.ctx)),
                 Some(day) if day.desks.is_empty() => {
                     (empty::no_desks(self.ctx, day.space.details.slug.as_str()))

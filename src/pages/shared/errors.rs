@@ -228,6 +228,9 @@ fn actions(
 /// Tells a signed-out visitor that members may see more, with the link that signs in and comes
 /// back. A member who must still verify their address is told so instead.
 pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
+    if ctx.caller().is_some_and(|caller| caller.is_former_member) {
+        return html! { p { (ctx.locale.t("membership-ended-why")) } };
+    }
     if ctx.caller().is_some() {
         return html! {
             p { (ctx.locale.t("verify-to-see")) }

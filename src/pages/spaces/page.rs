@@ -160,7 +160,7 @@ impl Search<'_> {
                         (self.way("together", "filters", "people", "together"))
                     }
                     @if is_new { (self.way("wait", "filters desk", "clock", "wait-title")) }
-                    @if is_new && caller.is_some() {
+                    @if is_new && caller.is_some_and(|own| !own.is_former_member) {
                         (self.way("people", "filters", "search", "people"))
                     }
                     a.button.small href=(self.link_to_view(ViewMode::Timeline)) data-own="view" {

@@ -17,9 +17,18 @@ pub struct Caller {
     /// Whether they [must still verify their
     /// address](mesto_booking::query::is_stranger).
     pub is_stranger: bool,
+    /// Whether they [have left for
+    /// good](mesto_booking::model::accounts::account::User::is_former_member).
+    pub is_former_member: bool,
 }
 
 impl Caller {
+    /// Whether private spaces and colleagues are hidden from them, as from a visitor.
+    #[must_use]
+    pub fn sees_only_public(&self) -> bool {
+        self.is_stranger || self.is_former_member
+    }
+
     /// Whether they may manage all bookings and blocks of this space.
     #[must_use]
     pub fn manages(&self, space: SpaceId) -> bool {

@@ -64,8 +64,8 @@ pub struct ReadView<'a> {
     pub format: u32,
     /// The caller as this state has them; `None` in an anonymous read.
     pub caller: Option<Caller>,
-    /// Whether the viewer is a stranger: not signed in, or with an address that they must still
-    /// verify. The store then hides private spaces.
+    /// Whether the viewer is a stranger: not signed in, no longer a member, or with an address that
+    /// they must still verify. The store then hides private spaces.
     pub is_stranger: bool,
 }
 

@@ -8,8 +8,9 @@
 //! not go through the state machine.
 //!
 //! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they
-//! do not exist, and so does a read for a caller who must still verify their address. Only a cache
-//! can bypass that store, so each one asks [`ReadView::is_stranger`] before it returns an entry.
+//! do not exist, and so does a read for a caller who has left or must still verify their address.
+//! Only a cache can bypass that store, so each one asks [`ReadView::is_stranger`] before it returns
+//! an entry.
 //!
 //! For display, the time is the later of the replicated time and [`Service::now_ms`], so a slot
 //! that has started by either is not offered. Decisions use only the replicated time.
@@ -59,7 +60,8 @@ impl Service {
     }
 
     /// As [`Self::read`], but hides no space, so `reader` must show only the caller's own data. A
-    /// member who must still verify their address can still see and cancel their bookings.
+    /// member who has left, or must still verify their address, can still see and cancel their
+    /// bookings.
     pub(crate) async fn read_own<T>(
         &self,
         caller: &Caller,
@@ -177,9 +179,9 @@ impl Service {
                 let caller = view.reauthenticate(&caller, consistency)?;
                 let public = query::PublicStore::over(view.store).for_user(caller.user);
                 reader(&ReadView {
-                    store: if caller.is_stranger { &public } else { view.store },
+                    store: if caller.sees_only_public() { &public } else { view.store },
                     caller: Some(caller),
-                    is_stranger: caller.is_stranger,
+                    is_stranger: caller.sees_only_public(),
                     ..*view
                 })
             }

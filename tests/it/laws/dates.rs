@@ -3,6 +3,7 @@
 
 use jiff::{ToSpan, civil::Date};
 use mesto_booking::Interval;
+use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
 use mesto_service::{Admin, Context, Write};
@@ -78,6 +79,15 @@ pub(super) async fn end_membership(world: &mut World) -> Checked {
         let booked = world.call(who, "POST /bookings", body).await?;
         Law::Rights.require(!booked.status.is_success(), "a leaver books", (who, until))?;
         world.coverage.note("membership", "a leaver is refused");
+
+        let colleague = world.pick_member();
+        let seat = json!({"desk": world.pick_desk().id.to_string(), "email": email(colleague)});
+        let group = merged(json!({"seats": [seat]}), span(interval));
+        if world.user(who).role == Role::Member {
+            let booked = world.call(who, "POST /bookings/group", group).await?;
+            let is_refused = !booked.status.is_success();
+            Law::Rights.require(is_refused, "a leaver books a group", (who, until))?;
+        }
     }
 
     let later = terms::current_month(world).next().next();

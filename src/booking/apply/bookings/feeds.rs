@@ -63,7 +63,7 @@ impl Applier<'_> {
 
         let room = keys::DESK
             .get(self.store, desk)
-            .filter(|room| query::may_follow_room(self.store, user, room));
+            .filter(|room| query::may_follow_room(self.view(), user, room));
         room.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         check_unknown(keys::ROOM_FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
         let feeds = keys::ROOM_FEED.all_of(self.store, user);

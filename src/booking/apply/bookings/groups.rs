@@ -4,6 +4,7 @@ use super::Draft;
 use super::batch::{PlannedBooking, size_of};
 use crate::apply::Applier;
 use crate::model::accounts::account::User;
+use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;
 use crate::model::bookings::groups::{Group, MAX_SEATS, Seat};
 use crate::model::ledger::EventKind;
@@ -12,6 +13,7 @@ use crate::model::refusal::{Invalid, RecordKind, Refusal};
 use crate::model::reply::Outcome;
 use crate::query;
 use crate::rules::authorization::user_booked_for;
+use crate::rules::memberships::access::{PlanAccess, plan_access};
 use crate::store::keys;
 use crate::store::lookups::is_stranger;
 use crate::values::gate;
@@ -35,6 +37,7 @@ impl Applier<'_> {
         if seats.iter().any(|seat| seat.placement.interval != interval) {
             return Err(Refusal::BadCommand);
         }
+        self.check_organiser(organiser, seats)?;
 
         let parts = seats.iter().map(|seat| PlannedBooking {
             user: self.guest_of_group(organiser, seat),
@@ -63,6 +66,21 @@ impl Applier<'_> {
             self.record(space, EventKind::OrganiserEmailDue { group: id });
         }
         Ok(Outcome::Group { group, bookings })
+    }
+
+    /// Checks that a member who gives seats to others could book on that day. Each seat is judged
+    /// only by the plan of the person in it.
+    fn check_organiser(&self, organiser: UserId, seats: &[Seat]) -> Result<(), Refusal> {
+        let own_address = keys::USER.get(self.store, organiser).and_then(|user| user.email);
+        let anothers = seats.iter().find(|seat| seat.guest.is_some() && seat.guest != own_address);
+        let Some(Seat { placement, .. }) = anothers else {
+            return Ok(());
+        };
+
+        let is_shut_out = self.is_enabled(gate::LIMITS_FORMER_MEMBERS)
+            && !self.authority()?.manages(placement.space)
+            && plan_access(self.view(), organiser, placement.local.date) == PlanAccess::Nothing;
+        if is_shut_out { Err(Refusal::NotInPlan) } else { Ok(()) }
     }
 
     /// Returns the refusal of a group that its organiser may see. A refused request costs nothing
@@ -134,6 +152,7 @@ impl Applier<'_> {
         let group = keys::GROUP
             .get(self.store, id)
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
+            .filter(|_| !self.is_by_former_member())
             .ok_or(Refusal::NotFound(RecordKind::Group))?;
 
         // A seat that has moved to another time stays. Older formats cancel it too.
@@ -147,5 +166,14 @@ impl Applier<'_> {
 
         let bookings = self.cancel_parts(group.organiser, group.bookings(), is_with_group)?;
         Ok(Outcome::Group { group, bookings })
+    }
+
+    /// Whether the caller has left. The seats that they gave away are then only their users'.
+    fn is_by_former_member(&self) -> bool {
+        let Actor::Member(id) = self.actor else {
+            return false;
+        };
+        self.is_enabled(gate::LIMITS_FORMER_MEMBERS)
+            && keys::USER.get(self.store, id).is_some_and(|user| user.is_former_member())
     }
 }

@@ -37,6 +37,12 @@ impl Applier<'_> {
             if is_stranger(self.store, &account) {
                 return Err(Refusal::EmailUnverified);
             }
+            if self.is_enabled(gate::LIMITS_FORMER_MEMBERS)
+                && account.is_away_at(expected_at)
+                && !self.authority()?.manages(space)
+            {
+                return Err(Refusal::NotInPlan);
+            }
             if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
                 return Err(self.full(Limited::VisitorsOfHost, MAX_VISITORS_PER_HOST));
             }

@@ -6,7 +6,7 @@
 
 use super::pause::Pauses;
 use super::timeline::{DayStart, Period, PeriodChange, Status, Timeline};
-use crate::model::accounts::account::User;
+use crate::model::accounts::account::{Role, User};
 use crate::values::calendar::LocalDate;
 use crate::values::format::Added;
 use crate::values::ids::{DeskId, MembershipPlanId, TeamId};
@@ -179,6 +179,19 @@ impl User {
     #[must_use]
     pub fn is_away_on(&self, date: LocalDate) -> bool {
         self.dates.as_deref().is_some_and(|dates| dates.effective_plans().on(date) == Status::Left)
+    }
+
+    /// As [`Self::is_away_on`], for a moment.
+    pub(crate) fn is_away_at(&self, at: Instant) -> bool {
+        let dates = self.dates.as_deref();
+        dates.is_some_and(|dates| dates.effective_plans().present(at).status == Status::Left)
+    }
+
+    /// Whether the user has left for good, and so sees no private space and no colleague. Somebody
+    /// whose return is entered still books for the time after it, and staff keep their role.
+    #[must_use]
+    pub fn is_former_member(&self) -> bool {
+        self.role == Role::Member && self.has_left() && !self.is_paused()
     }
 
     /// Whether the membership has ended, and has not begun again.

@@ -278,6 +278,7 @@ impl ReadView<'_> {
             role: user.role,
             signed_by,
             is_stranger: is_stranger(self.store, &user),
+            is_former_member: user.is_former_member(),
         })
     }
 

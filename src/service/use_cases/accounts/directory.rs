@@ -320,12 +320,12 @@ impl Service {
     ) -> Result<Indexed<Vec<SuggestedPerson>>, Failure> {
         let Indexed { value: sees_all, index } = self
             .read_own(caller, consistency, |view| {
-                let caller = view.caller.filter(|caller| !caller.is_stranger)?;
+                let caller = view.caller.filter(|caller| !caller.sees_only_public())?;
                 Some(may_search(view, caller.role))
             })
             .await?;
 
-        // A caller who must still verify their address finds nobody, and so does an empty search.
+        // A caller who sees no colleagues finds nobody, and so does an empty search.
         let sees_all = match sees_all {
             Some(sees_all) if !search.is_empty() => sees_all,
             _ => return Ok(Indexed { value: Vec::new(), index }),
@@ -407,7 +407,7 @@ impl Service {
     ) -> Result<Option<Email>, Failure> {
         let read = self.read_local(|view| {
             let user = query::user(view.store, id)?;
-            if caller.is_stranger {
+            if caller.sees_only_public() {
                 return None;
             }
 

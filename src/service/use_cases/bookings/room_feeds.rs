@@ -83,7 +83,7 @@ impl Service {
             let feed = query::room_feed_by_token(view.store, token.hash())
                 .filter(|feed| feed.desk == desk)?;
             let room = query::desk(view.store, desk)
-                .filter(|room| query::may_follow_room(view.store, feed.user, room))?;
+                .filter(|room| query::may_follow_room(view.judged(), feed.user, room))?;
             if query::have_tokens_lapsed(view.store, view.now, feed.user) {
                 return None;
             }

@@ -373,7 +373,7 @@ fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Ca
     );
 
     let item = |booking: &Booking| {
-        // An unverified caller has their bookings in a private space, but not its desks.
+        // A signed-in stranger has their bookings in a private space, but not its desks.
         let label = query::desk(view.store, booking.desk)?.label;
         let mut shown = show_booking(view, booking);
 
@@ -393,8 +393,8 @@ fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Ca
     bookings.values().filter_map(item).collect()
 }
 
-/// Returns what the viewer may know of a booking, and do with it. A viewer who must still verify
-/// their address (a stranger) sees no colleague and no invitation.
+/// Returns what the viewer may know of a booking, and do with it. A stranger sees no colleague
+/// and no invitation.
 fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
     let Some(caller) = view.caller else {
         return CalendarBooking::default();

@@ -35,7 +35,7 @@ impl Service {
     /// cursor of the page.
     ///
     /// # Errors
-    /// Fails if there is no such space, or the caller must still verify their address.
+    /// Fails if there is no such space, or the caller has left or must still verify their address.
     #[boxed]
     pub async fn people(
         &self,
@@ -49,6 +49,9 @@ impl Service {
             let whole = query::space_id(view.store, space)
                 .and_then(|id| self.whole_space(view, id))
                 .ok_or(Failure::NotFound("space"))?;
+            if view.caller.is_some_and(|caller| caller.is_former_member) {
+                return Err(Failure::Forbidden);
+            }
             if view.is_stranger {
                 return Err(Failure::Unverified);
             }

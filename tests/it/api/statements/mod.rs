@@ -4,6 +4,7 @@ mod closing;
 mod dates;
 mod dry_runs;
 mod exceptions;
+mod former_members;
 mod invoicing;
 mod last_day;
 mod late_changes;

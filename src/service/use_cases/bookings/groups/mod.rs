@@ -137,7 +137,8 @@ impl Service {
         self.show_group(caller, proposed).await
     }
 
-    /// A group that the caller made, or any for an administrator.
+    /// A group that the caller made, or any for an administrator. It shows where others sit, so an
+    /// organiser who has left no longer sees it.
     ///
     /// # Errors
     /// Fails if the group does not exist or the caller may not see it.
@@ -150,7 +151,7 @@ impl Service {
     ) -> Result<Indexed<ShownGroup>, Failure> {
         let find = |view: &ReadView<'_>| {
             let (group, mut bookings) = query::group(view.store, group)?;
-            let caller = view.caller?;
+            let caller = view.caller.filter(|caller| !caller.is_former_member)?;
             if caller.user != group.organiser && !caller.manages(group.space) {
                 return None;
             }
@@ -173,6 +174,10 @@ impl Service {
     /// The upcoming groups that the caller has booked and has no seat in, soonest first.
     #[boxed]
     pub async fn groups_for_others(&self, caller: &Caller) -> Result<Vec<OrganisedGroup>, Failure> {
+        if caller.is_former_member {
+            return Ok(Vec::new());
+        }
+
         let find = |view: &ReadView<'_>| {
             query::groups_of_organiser(view.store, caller.user, view.now)
                 .into_iter()
