@@ -80,7 +80,9 @@ impl Sheet<'_> {
         if service.manages_team(&caller) && (!is_staff || self.opened_from == OpenedFrom::Team) {
             let own = read(|consistency| service.my_team(&caller, consistency, None)).await?;
             let members = own.indexed.value.into_iter().flat_map(|team| team.members);
-            team.extend(members.map(|member| member.user).filter(User::is_active));
+            // The month's list also has those who have left, because the team pays for their days.
+            let present = members.filter(|member| !member.has_left).map(|member| member.user);
+            team.extend(present.filter(User::is_active));
         }
 
         match self.opened_from {

@@ -336,7 +336,7 @@ impl Service {
             let is_found = if sees_all {
                 user.status != UserStatus::Erased && search.matches(&[user.name(), address(&user)])
             } else {
-                shown_name(view, &user).is_some_and(|name| search.matches(&[name.as_str()]))
+                offered_name(view, &user).is_some_and(|name| search.matches(&[name.as_str()]))
             };
             if is_found {
                 users.push(user);
@@ -411,7 +411,7 @@ impl Service {
                 return None;
             }
 
-            let is_offered = may_search(view, caller.role) || shown_name(view, &user).is_some();
+            let is_offered = may_search(view, caller.role) || offered_name(view, &user).is_some();
             if is_offered { user.email } else { None }
         });
         Ok(read?.value)
@@ -438,7 +438,12 @@ impl Service {
     }
 }
 
-/// The name under which other members may find a user.
+/// The name under which other members may pick a user for a booking.
+fn offered_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
+    shown_name(view, user).filter(|_| !user.is_former_member())
+}
+
+/// The name that other members see at a user's bookings.
 pub(crate) fn shown_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
     let is_shown =
         user.is_active() && user.privacy().show_on_plan && !is_stranger(view.store, user);

@@ -215,3 +215,27 @@ async fn format_10_still_books_a_leavers_group() {
     let_anna_leave(&club).await;
     succeeded(seat_boris(&club, "anna", "03-11").await);
 }
+
+#[tokio::test]
+async fn a_manager_is_offered_only_those_who_are_in_the_team() {
+    let club = Club::new(&["anna", "boris", "clara", "dora"]).await;
+    club.team(&["anna", "boris", "clara", "dora"], &[]).await;
+    club.set("clara", json!({"team_until": "2026-03-04"})).await;
+    succeeded(club.end("dora", "03-04", false).await);
+    club.go_to("03-05", 8).await;
+
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let sheet = anna.open("/spaces/berlin/for-team").await.text;
+    let offered = ["boris", "clara", "dora"].map(|name| sheet.contains(&email(name)));
+    assert_eq!(offered, [true, false, false], "{sheet}");
+}
+
+#[tokio::test]
+async fn the_search_for_colleagues_offers_nobody_who_has_left() {
+    let club = club("public").await;
+    succeeded(club.end("boris", "03-04", false).await);
+    assert!(naming_boris(&club).await.contains(&"search"));
+
+    club.go_to("03-05", 8).await;
+    assert!(!naming_boris(&club).await.contains(&"search"));
+}
