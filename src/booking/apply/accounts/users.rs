@@ -195,6 +195,9 @@ impl Applier<'_> {
         let gets_role = user.role != role;
         let gets_status = user.status != status;
         let was_admin = user.is_admin();
+        if gets_status {
+            self.keep_former_suspension(&user);
+        }
         if gets_role || gets_status || gets_plan {
             user.role = role;
             user.status = status;
@@ -213,6 +216,15 @@ impl Applier<'_> {
             self.withdraw_access_made_by(id);
         }
         Ok(Outcome::User(user))
+    }
+
+    /// Call this before a user gets another status, so that earlier statements keep their marks.
+    fn keep_former_suspension(&mut self, user: &User) {
+        if self.is_enabled(gate::KEEPS_SUSPENSIONS_BY_MONTH) {
+            let month = self.month();
+            let is_suspended = user.status == UserStatus::Disabled;
+            keys::FORMER_SUSPENSION.keep_before(self.store, user.id, month, &is_suspended);
+        }
     }
 
     /// Ends what a user who has just been suspended may no longer have. Their own bookings stay.
@@ -304,6 +316,9 @@ impl Applier<'_> {
         self.withdraw_access_made_by(user.id);
         self.forget_one_time_tokens(user.id);
 
+        if user.status == UserStatus::Disabled {
+            self.keep_former_suspension(&user);
+        }
         user.status = UserStatus::Erased;
         self.erase_membership(&mut user);
 

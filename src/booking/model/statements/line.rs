@@ -169,7 +169,7 @@ pub struct Line {
     pub space: Added<10, Slug>,
     /// In a correction, the plan of the month that it corrects.
     pub former_plan: Added<10, Option<Name>>,
-    /// Set on a plan or an assigned desk whose member is suspended.
+    /// Set on a plan or an assigned desk whose member is suspended at the month's end.
     pub is_suspended: AddedFlag<10>,
 }
 

@@ -100,7 +100,7 @@ pub fn lines_now(
     let mut rows = Rows::new(store);
     if gate::ITEMISES_STATEMENTS.is_enabled(format) {
         rows.add_member(&parts, &days, terms.charges_guests);
-        describe(store, user, terms.plan, &mut lines);
+        describe(store, user, month, terms.plan, &mut lines);
         describe_lines(&mut lines, &rows.all);
     }
 
@@ -127,12 +127,20 @@ pub fn lines_now(
 }
 
 /// Adds what the lines have from the plan, the cluster's only space, and a suspension.
-fn describe(store: &dyn Store, user: &User, plan: Option<MembershipPlanId>, lines: &mut [Line]) {
+fn describe(
+    store: &dyn Store,
+    user: &User,
+    month: Month,
+    plan: Option<MembershipPlanId>,
+    lines: &mut [Line],
+) {
     if lines.is_empty() {
         return;
     }
     let codes = plan.and_then(|id| present_or_deleted(store, id)?.codes.into_inner());
     let only_space = only_space(store);
+    let was_suspended = keys::FORMER_SUSPENSION.first_from(store, user.id, month);
+    let is_suspended = was_suspended.unwrap_or(user.status == UserStatus::Disabled);
 
     for line in lines {
         if line.item == Item::PlanAllowance {
@@ -142,7 +150,7 @@ fn describe(store: &dyn Store, user: &User, plan: Option<MembershipPlanId>, line
         if line.space.is_none() {
             (*line.space).clone_from(&only_space);
         }
-        if line.unit.is_none() && line.used > 0 && user.status == UserStatus::Disabled {
+        if line.unit.is_none() && line.used > 0 && is_suspended {
             line.is_suspended = Added(Some(()));
         }
     }

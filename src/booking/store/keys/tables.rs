@@ -154,6 +154,8 @@ pub(crate) const APPROVED_GUEST_TIME: Table<(UserId, ByEnd), (BookingId, Interva
     Table::new(0xfc);
 /// A user's plan and team up to a month. The plan of [`UserId::NOBODY`] is the default plan.
 pub(crate) const FORMER_MEMBERSHIP: Table<(UserId, Month), PlanAndTeam> = Table::new(0xbd);
+/// Whether a user was suspended at the end of the months up to this one.
+pub(crate) const FORMER_SUSPENSION: Table<(UserId, Month), bool> = Table::new(0x4e);
 /// A plan up to a month. A deleted plan stays under [`Month::LAST`], and so does a deleted team.
 pub(crate) const FORMER_PLAN: Table<(MembershipPlanId, Month), Grant> = Table::new(0xbe);
 pub(crate) const FORMER_TEAM: Table<(TeamId, Month), Grant> = Table::new(0xbf);

@@ -140,6 +140,35 @@ async fn a_suspended_members_plan_is_marked() {
 }
 
 #[tokio::test]
+async fn a_suspension_marks_only_its_own_months() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[]).await;
+    club.go_to("04-10", 9).await;
+    club.set("anna", json!({"status": "disabled"})).await;
+    assert_eq!(club.lines("03").await, ["anna plan 1 03-02.."]);
+
+    club.go_to("05-10", 9).await;
+    club.set("anna", json!({"status": "active"})).await;
+    succeeded(club.close("04").await);
+    assert_eq!(club.lines("03").await, ["anna plan 1 03-02.."]);
+    assert_eq!(club.lines("04").await, ["anna plan 1 suspended"]);
+    assert_eq!(club.lines("05").await, ["anna plan 1"]);
+}
+
+#[tokio::test]
+async fn a_month_that_format_10_has_closed_keeps_its_mark() {
+    let club = Club::in_format(10, &["anna"]).await;
+    club.plan("anna", &[]).await;
+    club.go_to("04-10", 9).await;
+    club.set("anna", json!({"status": "disabled"})).await;
+    succeeded(club.close("03").await);
+
+    club.app.replica.set_format(11);
+    club.set("anna", json!({"status": "active"})).await;
+    assert_eq!(club.lines("03").await, ["anna plan 1 03-02.. suspended"]);
+}
+
+#[tokio::test]
 async fn a_members_first_dates_and_their_undo_keep_the_charges_of_an_earlier_team() {
     for until in ["03-15", "04-30"] {
         let club = Club::new(&["anna"]).await;

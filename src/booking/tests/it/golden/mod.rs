@@ -32,6 +32,7 @@ mod running;
 mod series;
 pub(crate) mod sso;
 mod statements;
+mod suspensions;
 mod undo_and_recount;
 mod wait_details;
 
