@@ -40,7 +40,7 @@ pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are
 /// stored.
-const KINDS: [&str; 63] = [
+const KINDS: [&str; 69] = [
     "booked",
     "moved",
     "cancelled",
@@ -104,18 +104,25 @@ const KINDS: [&str; 63] = [
     "settings_changed",
     "branding_changed",
     "month_closed",
+    "membership_dates_changed",
+    "membership_ended",
+    "membership_paused",
+    "membership_resumed",
+    "assignment_dates_changed",
+    "next_team_set",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to. Bit `n` stands for `KINDS[n]`.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "u64")]
-pub struct EventKinds(u64);
+#[serde(try_from = "u128")]
+pub struct EventKinds(u128);
 
 /// Each format that added kinds, and how many of [`KINDS`] it has.
-const KINDS_OF_FORMAT: [(u32, usize); 3] = [
+const KINDS_OF_FORMAT: [(u32, usize); 4] = [
     (format::OLDEST, 19),
     (gate::HAS_ALLOWANCES.format(), 29),
-    (gate::REPORTS_EVERY_CHANGE.format(), KINDS.len()),
+    (gate::REPORTS_EVERY_CHANGE.format(), 63),
+    (gate::NAMES_DATES_IN_EVENTS.format(), KINDS.len()),
 ];
 
 impl Serialize for EventKinds {
@@ -138,7 +145,7 @@ impl EventKinds {
     /// # Errors
     /// Fails if there are no names, or if a name is not an event kind that webhooks can receive.
     pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<EventKinds, KindsError> {
-        let mut bits = 0_u64;
+        let mut bits = 0_u128;
         for name in names {
             let position = KINDS.iter().position(|known| *known == name).ok_or(KindsError)?;
             bits |= 1 << position;
@@ -168,10 +175,10 @@ impl EventKinds {
     }
 }
 
-impl TryFrom<u64> for EventKinds {
+impl TryFrom<u128> for EventKinds {
     type Error = KindsError;
 
-    fn try_from(bits: u64) -> Result<EventKinds, KindsError> {
+    fn try_from(bits: u128) -> Result<EventKinds, KindsError> {
         let is_known = bits != 0 && format::has(EventKinds(bits).format());
         if is_known { Ok(EventKinds(bits)) } else { Err(KindsError) }
     }

@@ -1,6 +1,7 @@
 //! The audit log page: ledger records with filters, and the state of their hash chain.
 
 mod sentences;
+mod terms;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};

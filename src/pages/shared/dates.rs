@@ -37,6 +37,19 @@ impl Locale {
         self.dated("date-short", date)
     }
 
+    /// A date for the record, without its weekday: "3 March 2027".
+    #[must_use]
+    pub fn full_date(&self, date: LocalDate) -> String {
+        let Some(civil) = civil(date) else {
+            return date.to_string();
+        };
+
+        let id = if self.american { "date-full-american" } else { "date-full" };
+        let month = self.t(&format!("month-{}", civil.month()));
+        let day = FluentValue::from(date.day());
+        self.t_with(id, &[("day", day), ("month", month.into()), ("year", date.year().into())])
+    }
+
     /// A date as people speak of it: today, tomorrow, or its weekday and date.
     #[must_use]
     pub fn near_date(&self, date: LocalDate, today: LocalDate) -> String {

@@ -2,9 +2,11 @@
 
 use jiff::{Timestamp, tz::TimeZone};
 use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::identity::AccountEvent;
+use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
 use mesto_booking::model::ledger::EventKind;
+use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::removal::RemovalTarget;
+use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::ids::{BookingId, DeskId, WaitId};
 use mesto_booking::values::text::TimeZoneName;
 use mesto_booking::{Instant, Interval};
@@ -130,18 +132,26 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
             "team": team.map(|team| team.to_string()),
             "from": from.map(|month| format!("{month}-01")),
         }),
-        AccountEvent::MembershipDatesChanged { from, .. } => json!({"from": from.to_string()}),
+        AccountEvent::MembershipDatesChanged { from, term, .. } => show_term(*from, term.get()),
+        AccountEvent::MembershipResumed { from, .. } => json!({"from": from.to_string()}),
         AccountEvent::MembershipEnded { until, .. } => json!({"until": until.to_string()}),
         AccountEvent::MembershipPaused { from, until, .. } => {
             json!({"from": from.to_string(), "until": until.to_string()})
         }
-        AccountEvent::AssignmentDatesChanged { desk, from, .. } => {
-            json!({"desk": desk.to_string(), "from": from.to_string()})
+        AccountEvent::AssignmentDatesChanged { desk, from, dates, .. } => {
+            let mut shown = json!({"desk": desk.to_string(), "from": from.to_string()});
+            if let Some(dates) = dates.get() {
+                shown["assignment"] = dates.map(show_period).into();
+            }
+            shown
         }
         AccountEvent::MonthClosed { month } => json!({"month": month.to_string()}),
-        AccountEvent::TeamSaved { team } | AccountEvent::TeamDeleted { team } => {
-            json!({"team": team.to_string()})
+        AccountEvent::TeamSaved { team, dates } => {
+            let mut shown = dates.map_or_else(|| json!({}), show_period);
+            shown["team"] = team.to_string().into();
+            shown
         }
+        AccountEvent::TeamDeleted { team } => json!({"team": team.to_string()}),
         AccountEvent::TeamSet { team, is_manager, .. } => {
             json!({"team": team.map(|team| team.to_string()), "manages_team": is_manager})
         }
@@ -169,6 +179,23 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
         }
         _ => json!({}),
     }
+}
+
+/// The plan or the team that a member has from a date on. An older event has only the date.
+fn show_term(from: LocalDate, term: Option<NewTerm>) -> Value {
+    let (name, id, until) = match term {
+        Some(NewTerm::Plan { plan, until }) => ("plan", plan.map(|id| id.to_string()), until),
+        Some(NewTerm::Team { team, until }) => ("team", team.map(|id| id.to_string()), until),
+        None => return json!({"from": from.to_string()}),
+    };
+
+    let mut shown = show_period(Period { from: Some(from), until });
+    shown[name] = id.into();
+    shown
+}
+
+fn show_period(Period { from, until }: Period) -> Value {
+    json!({"from": from.map(|date| date.to_string()), "until": until.map(|date| date.to_string())})
 }
 
 /// A moment in a zone's local time, with its offset. A zone that the compiled-in data does not know

@@ -179,11 +179,15 @@ impl Applier<'_> {
         for &user in &changed {
             self.record_assignments(user, &desk, new, first);
             self.follow_own_desk(user, desk.id, first);
+
+            let former = spans_of(old, user);
+            let dates = spans_of(new, user).into_iter().find(|period| !former.contains(period));
             self.note(AccountEvent::AssignmentDatesChanged {
                 since: Since,
                 user,
                 desk: desk.id,
                 from: first,
+                dates: Added(self.is_enabled(gate::NAMES_DATES_IN_EVENTS).then_some(dates)),
             });
         }
         self.note_sale_in(Month::of(first));

@@ -3,7 +3,6 @@
 
 use crate::apply::Applier;
 use crate::model::accounts::account::{User, UserStatus};
-use crate::model::accounts::identity::AccountEvent;
 use crate::model::memberships::dates::{
     DatedChange, LastChange, MAX_AHEAD_DAYS, MAX_BACKDATE_DAYS, MembershipDates,
 };
@@ -121,6 +120,19 @@ impl Applier<'_> {
     /// account.
     pub(in crate::apply) fn commit_dates(&mut self, user: &mut User, new: MembershipDates) {
         let before = self.dates_of(user);
+        self.replace_dates(user, before.clone(), new.clone());
+        if let Some(from) = before.first_difference(&new) {
+            self.note_new_dates(user.id, &before, &new, from);
+        }
+    }
+
+    /// As [`Self::commit_dates`], for a command that records an event of its own.
+    pub(super) fn replace_dates(
+        &mut self,
+        user: &mut User,
+        before: MembershipDates,
+        new: MembershipDates,
+    ) {
         let Some(from) = before.first_difference(&new) else {
             if before.will_manage != new.will_manage {
                 self.store_dates(user, new, self.month());
@@ -139,7 +151,6 @@ impl Applier<'_> {
             endings: Vec::new(),
         };
         keys::LAST_MEMBERSHIP_CHANGE.put(self.store, user.id, &last);
-        self.note(AccountEvent::MembershipDatesChanged { since: Since, user: user.id, from });
     }
 
     /// Gives an account new dates, and charges its months again from `changed` on. The caller saves

@@ -227,7 +227,7 @@ impl Applier<'_> {
             keys::UNDONE_ENDINGS.put(self.store, id, &(self.stamp.index, undone));
         }
 
-        self.note(AccountEvent::MembershipDatesChanged { since: Since, user: id, from });
+        self.note_new_dates(id, &present, &last.before, from);
         Ok(Outcome::User(user))
     }
 

@@ -61,6 +61,7 @@ impl Applier<'_> {
         }
 
         self.change_pauses(&mut user, |pauses| pauses.resume(day))?;
+        self.note(AccountEvent::MembershipResumed { since: Since, user: id, from: day.date });
         Ok(Outcome::User(user))
     }
 
@@ -76,7 +77,7 @@ impl Applier<'_> {
 
         // The same pause again changes no date, but may cancel bookings, so its entry is kept.
         let pauses = new.pauses.clone();
-        self.commit_dates(user, new);
+        self.replace_dates(user, old, new);
         if let (Some(dates), Some(new)) = (user.dates.as_mut(), pauses.into_inner()) {
             dates.pauses.get_or_insert_default().entries = new.entries;
         }

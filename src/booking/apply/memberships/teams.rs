@@ -102,7 +102,10 @@ impl Applier<'_> {
         keys::TEAM_BY_NAME.delete(self.store, &old.name);
         keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
         self.count_teams_of_zones(&old.zones, &team.zones);
-        self.note(AccountEvent::TeamSaved { team: team.id });
+
+        let names_dates = team.dates != old.dates && self.is_enabled(gate::NAMES_DATES_IN_EVENTS);
+        let dates = Added(names_dates.then(|| team.dates.unwrap_or_default()));
+        self.note(AccountEvent::TeamSaved { team: team.id, dates });
         Ok(first_new_date)
     }
 

@@ -110,12 +110,12 @@ impl Applier<'_> {
         let former_team = dates.teams.present(dates.as_of).status.id();
         let is_returning = user.team() != former_team;
         self.save_undated_charges(&user, Month::of(from));
-        self.store_dates(&mut user, dates, Month::of(from));
+        self.store_dates(&mut user, dates.clone(), Month::of(from));
         if is_returning && user.team() == former_team {
             self.set_team(&mut user, former_team, Some(was_manager));
         }
         self.save_user(&mut user);
-        self.note(AccountEvent::MembershipDatesChanged { since: Since, user: id, from });
+        self.note_new_dates(id, &present, &dates, from);
 
         if end != present.final_end() {
             self.restore_lost_passes(id, present.final_end());

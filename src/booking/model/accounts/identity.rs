@@ -2,8 +2,9 @@
 //! never a name or an address.
 
 use super::account::Role;
+use crate::model::memberships::timeline::Period;
 use crate::values::calendar::LocalDate;
-use crate::values::format::Since;
+use crate::values::format::{Added, Since};
 use crate::values::ids::{
     ApiTokenId, DeskId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SessionId, TeamId,
     TeamInvitationId, UserId,
@@ -188,6 +189,8 @@ pub enum AccountEvent {
     /// A team was created or changed.
     TeamSaved {
         team: TeamId,
+        /// Its first and last day, if they have changed.
+        dates: Added<11, Period>,
     },
     TeamDeleted {
         team: TeamId,
@@ -236,6 +239,8 @@ pub enum AccountEvent {
         since: Since<10>,
         user: UserId,
         from: LocalDate,
+        /// What the user has from that date on. Each period that changes has an event of its own.
+        term: Added<11, NewTerm>,
     },
     /// A membership was given its last day.
     MembershipEnded {
@@ -249,6 +254,8 @@ pub enum AccountEvent {
         user: UserId,
         desk: DeskId,
         from: LocalDate,
+        /// The assignment's new dates, or `Some(None)` if it was withdrawn.
+        dates: Added<11, Option<Period>>,
     },
     CustomerRefChanged {
         since: Since<10>,
@@ -260,6 +267,19 @@ pub enum AccountEvent {
         from: LocalDate,
         until: LocalDate,
     },
+    /// A membership goes on from a day that was paused, or that lay after its end.
+    MembershipResumed {
+        since: Since<11>,
+        user: UserId,
+        from: LocalDate,
+    },
+}
+
+/// A member's plan or team, or the lack of one, with its last day.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum NewTerm {
+    Plan { plan: Option<MembershipPlanId>, until: Option<LocalDate> },
+    Team { team: Option<TeamId>, until: Option<LocalDate> },
 }
 
 named! { AccountEvent:
@@ -279,6 +299,7 @@ named! { AccountEvent:
     AccountEvent::MonthClosed { .. } => "month_closed",
     AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
     AccountEvent::MembershipPaused { .. } => "membership_paused",
+    AccountEvent::MembershipResumed { .. } => "membership_resumed",
     AccountEvent::MembershipEnded { .. } => "membership_ended",
     AccountEvent::AssignmentDatesChanged { .. } => "assignment_dates_changed",
     AccountEvent::CustomerRefChanged { .. } => "customer_ref_changed",
@@ -345,6 +366,7 @@ impl AccountEvent {
             | AccountEvent::MembershipDatesChanged { user, .. }
             | AccountEvent::MembershipEnded { user, .. }
             | AccountEvent::MembershipPaused { user, .. }
+            | AccountEvent::MembershipResumed { user, .. }
             | AccountEvent::AssignmentDatesChanged { user, .. }
             | AccountEvent::CustomerRefChanged { user, .. }
             | AccountEvent::PassGiven { user, .. }

@@ -230,6 +230,17 @@ impl<Id: Copy + Eq> Timeline<Id> {
         dates.filter(|date| self.on(*date) != other.on(*date)).min()
     }
 
+    /// The spans that have another status than `old` on some date, each with the first such date.
+    pub(crate) fn changes_since(&self, old: &Self) -> Vec<(LocalDate, Span<Id>)> {
+        let changed = self.spans().filter_map(|span| {
+            let dates = self.steps.iter().chain(&old.steps).map(|step| step.day.date);
+            let within = dates.filter(|date| span.period().contains(*date));
+            let first = within.filter(|date| old.on(*date) != span.status).min()?;
+            Some((first, span))
+        });
+        changed.collect()
+    }
+
     /// Sets the status from a day until the next step.
     pub(crate) fn set(&mut self, day: DayStart, status: Status<Id>) {
         let next = self.steps.iter().map(|step| step.day).find(|next| next.date > day.date);

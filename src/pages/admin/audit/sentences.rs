@@ -8,6 +8,7 @@ use mesto_booking::values::text::TimeZoneName;
 use mesto_booking::{Actor, Interval};
 use mesto_service::use_cases::reports::audit::ShownRecord;
 
+use super::terms;
 use crate::{
     admin::{bookings::occupant_name, people},
     shared::{context::PageContext, date_bar, dates, i18n},
@@ -141,6 +142,12 @@ fn sentence(
 
     let account = shown.account.as_ref().map(|user| people::name(ctx, user));
     let name = booking.map(|listed| occupant_name(ctx, listed)).or(account);
+    if let Some(terms) = terms::in_words(locale, shown) {
+        let whose = name.or(shown.plan_or_team.as_ref().map(ToString::to_string));
+        let arguments = [("name", whose.unwrap_or_default().into()), ("terms", terms.into())];
+        return locale.t_with("history-of", &arguments);
+    }
+
     let desk = shown
         .desk
         .as_ref()
@@ -227,7 +234,7 @@ fn link(shown: &ShownRecord) -> Option<String> {
         EventKind::Identity(AccountEvent::ProviderSaved { provider }) => {
             Some(format!("/admin/identity-providers/{provider}"))
         }
-        EventKind::Identity(AccountEvent::TeamSaved { team }) => {
+        EventKind::Identity(AccountEvent::TeamSaved { team, .. }) => {
             Some(format!("/admin/teams/{team}"))
         }
         EventKind::Webhook(event) => Some(format!("/admin/webhooks/{}", event.webhook)),

@@ -2,12 +2,13 @@
 
 use mesto_booking::Actor;
 use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::accounts::identity::AccountEvent;
+use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
 use mesto_booking::model::ledger::{Break, EventKind, LedgerHead, LedgerRecord, Walked};
 use mesto_booking::model::spaces::layout::{Desk, Hall};
 use mesto_booking::model::spaces::removal::RemovalTarget;
 use mesto_booking::query::{self, AuditFilter, LedgerPosition, MAX_WALKED, Page};
-use mesto_booking::rules::memberships::terms::team_grant;
+use mesto_booking::rules::memberships::terms::{plan_grant, team_grant};
+use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::BookingId;
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::{Name, Slug, TimeZoneName};
@@ -209,6 +210,7 @@ fn hall_and_desk(view: &ReadView<'_>, kind: &EventKind) -> (Option<Hall>, Option
         | EventKind::Identity(
             AccountEvent::DeskAssigned { desk, .. }
             | AccountEvent::DeskUnassigned { desk, .. }
+            | AccountEvent::AssignmentDatesChanged { desk, .. }
             | AccountEvent::DeskReleased { desk, .. }
             | AccountEvent::DeskTakenBack { desk, .. },
         )
@@ -224,10 +226,18 @@ fn plan_or_team(view: &ReadView<'_>, kind: &EventKind) -> Option<Name> {
         EventKind::Identity(
             AccountEvent::PlanSaved { plan }
             | AccountEvent::PlanSet { plan: Some(plan), .. }
-            | AccountEvent::NextPlanSet { plan: Some(plan), .. },
-        ) => query::membership_plan(view.store, plan).map(|plan| plan.name),
+            | AccountEvent::NextPlanSet { plan: Some(plan), .. }
+            | AccountEvent::MembershipDatesChanged {
+                term: Added(Some(NewTerm::Plan { plan: Some(plan), .. })),
+                ..
+            },
+        ) => plan_grant(view.store, plan, Month::LAST).map(|grant| grant.name),
         EventKind::Identity(
-            AccountEvent::TeamSaved { team }
+            AccountEvent::TeamSaved { team, .. }
+            | AccountEvent::MembershipDatesChanged {
+                term: Added(Some(NewTerm::Team { team: Some(team), .. })),
+                ..
+            }
             | AccountEvent::TeamDeleted { team }
             | AccountEvent::TeamSet { team: Some(team), .. }
             | AccountEvent::NextTeamSet { team: Some(team), .. }

@@ -192,7 +192,7 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "events",
         vec![
-            AccountEvent::TeamSaved { team },
+            AccountEvent::TeamSaved { team, dates: Added(None) },
             AccountEvent::TeamDeleted { team },
             AccountEvent::TeamSet { user, team: Some(team), is_manager: true },
             AccountEvent::TeamInvitationMade { team, invitation },

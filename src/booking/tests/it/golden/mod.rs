@@ -15,6 +15,7 @@ mod begun_day;
 mod branding;
 mod check_in_and_waitlist;
 mod copied_links;
+mod date_events;
 mod dates;
 mod file;
 mod guests;

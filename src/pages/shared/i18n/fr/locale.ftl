@@ -22,6 +22,14 @@ date-short-american = { $weekday } { $day ->
     [1] 1er
    *[other] { $day }
 } { $month }
+date-full = { $day ->
+    [1] 1er
+   *[other] { $day }
+} { $month } { $year }
+date-full-american = { $day ->
+    [1] 1er
+   *[other] { $day }
+} { $month } { $year }
 date-with-year = { $date } { $year }
 date-with-year-american = { $date } { $year }
 date-today = Aujourd’hui

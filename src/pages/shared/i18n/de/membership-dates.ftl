@@ -1,0 +1,13 @@
+## Dated changes in the audit log
+history-of = { $name }: { $terms }
+history-from = { $what } ab { $from }
+history-from-until = { $what } vom { $from } bis { $until }
+history-last-day = Letzter Tag { $date }
+history-resumed = Mitgliedschaft läuft weiter
+history-team = Team { $team }
+history-desk = { $desk } zugewiesen
+history-desk-withdrawn = { $desk } nicht zugewiesen
+history-desk-changed = Zuweisung von { $desk } geändert
+history-no-dates = Ohne ersten und letzten Tag
+kind-membership-paused = Mitgliedschaft pausiert
+kind-membership-resumed = Mitgliedschaft fortgesetzt

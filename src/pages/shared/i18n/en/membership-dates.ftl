@@ -1,0 +1,13 @@
+## Dated changes in the audit log
+history-of = { $name }: { $terms }
+history-from = { $what } from { $from }
+history-from-until = { $what } from { $from } to { $until }
+history-last-day = Last day { $date }
+history-resumed = Membership goes on
+history-team = Team { $team }
+history-desk = { $desk } assigned
+history-desk-withdrawn = { $desk } not assigned
+history-desk-changed = Assignment of { $desk } changed
+history-no-dates = No first or last day
+kind-membership-paused = Membership paused
+kind-membership-resumed = Membership resumed

@@ -1,0 +1,13 @@
+## Dated changes in the audit log
+history-of = { $name }: { $terms }
+history-from = { $what } desde el { $from }
+history-from-until = { $what } del { $from } al { $until }
+history-last-day = Último día, { $date }
+history-resumed = La membresía continúa
+history-team = Equipo { $team }
+history-desk = { $desk } asignado
+history-desk-withdrawn = { $desk } sin asignar
+history-desk-changed = Asignación de { $desk } cambiada
+history-no-dates = Sin primer ni último día
+kind-membership-paused = Membresía en pausa
+kind-membership-resumed = Membresía reanudada

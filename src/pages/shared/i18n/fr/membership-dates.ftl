@@ -1,0 +1,13 @@
+## Dated changes in the audit log
+history-of = { $name } : { $terms }
+history-from = { $what } à partir du { $from }
+history-from-until = { $what } du { $from } au { $until }
+history-last-day = Dernier jour le { $date }
+history-resumed = L’adhésion reprend
+history-team = Équipe { $team }
+history-desk = { $desk } attribué
+history-desk-withdrawn = { $desk } non attribué
+history-desk-changed = Attribution de { $desk } modifiée
+history-no-dates = Sans premier ni dernier jour
+kind-membership-paused = Adhésion en pause
+kind-membership-resumed = Adhésion reprise
