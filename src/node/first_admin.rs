@@ -59,7 +59,13 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
         key: None,
         fingerprint: Fingerprint::of(&[b"first administrator"]),
     };
-    let wanted = NewInvite { send_email: false, email: None, role: RequestedRole::Admin, days: 1 };
+    let wanted = NewInvite {
+        send_email: false,
+        email: None,
+        role: RequestedRole::Admin,
+        days: 1,
+        plan: None,
+    };
     let (_, token) = service.create_invite(&Admin::Operator, &write, wanted).await?.value;
     Ok(Some(token.reveal().to_owned()))
 }

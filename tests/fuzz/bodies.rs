@@ -43,7 +43,7 @@ bodies! {
     SeriesCancelRequest [] r#"{"from":"2026-03-16T00:00:00Z"}"#,
     SeriesRequest [] r#"{"desk":DESK,WHEN,"every":"week","interval":2,"weekdays":["mon"],"until":"2026-06-01","except":["2026-03-16"]}"#,
     SeriesRequest [] r#"{"desk":DESK,WHEN,"rrule":"FREQ=WEEKLY;BYDAY=MO,WE;COUNT=9"}"#,
-    settings::NewInviteBody [] r#"{"email":"anna@example.com","role":"admin","expires_in_days":3}"#,
+    settings::NewInviteBody [] r#"{"email":"anna@example.com","role":"admin","expires_in_days":3,"plan":"Flex","plan_from":"2027-03-01"}"#,
     settings::SettingsPatch [Some(1)] r#"{"registration":{"policy":"domains","domains":["example.com"]},"language":"en"}"#,
     wire::FloorDocument [] r#"{"name":"H","plan":{"width":10,"height":10},"zones":[{"name":"Q","kind":"quiet"}],
         "desks":[{"id":DESK,"label":"A-1","x":1,"y":2,"zone":"Q"}]}"#,

@@ -299,6 +299,8 @@ pub const LIMITS_FORMER_MEMBERS: Gate = Gate(11);
 pub const KEEPS_SUSPENSIONS_BY_MONTH: Gate = Gate(11);
 /// Whether the event of a dated change names the plan, the team and the days that it sets.
 pub const NAMES_DATES_IN_EVENTS: Gate = Gate(11);
+/// Whether an invitation can give a plan.
+pub const INVITES_WITH_PLANS: Gate = Gate(11);
 /// Whether a membership can be [paused](crate::model::memberships::pause).
 pub const HAS_PAUSES: Gate = Gate(11);
 /// Whether the days between an end and a return stay free when a last day falls among them.

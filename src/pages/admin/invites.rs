@@ -9,17 +9,20 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
     accounts::wire::{account::RoleBody, settings::NewInviteBody},
-    problem::Problem,
+    problem::{Code, Problem},
 };
 use mesto_booking::Instant;
 use mesto_booking::model::accounts::invite::{Invite, MAX_INVITE_TTL_MS};
+use mesto_booking::model::memberships::plan::MembershipPlan;
 use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::values::gate;
 use mesto_booking::values::ids::InviteId;
 use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::values::text::{Email, TimeZoneName};
-use mesto_service::Failure;
+use mesto_service::shared::collation::sort_by_name;
 use mesto_service::shared::limits::INVITE_DAYS_DEFAULT;
 use mesto_service::use_cases::accounts::sessions::Secret;
+use mesto_service::{Consistency, Failure};
 
 use super::{
     context::AdminContext,
@@ -68,6 +71,8 @@ async fn list_page(
         links::parameter(query.unwrap_or(""), "after").and_then(|id| id.parse().ok());
     let invites = read(|consistency| service.invites(admin, consistency, after, PAGE)).await?;
     let spaces = all_spaces(ctx).await?.indexed.value;
+    let mut plans = service.plans(admin, Consistency::LOCAL).await?.value;
+    sort_by_name(&mut plans, |plan| plan.name.as_str());
 
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
@@ -77,7 +82,7 @@ async fn list_page(
         (super::mail::not_set_up(ctx))
         @if let Some(token) = result.token { (token_banner(ctx, token, result.emailed_to)) }
 
-        (new_form(ctx, &spaces, result.sent))
+        (new_form(ctx, &spaces, &plans, result.sent))
 
         @if shown.items.is_empty() {
             p.lead {
@@ -97,7 +102,9 @@ async fn list_page(
                             th scope="col" { (locale.t("action")) }
                         }
                     }
-                    tbody { @for invite in &shown.items { (row(ctx, invite, &spaces, now)) } }
+                    tbody {
+                        @for invite in &shown.items { (row(ctx, invite, &spaces, &plans, now)) }
+                    }
                 }
             }
         }
@@ -140,7 +147,13 @@ fn token_banner(ctx: &PageContext, token: &Secret, emailed_to: Option<&Email>) -
     }
 }
 
-fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Markup {
+fn row(
+    ctx: &PageContext,
+    invite: &Invite,
+    spaces: &[Space],
+    plans: &[MembershipPlan],
+    now: Instant,
+) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let email =
@@ -155,7 +168,13 @@ fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Ma
     html! {
         tr {
             th scope="row" { (email) }
-            td { (role(ctx, invite.role, spaces)) }
+            td {
+                (role(ctx, invite.role, spaces))
+                @if let Some(plan) = plan_in_words(ctx, invite, plans) {
+                    br;
+                    span.fine.user-text { (plan) }
+                }
+            }
             td { span.tag.free[state == "open"] { (locale.t(&format!("invite-{state}"))) } }
             td { time datetime=(until) { (locale.short_date(until)) } }
             td {
@@ -170,7 +189,50 @@ fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Ma
     }
 }
 
-fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>) -> Markup {
+/// Such as "Flex from 1 March 2027".
+fn plan_in_words(ctx: &PageContext, invite: &Invite, plans: &[MembershipPlan]) -> Option<String> {
+    let given = invite.plan.get()?;
+    let name = plans.iter().find(|plan| plan.id == given.id)?.name.to_string();
+    let Some(day) = given.first_day else {
+        return Some(name);
+    };
+
+    let arguments = [("what", name.into()), ("from", ctx.locale.full_date(day.date).into())];
+    Some(ctx.locale.t_with("history-from", &arguments))
+}
+
+/// The fields for the new account's plan and its first day.
+fn plan_fields(
+    ctx: &PageContext,
+    plans: &[MembershipPlan],
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    if plans.is_empty() || !ctx.service().is_enabled(gate::INVITES_WITH_PLANS) {
+        return html! {};
+    }
+
+    let locale = &ctx.locale;
+    let problem = sent.map(|(_, problem)| problem);
+    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+
+    let no_plan = (String::new(), locale.t("membership-no-plan"));
+    let named = plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let options = [no_plan].into_iter().chain(named);
+    let plan = Field::select("plan", locale.t("membership-plan"), options, &typed("plan"));
+    let first_day = Field::input("date", "plan_from", locale.t("first-day"))
+        .value(typed("plan_from"))
+        .hint(locale.t("invite-first-day-hint"))
+        .refused_as(Code::MonthClosed);
+
+    html! { div.columns { (plan.show(ctx, problem)) (first_day.show(ctx, problem)) } }
+}
+
+fn new_form(
+    ctx: &PageContext,
+    spaces: &[Space],
+    plans: &[MembershipPlan],
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let text = |name: &str, default: &str| {
@@ -204,6 +266,7 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
                 (role.show(ctx, problem))
                 (days.show(ctx, problem))
             }
+            (plan_fields(ctx, plans, sent))
             button.main { (locale.t("invite-make")) }
         }
     }
@@ -260,6 +323,8 @@ fn request_of(form: &Form, can_send: bool) -> Result<NewInviteBody, Failure> {
         space,
         expires_in_days: days,
         send_email: can_send && form.optional("email").is_some(),
+        plan: form.optional("plan"),
+        plan_from: form.optional("plan_from"),
     })
 }
 

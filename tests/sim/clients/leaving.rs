@@ -63,7 +63,25 @@ impl Client {
         self.require_status(&booking, &token, "active").await?;
 
         self.pause_and_resume(&user, &booking, &token).await?;
-        self.end_company(&team, &member).await
+        self.end_company(&team, &member).await?;
+        self.invite_successor().await
+    }
+
+    /// Somebody is invited with a later plan, and registers at another node.
+    async fn invite_successor(&mut self) -> Option<()> {
+        let name = self.key();
+        self.order(post("admin/plans", json!({"name": &*name}))).await?;
+        let invitation = json!({"plan": &*name, "plan_from": date(SLOT + 240)});
+        let token = text(&self.order(post("admin/invites", invitation)).await?.body, "token");
+
+        self.switch();
+        let email = format!("successor-{name}@example.com");
+        let account = json!({"email": email, "password": "a password of a guest", "invite": token});
+        let user = self.body_of(post("users", account)).await?;
+        if user["plan_from"] != date(SLOT + 240) {
+            self.clients.shared.fail("leaving", format!("an invitation gave no plan: {user}"));
+        }
+        Some(())
     }
 
     /// A pause is reviewed, made and withdrawn, and another one is undone.

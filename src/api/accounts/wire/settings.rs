@@ -9,7 +9,7 @@ use mesto_booking::values::text::MailDomain;
 use mesto_service::Failure;
 use mesto_service::shared::limits::INVITE_DAYS_DEFAULT;
 use mesto_service::shared::text::parse_link;
-use mesto_service::use_cases::accounts::invites::NewInvite;
+use mesto_service::use_cases::accounts::invites::{NewInvite, RequestedPlan};
 use mesto_service::use_cases::accounts::sessions::Secret;
 use mesto_service::use_cases::settings::SettingsChange;
 use serde::{Deserialize, Serialize};
@@ -149,6 +149,14 @@ pub struct NewInviteBody {
     /// Whether the link is emailed to `email`; `false` if left out.
     #[serde(default)]
     pub send_email: bool,
+    /// The membership plan of the new account, by id or name.
+    #[serde(default)]
+    #[schema(example = "Flex")]
+    pub plan: Option<String>,
+    /// With `plan`: its first local day; the day of registering if left out.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub plan_from: Option<String>,
 }
 
 /// An invitation without its token.
@@ -163,6 +171,11 @@ pub struct InviteBody {
     pub role: RoleBody,
     /// The id of the space of a front desk.
     pub space: Option<String>,
+    /// The id of the plan that it gives; `null` without one.
+    pub plan: Option<String>,
+    /// That plan's first day; `null` for the day of registering.
+    #[schema(format = Date)]
+    pub plan_from: Option<String>,
     /// The id of the administrator who made it; `null` for the operator.
     pub created_by: Option<String>,
     /// When it was made.
@@ -306,8 +319,20 @@ impl NewInviteBody {
             fields.refuse("/email", "missing_field", "name the address that gets the email");
         }
 
+        let first_day = fields.dates("plan_", self.plan_from.as_ref(), None).from;
+        if self.plan_from.is_some() && self.plan.is_none() {
+            fields.refuse("/plan", "missing_field", "name the plan that begins on that day");
+        }
+        let plan = self.plan.map(|name| RequestedPlan { name, first_day });
+
         fields.finish_with(|| {
-            Some(NewInvite { email: email?, role: role?, days: days?, send_email: self.send_email })
+            Some(NewInvite {
+                email: email?,
+                role: role?,
+                days: days?,
+                send_email: self.send_email,
+                plan,
+            })
         })
     }
 }
@@ -321,6 +346,8 @@ impl InviteBody {
             email: invite.email.as_ref().map(ToString::to_string),
             role,
             space,
+            plan: invite.plan.map(|plan| plan.id.to_string()),
+            plan_from: invite.plan.and_then(|plan| plan.first_day).map(|day| day.date.to_string()),
             created_by: invite.created_by.map(|user| user.to_string()),
             created_at: show_utc(invite.created_at),
             expires_at: show_utc(invite.expires_at),

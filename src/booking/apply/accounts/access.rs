@@ -36,8 +36,8 @@ impl Applier<'_> {
                 };
                 self.change_settings(change, expected_version)
             }
-            AccessCommand::CreateInvite { email, role, hash, ttl_ms, emailed } => {
-                self.create_invite(email, role, hash, ttl_ms, emailed)
+            AccessCommand::CreateInvite { email, role, hash, ttl_ms, emailed, plan } => {
+                self.create_invite(email, role, hash, ttl_ms, emailed, plan)
             }
             AccessCommand::DeleteInvite { invite } => self.delete_invite(invite),
             AccessCommand::CreateApiToken { user, name, scopes, hash, last_four, ttl_ms } => {

@@ -3,7 +3,9 @@
 use crate::apply::{Applier, check_unknown};
 use crate::model::accounts::account::Role;
 use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::invite::{Invite, InviteUse, MAX_INVITE_TTL_MS, MAX_INVITES};
+use crate::model::accounts::invite::{
+    Invite, InviteUse, InvitedPlan, MAX_INVITE_TTL_MS, MAX_INVITES,
+};
 use crate::model::actor::Actor;
 use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
 use crate::model::reply::Outcome;
@@ -11,7 +13,7 @@ use crate::rules::authorization::admission;
 use crate::store::keys;
 use crate::values::format::{Added, AddedFlag};
 use crate::values::gate;
-use crate::values::ids::{InviteId, UserId};
+use crate::values::ids::{InviteId, MembershipPlanId, UserId};
 use crate::values::instant::DAY_MS;
 use crate::values::secret::TokenHash;
 use crate::values::text::Email;
@@ -28,9 +30,13 @@ impl Applier<'_> {
         hash: TokenHash,
         ttl_ms: u64,
         emailed: AddedFlag<9>,
+        plan: Added<11, InvitedPlan>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         self.check_role(role)?;
+        if let Some(plan) = plan.get() {
+            self.check_invited_plan(plan)?;
+        }
         if !(1..=MAX_INVITE_TTL_MS).contains(&ttl_ms) {
             return Err(Refusal::Invalid(Invalid::InviteTtl));
         }
@@ -64,6 +70,7 @@ impl Applier<'_> {
             created_at: self.now(),
             expires_at: self.now().plus_ms(ttl_ms),
             used: None,
+            plan,
         };
         keys::INVITE_BY_HASH.put(self.store, hash, &invite.id);
         keys::INVITE.save(self.store, &invite);
@@ -98,10 +105,23 @@ impl Applier<'_> {
         admission(self.store, self.now(), email, token)
     }
 
-    /// Marks an invitation as used by a new account.
+    /// Marks an invitation as used by a new account, and gives that its plan.
     pub(in crate::apply) fn use_up(&mut self, mut invite: Invite, by: UserId) {
         invite.used = Some(InviteUse { by, at: self.now() });
         keys::INVITE.save(self.store, &invite);
+        if let Some(plan) = invite.plan.get() {
+            self.give_invited_plan(by, plan);
+        }
+    }
+
+    /// Removes the unused invitations that give a plan. Without it, they would let their holders
+    /// book for nothing.
+    pub(in crate::apply) fn withdraw_invitations_with(&mut self, plan: MembershipPlanId) {
+        for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
+            if invite.plan.is_some_and(|given| given.id == plan) && invite.used.is_none() {
+                self.forget_invite(&invite);
+            }
+        }
     }
 
     /// Revokes the access that a former administrator created and could still use: open

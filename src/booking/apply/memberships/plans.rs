@@ -115,6 +115,7 @@ impl Applier<'_> {
         }
         keys::MEMBERSHIP_PLAN.delete(self.store, id);
         self.note(AccountEvent::PlanDeleted { plan: id });
+        self.withdraw_invitations_with(id);
         Ok(Outcome::Done)
     }
 }

@@ -3,6 +3,7 @@
 
 use super::{
     account::Role,
+    invite::InvitedPlan,
     second_factor::FactorProof,
     token::{LastFour, Scopes},
 };
@@ -42,6 +43,7 @@ pub enum AccessCommand {
         ttl_ms: u64,
         /// Set if the proposer emails the link to the address.
         emailed: AddedFlag<9>,
+        plan: Added<11, InvitedPlan>,
     },
     /// Revokes an invitation, or removes a used one from the list. Operator and admins.
     DeleteInvite { invite: InviteId },

@@ -1,9 +1,10 @@
-//! Invitations: single-use tokens that let a person register, with a given role.
+//! Invitations: single-use tokens that let a person register, with a given role and plan.
 
 use super::account::Role;
+use crate::model::memberships::timeline::DayStart;
 use crate::values::{
-    format::AddedFlag,
-    ids::{InviteId, UserId},
+    format::{Added, AddedFlag},
+    ids::{InviteId, MembershipPlanId, UserId},
     instant::{DAY_MS, Instant},
     secret::TokenHash,
     text::Email,
@@ -31,6 +32,15 @@ pub struct Invite {
     /// Set if the link was emailed to the address, so that registering with it verifies the
     /// address.
     pub emailed: AddedFlag<9>,
+    pub plan: Added<11, InvitedPlan>,
+}
+
+/// The plan that an invitation gives to its new account.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvitedPlan {
+    pub id: MembershipPlanId,
+    /// Without one, the plan begins on the day of registering.
+    pub first_day: Option<DayStart>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

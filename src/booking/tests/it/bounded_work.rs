@@ -201,6 +201,7 @@ fn invitations_free_their_slot_a_month_after_they_end() {
             role: Role::Member,
             ttl_ms: DAY_MS,
             emailed: Default::default(),
+            plan: Default::default(),
         };
         world.submit(Actor::Operator, create.into()).result
     };

@@ -62,6 +62,7 @@ fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3])
         hash: TokenHash::new([3; 32]),
         ttl_ms: DAY_MS,
         emailed: Default::default(),
+        plan: Default::default(),
     };
     world.must(Actor::Operator, invite.into());
 }

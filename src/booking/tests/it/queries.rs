@@ -56,6 +56,7 @@ fn invitations_are_listed_for_creator_recipient_and_user() {
             role: Role::Member,
             ttl_ms: DAY_MS,
             emailed: Default::default(),
+            plan: Default::default(),
         };
         world.must(actor, create.into());
     };

@@ -35,6 +35,7 @@ fn time_reset_caps_lifetimes_from_the_future() {
             hash: TokenHash::new([9; 32]),
             ttl_ms: DAY_MS,
             emailed: Default::default(),
+            plan: Added(None),
         })
     };
     let made = world.submit_as(Actor::Operator, key, b"", invite()).result;

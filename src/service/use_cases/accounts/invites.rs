@@ -2,8 +2,9 @@
 
 use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::invite::Invite;
+use mesto_booking::model::accounts::invite::{Invite, InvitedPlan};
 use mesto_booking::query::{self, Page};
+use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::InviteId;
@@ -12,14 +13,19 @@ use mesto_booking::values::secret::TokenHash;
 use mesto_booking::values::text::Email;
 
 use super::{sessions::Secret, tokens::SecretToken};
-use crate::shared::{Admin, Consistency, Failure, Indexed, Write, boxed};
+use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::mail::EmailKind;
+use crate::use_cases::memberships::balances::time_zone_of_plan;
+use crate::use_cases::memberships::dates::{RequestedDates, day_start};
+use crate::use_cases::memberships::plans::plan_named;
 use crate::use_cases::secrets::WithSecret;
 use crate::use_cases::write::outcome;
 
 /// Separates the secrets of invitations from other derived secrets.
 const LABEL: &str = "invitation";
+/// The pointer of a request's field for the first day.
+const FIRST_DAY: &str = "/plan_from";
 
 /// A role, as administrators name it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,13 +47,36 @@ pub struct NewInvite {
     pub days: u16,
     /// Whether the link is emailed to `email`.
     pub send_email: bool,
+    pub plan: Option<RequestedPlan>,
+}
+
+/// The plan of an invitation, as administrators name it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RequestedPlan {
+    /// Its id or name.
+    pub name: String,
+    /// Without one, it begins on the day of registering.
+    pub first_day: Option<LocalDate>,
+}
+
+impl RequestedPlan {
+    fn resolve(&self, view: &ReadView<'_>) -> Result<InvitedPlan, Failure> {
+        let plan = plan_named(view, &self.name).ok_or_else(|| {
+            Failure::field("/plan", "unknown_value", "no membership plan has this id or name")
+        })?;
+
+        let zone = time_zone_of_plan(view, &plan);
+        let first_day = self.first_day.map(|date| day_start(date, &zone, FIRST_DAY)).transpose()?;
+        Ok(InvitedPlan { id: plan.id, first_day })
+    }
 }
 
 impl Service {
     /// Creates an invitation. Its token is returned again only to a retry with the same key.
     ///
     /// # Errors
-    /// Fails if the space of a front desk is not known or there are too many invitations.
+    /// Fails if the plan or the space of a front desk is not known, the first day is in a closed
+    /// month, or there are too many invitations.
     #[boxed]
     pub async fn create_invite(
         &self,
@@ -60,12 +89,15 @@ impl Service {
             return Err(if self.sends_email() { Failure::Busy } else { Failure::MailOff });
         }
 
-        // An error about the role is raised only in the proposal, where a retry still gets its
-        // first reply.
+        // An error about the role or the plan is raised only in the proposal, where a retry still
+        // gets its first reply.
         let role = self.role(admin, &wanted.role).await;
+        let resolve =
+            |view: &ReadView<'_>| wanted.plan.as_ref().map(|plan| plan.resolve(view)).transpose();
+        let plan = self.read_as_admin(admin, resolve).await?.value;
 
         // An invitation only creates an account, so an existing account would silently not get the
-        // role.
+        // role or the plan.
         let existing = self
             .read_as_admin(admin, |view| query::user_by_email(view.store, wanted.email.as_ref()?))
             .await?;
@@ -74,8 +106,14 @@ impl Service {
                 let why = "an account has this address already; change its role instead";
                 Err(Failure::field("/email", "has_account", why))
             }
+            (Ok(_), Some(_)) if wanted.plan.is_some() => {
+                let why = "an account has this address already; change its plan instead";
+                Err(Failure::field("/email", "has_account", why))
+            }
             (role, _) => role,
         };
+        let dates =
+            RequestedDates { from: wanted.plan.and_then(|plan| plan.first_day), until: None };
 
         let is_emailed = recipient.is_some() && self.is_enabled(gate::HAS_EMAILED_INVITES);
         let request = write.secret_request(self, admin.actor());
@@ -87,10 +125,12 @@ impl Service {
                     hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
                     ttl_ms: u64::from(wanted.days) * DAY_MS,
                     emailed: Added(is_emailed.then_some(())),
+                    plan: Added(plan?),
                 };
                 Ok(command.into())
             })
-            .await?;
+            .await
+            .map_err(|failure| dates.at_field(failure, (FIRST_DAY, FIRST_DAY)))?;
 
         let token = SecretToken::from_bytes(secret);
         if let Some(to) = &recipient {

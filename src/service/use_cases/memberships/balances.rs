@@ -139,6 +139,12 @@ pub(crate) fn time_zone_for(view: &ReadView<'_>, user: UserId) -> TimeZoneName {
     time_zone(view, home_space(view, user, query::plan_of_user(view.store, user).as_ref()))
 }
 
+/// The time zone of the space where a new member with this plan will book.
+pub(crate) fn time_zone_of_plan(view: &ReadView<'_>, plan: &MembershipPlan) -> TimeZoneName {
+    let mut spaces = plan.spaces.iter().filter_map(|id| query::space(view.store, *id));
+    time_zone(view, spaces.find(|space| !space.is_archived()))
+}
+
 pub(crate) fn today_for(view: &ReadView<'_>, user: UserId) -> LocalDate {
     LocalTime::of(view.now, &time_zone_for(view, user)).date
 }

@@ -6,6 +6,7 @@ mod dates;
 mod dry_runs;
 mod exceptions;
 mod former_members;
+mod invited_plans;
 mod invoicing;
 mod last_day;
 mod late_changes;

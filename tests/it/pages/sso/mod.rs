@@ -303,6 +303,19 @@ async fn domains_and_the_switch_decide_who_gets_an_account_and_erasure_forgets_t
 }
 
 #[tokio::test]
+async fn a_first_sign_in_gets_the_plan_of_its_invitation() {
+    let setup = Setup::new().await;
+    let admin_post = |path: &str| post(&format!("/api/v1/admin/{path}")).token(OPERATOR);
+    let flex = setup.app.succeeds(admin_post("plans").json(&json!({"name": "Flex"}))).await;
+    let invitation = json!({"email": ANNA, "plan": "Flex", "plan_from": "2026-03-01"});
+    setup.app.succeeds(admin_post("invites").json(&invitation)).await;
+
+    setup.change(json!({"domains": ["example.com"]})).await;
+    let anna = setup.account(&person("1", ANNA)).await;
+    assert_eq!([&anna["plan"], &anna["plan_from"]], [&flex["id"], &invitation["plan_from"]]);
+}
+
+#[tokio::test]
 async fn passwords_can_be_off_only_while_there_is_a_provider() {
     let setup = Setup::new().await;
     let app = &setup.app;

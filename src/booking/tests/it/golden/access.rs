@@ -30,6 +30,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         hash,
         ttl_ms: 86_400_000,
         emailed: Default::default(),
+        plan: Default::default(),
     };
     let token = |hash| AccessCommand::CreateApiToken {
         user,

@@ -20,6 +20,7 @@ mod dates;
 mod file;
 mod guests;
 mod invitations;
+mod invited_plans;
 mod limits;
 mod mail_outage;
 mod meetings;

@@ -44,6 +44,7 @@ fn the_commands_and_events_keep_their_bytes() {
         hash: TokenHash::new([1; 32]),
         ttl_ms: 2,
         emailed: Added(Some(())),
+        plan: Added(None),
     };
     golden.pin("emailed_invite", invite);
     golden.pin("place_changed", EventKind::PlaceChanged { booking });

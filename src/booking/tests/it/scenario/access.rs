@@ -36,6 +36,7 @@ impl Story {
                     hash: hash(token),
                     ttl_ms: line.number("days").unwrap_or(7) * DAY_MS,
                     emailed: Default::default(),
+                    plan: Default::default(),
                 },
             ),
             [who, "uninvites", invite] => {

@@ -11,3 +11,6 @@ history-desk-changed = Zuweisung von { $desk } geändert
 history-no-dates = Ohne ersten und letzten Tag
 kind-membership-paused = Mitgliedschaft pausiert
 kind-membership-resumed = Mitgliedschaft fortgesetzt
+
+## Invitations
+invite-first-day-hint = Leer lassen für den Tag der Registrierung. Vor dem ersten Tag gilt der Standardtarif; gibt es keinen, gilt keine Grenze.

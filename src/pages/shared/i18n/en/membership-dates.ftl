@@ -11,3 +11,6 @@ history-desk-changed = Assignment of { $desk } changed
 history-no-dates = No first or last day
 kind-membership-paused = Membership paused
 kind-membership-resumed = Membership resumed
+
+## Invitations
+invite-first-day-hint = Leave blank for the day on which they join. Before the first day they have the default plan, or no limit if there is none.

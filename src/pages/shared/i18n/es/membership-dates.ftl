@@ -11,3 +11,6 @@ history-desk-changed = Asignación de { $desk } cambiada
 history-no-dates = Sin primer ni último día
 kind-membership-paused = Membresía en pausa
 kind-membership-resumed = Membresía reanudada
+
+## Invitations
+invite-first-day-hint = Déjelo vacío para el día del registro. Antes del primer día se aplica el plan predeterminado o, si no lo hay, ningún límite.

@@ -11,3 +11,6 @@ history-desk-changed = Attribution de { $desk } modifiée
 history-no-dates = Sans premier ni dernier jour
 kind-membership-paused = Adhésion en pause
 kind-membership-resumed = Adhésion reprise
+
+## Invitations
+invite-first-day-hint = Laissez vide pour le jour de l’inscription. Avant le premier jour, la formule par défaut s’applique ou, à défaut, aucune limite.

@@ -11,3 +11,6 @@ history-desk-changed = Закрепление стола { $desk } измене�
 history-no-dates = Без первого и последнего дня
 kind-membership-paused = Членство приостановлено
 kind-membership-resumed = Членство возобновлено
+
+## Invitations
+invite-first-day-hint = Оставьте пустым для дня регистрации. До первого дня действует тариф по умолчанию, а если его нет — ограничений нет.
