@@ -31,6 +31,7 @@ mod sso;
 mod sso_lifetime;
 mod stored_keys;
 pub mod terms;
+pub mod turnover;
 mod waitlist;
 mod webhooks;
 

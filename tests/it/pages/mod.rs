@@ -48,6 +48,7 @@ mod statements;
 mod terms;
 mod times_and_places;
 mod today;
+mod turnover;
 mod undo;
 mod waitlist_groups_series;
 mod webhooks;

@@ -3,6 +3,7 @@
 pub(crate) mod correct;
 pub(super) mod member;
 pub(super) mod month;
+mod turnover;
 pub(super) mod usage;
 pub(super) mod visit;
 pub(crate) mod waive;

@@ -19,7 +19,7 @@ use mesto_service::use_cases::statements::read::{PayerStatement, Statement};
 use mesto_service::use_cases::statements::row::StatementRow;
 use mesto_service::{Consistency, Failure};
 
-use super::PATH;
+use super::{PATH, turnover};
 use crate::{
     PageError, PageResult,
     admin::{
@@ -106,6 +106,10 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         settings.invoice_names_days.is_none() && service.is_enabled(gate::HAS_STATEMENTS);
     let waiting = service.month_to_close(admin).await?.filter(|open| *open < month);
 
+    // The card is about everybody, so a filtered list and its further pages leave it out.
+    let is_whole = offset == 0 && team.is_none() && params.search.is_empty();
+    let turns = if is_whole { Some(service.turnover(admin, month).await?) } else { None };
+
     let search = PersonSearch::new(&params.search);
     let is_found = |entry: &&PayerStatement| {
         let is_of_team = |team| entry.is_of_team(team) || entry.figures.payer == Payer::Team(team);
@@ -140,6 +144,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             @if offers_names { (names_offer(ctx)) }
             (status(ctx, statement, waiting))
             (imports::statement_links(ctx, month, team.map(Payer::Team)))
+            @if let Some(turns) = &turns { (turnover::card(ctx, month, turns)) }
 
             @if let Some(team) = chosen_team {
                 div.banner {

@@ -418,7 +418,10 @@ impl Service {
     }
 
     /// Visits the accounts, and returns whether that was all of them.
-    async fn each_user(&self, mut visit: impl FnMut(&ReadView<'_>, User)) -> Result<bool, Failure> {
+    pub(crate) async fn each_user(
+        &self,
+        mut visit: impl FnMut(&ReadView<'_>, User),
+    ) -> Result<bool, Failure> {
         let mut after = None;
         for _ in 0..MAX_PAGES {
             after = self

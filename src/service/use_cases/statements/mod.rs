@@ -5,5 +5,6 @@ pub mod itemised;
 pub mod member;
 pub mod read;
 pub mod row;
+pub mod turnover;
 pub mod usage;
 mod waivers;

@@ -14,3 +14,16 @@ kind-membership-resumed = Mitgliedschaft fortgesetzt
 
 ## Invitations
 invite-first-day-hint = Leer lassen für den Tag der Registrierung. Vor dem ersten Tag gilt der Standardtarif; gibt es keinen, gilt keine Grenze.
+
+## Who joins and leaves
+turnover = Wer kommt und wer geht
+turnover-months = { $month } und { $next }
+turnover-joins = Kommt am { $date }
+turnover-joined = Dabei seit { $date }
+turnover-returns = Zurück ab { $date }
+turnover-returned = Zurück seit { $date }
+turnover-pauses = Pause ab { $date }
+turnover-leaves = Geht am { $date }
+turnover-left = Gegangen am { $date }
+turnover-more = Weitere anzeigen ({ $count })
+turnover-unlisted = Nicht aufgeführt: { $count }

@@ -14,3 +14,16 @@ kind-membership-resumed = Membership resumed
 
 ## Invitations
 invite-first-day-hint = Leave blank for the day on which they join. Before the first day they have the default plan, or no limit if there is none.
+
+## Who joins and leaves
+turnover = Who joins and leaves
+turnover-months = { $month } and { $next }
+turnover-joins = Joins { $date }
+turnover-joined = Joined { $date }
+turnover-returns = Returns { $date }
+turnover-returned = Returned { $date }
+turnover-pauses = Paused from { $date }
+turnover-leaves = Leaves { $date }
+turnover-left = Left { $date }
+turnover-more = Show { $count } more
+turnover-unlisted = Not listed: { $count }

@@ -14,3 +14,16 @@ kind-membership-resumed = Membresía reanudada
 
 ## Invitations
 invite-first-day-hint = Déjelo vacío para el día del registro. Antes del primer día se aplica el plan predeterminado o, si no lo hay, ningún límite.
+
+## Who joins and leaves
+turnover = Altas y bajas
+turnover-months = { $month } y { $next }
+turnover-joins = Se une el { $date }
+turnover-joined = Se unió el { $date }
+turnover-returns = Vuelve el { $date }
+turnover-returned = Volvió el { $date }
+turnover-pauses = En pausa desde el { $date }
+turnover-leaves = Se va el { $date }
+turnover-left = Se fue el { $date }
+turnover-more = Mostrar { $count } más
+turnover-unlisted = Sin mostrar: { $count }

@@ -14,3 +14,16 @@ kind-membership-resumed = Adhésion reprise
 
 ## Invitations
 invite-first-day-hint = Laissez vide pour le jour de l’inscription. Avant le premier jour, la formule par défaut s’applique ou, à défaut, aucune limite.
+
+## Who joins and leaves
+turnover = Arrivées et départs
+turnover-months = { $month } et { $next }
+turnover-joins = Arrive le { $date }
+turnover-joined = Arrivée le { $date }
+turnover-returns = Revient le { $date }
+turnover-returned = Retour le { $date }
+turnover-pauses = En pause dès le { $date }
+turnover-leaves = Part le { $date }
+turnover-left = Départ le { $date }
+turnover-more = En afficher { $count } de plus
+turnover-unlisted = Hors de la liste : { $count }

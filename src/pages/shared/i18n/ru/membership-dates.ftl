@@ -14,3 +14,16 @@ kind-membership-resumed = Членство возобновлено
 
 ## Invitations
 invite-first-day-hint = Оставьте пустым для дня регистрации. До первого дня действует тариф по умолчанию, а если его нет — ограничений нет.
+
+## Who joins and leaves
+turnover = Кто приходит и уходит
+turnover-months = { $month } и { $next }
+turnover-joins = Начнёт: { $date }
+turnover-joined = Начало: { $date }
+turnover-returns = Вернётся: { $date }
+turnover-returned = Возвращение: { $date }
+turnover-pauses = Пауза: { $date }
+turnover-leaves = Уйдёт: { $date }
+turnover-left = Уход: { $date }
+turnover-more = Показать ещё { $count }
+turnover-unlisted = Не показано: { $count }
