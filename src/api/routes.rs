@@ -123,7 +123,7 @@ fn table() -> Vec<Operation> {
         branding::hall_image { put, remove }
         accounts::sso { create, list, show, change, delete, passwords, set_passwords, unlink }
         bookings::admin { import }
-        imports { members, desks, bookings, progress }
+        imports { members, invite, desks, bookings, progress }
         reports::audit { list, prove }
 
         // Operators.

@@ -1,4 +1,4 @@
-//! Endpoints that import members, desks and bookings from a file.
+//! Endpoints that import members, desks and bookings from a file, and invite imported members.
 
 pub mod wire;
 
@@ -9,10 +9,15 @@ use mesto_service::Admin;
 use mesto_service::use_cases::imports::file::{FileError, FileKind, MAX_FILE_BYTES, Options};
 use mesto_service::use_cases::imports::{Import, ImportFailure};
 
-use self::wire::{ImportFile, ImportParameters, ImportProgressBody, ImportReportBody};
+use self::wire::{
+    ImportFile, ImportParameters, ImportProgressBody, ImportReportBody, InviteMembersRequest,
+    InvitedMembersBody,
+};
 use crate::{
     App,
-    extract::{Administrator, NoParameters, Query, bad_query, context_of, read_upload},
+    extract::{
+        Administrator, JsonOrNothing, NoParameters, Query, bad_query, context_of, read_upload,
+    },
     problem::{Code, Problem},
     response::JsonResponse,
 };
@@ -20,7 +25,8 @@ use crate::{
 /// Import members from a file
 ///
 /// The body is a CSV, TSV or XLSX file of at most 20 MiB and 200,000 rows, under any media type. Columns: `email`, `name`, and
-/// optionally `role` and `plan`. New members have no password. Importing the same file again changes nothing.
+/// optionally `role`, `plan`, `team` and their dates. New members have no password. Importing the same file again changes nothing,
+/// unless its members have changed since. A dry run shows that in its `review`.
 #[utoipa::path(
     post,
     path = "/api/v1/admin/imports/members",
@@ -42,6 +48,12 @@ use crate::{
             Query,
             description = "Assigns a column by its header or letter, as in `Who=email` or \
                 `C=ignore`; may be repeated",
+        ),
+        (
+            "date_order" = Option<String>,
+            Query,
+            description = "Whether `04/05/2027` begins with the day or with the month",
+            pattern = "^(dmy|mdy)$",
         ),
         (
             "invite" = Option<bool>,
@@ -71,6 +83,32 @@ pub(crate) async fn members(
     request: Request,
 ) -> Result<JsonResponse<ImportReportBody>, Problem> {
     import(&app, &admin, FileKind::Members, request).await
+}
+
+/// Invite imported members
+///
+/// Emails a link that sets a password to members who cannot sign in yet, and changes nothing else. Nobody is invited twice within
+/// 14 days, so the request is safe to repeat.
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/imports/invitations",
+    tag = "admin",
+    operation_id = "invite_imported_members",
+    request_body = Option<InviteMembersRequest>,
+    responses(
+        (status = 200, description = "How many were invited", body = InvitedMembersBody),
+        (status = 404, description = "`not_found`: one of `users` has no account, and nobody is invited"),
+        (status = 409, description = "`mail_off`"),
+    ),
+)]
+pub(crate) async fn invite(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    JsonOrNothing(request): JsonOrNothing<InviteMembersRequest>,
+) -> Result<JsonResponse<InvitedMembersBody>, Problem> {
+    let users = request.value.users.as_deref();
+    let report = app.service.invite_all(&admin, &request.write.context, users).await?;
+    Ok(JsonResponse::ok(report, InvitedMembersBody::show))
 }
 
 /// Import desks from a file

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use mesto_service::use_cases::imports::file::{DateOrder, Field, MAX_COLUMNS};
+use mesto_service::use_cases::imports::invitations::InvitationReport;
 use mesto_service::use_cases::imports::{self, ImportProgress, ImportReport};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
     extract::{Parameters, RawQuery, address_in_query, bad_query},
+    memberships::wire::review::ReviewBody,
     problem::Problem,
 };
 
@@ -97,11 +99,15 @@ pub struct ImportReportBody {
     /// The sheet that was read; null unless the file is a workbook.
     #[schema(required)]
     pub sheet: Option<String>,
-    /// The ignored sheets and columns, the first 1,000 refused rows, and then the first 1,000 warnings (`unverified_address`, `possible_duplicate`), which
+    /// The ignored sheets and columns, the first 1,000 refused rows, and then the first 1,000 warnings (`unverified_address`, `possible_duplicate`, `unused_date`), which
     /// refuse no row.
     pub problems: Vec<ImportProblemBody>,
     /// The first 10 rows that are not refused, as they are stored.
     pub preview: Vec<ImportRowBody>,
+    /// What the import would do to statements, bookings and desks. Only a dry run of up to 10,000 members or desks has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub review: Option<ReviewBody>,
 }
 
 /// A row as it is stored.
@@ -158,6 +164,7 @@ impl ImportReportBody {
             invited: report.invited,
             sheet: report.sheet,
             preview: report.preview.iter().map(ImportRowBody::show).collect(),
+            review: report.review.as_deref().map(ReviewBody::show),
             problems: problems.chain(warnings).map(show).collect(),
         }
     }
@@ -181,6 +188,40 @@ impl ImportProgressBody {
             kind: progress.map(|running| running.kind.name().to_owned()),
             rows: progress.map_or(0, |running| running.rows),
             done: progress.map_or(0, |running| running.done),
+        }
+    }
+}
+
+/// The members to invite.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct InviteMembersRequest {
+    /// Their ids or email addresses. If left out, everybody who cannot sign in yet and has not left.
+    #[serde(default)]
+    pub users: Option<Vec<String>>,
+}
+
+/// How many members were sent an invitation, and why the others were not.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct InvitedMembersBody {
+    /// The members who are emailed an invitation.
+    pub invited: usize,
+    /// Those whose earlier invitation is less than 14 days old.
+    pub already_invited: usize,
+    /// Those of `users` who have a password, or use single sign-on.
+    pub can_sign_in: usize,
+    /// Those of `users` who are suspended or deleted.
+    pub inactive: usize,
+}
+
+impl InvitedMembersBody {
+    #[must_use]
+    pub fn show(report: InvitationReport) -> Self {
+        Self {
+            invited: report.sent,
+            already_invited: report.still_invited,
+            can_sign_in: report.can_sign_in,
+            inactive: report.inactive,
         }
     }
 }

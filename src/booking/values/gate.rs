@@ -311,3 +311,8 @@ pub const ENDS_LAST_DAY_ASSIGNMENTS: Gate = Gate(11);
 pub const KEEPS_FORMER_TERMS: Gate = Gate(11);
 /// Whether a team that is deleted on the first of a month has ended with the month before.
 pub const ENDS_DELETED_TEAMS_EARLY: Gate = Gate(11);
+/// Whether an import keeps a member's dates from long ago, later periods and pauses, knows a period
+/// that is over when its row comes again, and invites nobody who has left.
+pub const IMPORTS_WHOLE_TIMELINES: Gate = Gate(11);
+/// Whether an invitation that was made without a mail server can be repeated once there is one.
+pub const REPEATS_UNSENT_INVITATIONS: Gate = Gate(11);

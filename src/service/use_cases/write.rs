@@ -37,7 +37,7 @@ use tokio::time::Instant;
 
 use crate::shared::entropy::random;
 use crate::shared::limits::{CATCH_UP_TRIES, SCHEDULE_RETRIES};
-use crate::shared::replica::{ProposeError, Replica};
+use crate::shared::replica::{OverlayReplica, ProposeError, Replica};
 use crate::shared::write::TermsStart;
 use crate::shared::{Consistency, Context, Failure, Proposed, ReadView, Write, boxed};
 use crate::use_cases::Service;
@@ -160,6 +160,25 @@ impl Service {
         let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
         let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
         into_proposed(self.send(context, &envelope).await?)
+    }
+
+    /// Decides one command over a snapshot of this node's state, and stores nothing. It must run
+    /// off the async threads.
+    pub(crate) fn rehearse(&self, actor: Actor, command: Command) -> Result<Proposed, Failure> {
+        let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
+        let dedup = self.node_key();
+        let fingerprint = Fingerprint::of(&[]);
+        let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
+
+        let index = *self.replica.applied().borrow();
+        let replica = OverlayReplica::over(Arc::clone(&self.replica), self.now_ms())?;
+        let reply = replica
+            .with_overlay(|overlay, snapshot| overlay.apply(snapshot, &envelope.encode()))?;
+        let reply = decode_reply(&reply)
+            .map_err(|_| Failure::Internal("the reply of the state machine does not decode"))?;
+
+        // The overlay's own index is in no log, so nobody could wait for it.
+        into_proposed(Reply { index, ..reply })
     }
 
     /// Sends an envelope to the state machine, and returns its reply. The reply may hold a refusal.

@@ -215,6 +215,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/spaces/{slug}/analytics", "----xx--x"),
     ("GET", "/api/v1/admin/imports", "----xx--x"),
     ("POST", "/api/v1/admin/imports/members", "----xx--x"),
+    ("POST", "/api/v1/admin/imports/invitations", "----xx--x"),
     ("POST", "/api/v1/admin/imports/desks", "----xx--x"),
     ("POST", "/api/v1/admin/imports/bookings", "----xx--x"),
     ("GET", "/api/v1/admin/audit", "----xx--x"),

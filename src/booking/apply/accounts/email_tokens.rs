@@ -159,6 +159,9 @@ impl Applier<'_> {
             if keys::INVITED_AT.get(self.store, user).is_some() {
                 keys::INVITED_AT.delete(self.store, user);
             }
+            if keys::INVITED_WITHOUT_SERVER.contains(self.store, user) {
+                keys::INVITED_WITHOUT_SERVER.remove(self.store, user);
+            }
         }
     }
 

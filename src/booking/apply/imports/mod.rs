@@ -12,7 +12,7 @@ use crate::model::imports::{Batch, BatchOutcome, BookingRow, MemberRow, RowOutco
 use crate::model::ledger::EventKind;
 use crate::model::memberships::dates::DatedChange;
 use crate::model::memberships::terms::MembershipChange;
-use crate::model::memberships::timeline::{DayStart, PeriodChange};
+use crate::model::memberships::timeline::PeriodChange;
 use crate::model::refusal::{Invalid, RecordKind, Refusal};
 use crate::model::reply::{MAX_IMPORT_REFUSALS, Outcome};
 use crate::rules::bookings::origin::Origin;
@@ -26,6 +26,13 @@ use crate::values::ids::{SpaceId, UserId};
 /// written.
 const JUDGED: &str = "the row has passed the same checks";
 
+/// The invitations that a batch asks for.
+#[derive(Clone, Copy)]
+struct Invitations {
+    /// `None` if the proposer did not say.
+    has_mail_server: Option<bool>,
+}
+
 impl Applier<'_> {
     /// Imports each row on its own. A refused row is reported, and the others go on.
     pub(super) fn import_batch(&mut self, batch: Batch) -> Result<Outcome, Refusal> {
@@ -33,7 +40,9 @@ impl Applier<'_> {
 
         let mut outcome = BatchOutcome::default();
         match batch {
-            Batch::Members { rows, invite } => {
+            Batch::Members { rows, invite, has_mail_server } => {
+                let invite =
+                    invite.then_some(Invitations { has_mail_server: has_mail_server.get() });
                 for row in rows {
                     let result = self.import_member(row, invite, &mut outcome.invited);
                     outcome.rows.push(result.unwrap_or_else(RowOutcome::Refused));
@@ -62,7 +71,7 @@ impl Applier<'_> {
     fn import_member(
         &mut self,
         row: MemberRow,
-        invite: bool,
+        invite: Option<Invitations>,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
         // Dates can still be refused once the account is written.
@@ -75,15 +84,16 @@ impl Applier<'_> {
     fn store_member(
         &mut self,
         mut row: MemberRow,
-        invite: bool,
+        invite: Option<Invitations>,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
-        let verdict = judge::member(self.view(), self.actor, &row)?;
+        let has_mail_server = invite.and_then(|invite| invite.has_mail_server);
+        let verdict = judge::member(self.view(), self.actor, &row, has_mail_server == Some(true))?;
         let outcome = verdict.change.outcome();
         let mut team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
 
         // A plan or a team with dates is set together with them.
-        let dates = row.dates.as_deref().copied();
+        let dates = row.dates.as_deref();
         let dated = dates.map(|dates| DatedChange {
             today: dates.today,
             plan: dates.plan.map(|change| PeriodChange { id: row.plan.take().map(Some), ..change }),
@@ -118,39 +128,33 @@ impl Applier<'_> {
             self.change_details(user, details);
         }
 
-        if let Some(dated) = dated
+        if let Some((dates, dated)) = dates.zip(dated)
             && outcome != RowOutcome::Unchanged
         {
-            self.import_dates(user, &dated, dates.and_then(|dates| dates.end))?;
+            self.import_dates(user, dates, &dated)?;
         }
 
-        if invite && verdict.is_uninvited {
-            keys::INVITED.insert(self.store, user);
-            if self.is_enabled(gate::REPEATS_EXPIRED_INVITATIONS) {
-                let now = self.now();
-                keys::INVITED_AT.put(self.store, user, &now);
-            }
-            self.note(AccountEvent::Invited { user });
+        let has_left = self.is_enabled(gate::IMPORTS_WHOLE_TIMELINES)
+            && dates.and_then(|dates| dates.end).is_some_and(|end| end.at <= self.now());
+        if invite.is_some() && verdict.is_uninvited && !has_left {
+            self.invite_member(user, has_mail_server);
             *invited += 1;
         }
         Ok(outcome)
     }
 
-    fn import_dates(
-        &mut self,
-        id: UserId,
-        change: &DatedChange,
-        end: Option<DayStart>,
-    ) -> Result<(), Refusal> {
-        let mut user = self.account(id)?;
-        let dates = self.changed_dates(&user, change)?;
-        self.commit_dates(&mut user, dates);
-        self.save_user(&mut user);
-
-        match end.filter(|end| end.date.previous() != user.membership_until()) {
-            Some(end) => self.store_ending(&mut user, end, false),
-            None => Ok(()),
+    fn invite_member(&mut self, user: UserId, has_mail_server: Option<bool>) {
+        keys::INVITED.insert(self.store, user);
+        if self.is_enabled(gate::REPEATS_EXPIRED_INVITATIONS) {
+            let now = self.now();
+            keys::INVITED_AT.put(self.store, user, &now);
         }
+        match has_mail_server {
+            Some(false) => keys::INVITED_WITHOUT_SERVER.insert(self.store, user),
+            Some(true) => keys::INVITED_WITHOUT_SERVER.remove(self.store, user),
+            None => {}
+        }
+        self.note(AccountEvent::Invited { user });
     }
 
     fn importer(&self, space: SpaceId, schedule_revision: u32) -> Importer {

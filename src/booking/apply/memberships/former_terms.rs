@@ -89,7 +89,7 @@ impl Applier<'_> {
                     if let Some(user) = keys::USER_BY_EMAIL.get(self.store, &row.email) {
                         subjects.extend(self.member_with_desks(user));
                     }
-                    if let Some(name) = row.team.as_ref() {
+                    for name in row.teams() {
                         subjects
                             .extend(keys::TEAM_BY_NAME.get(self.store, name).map(Subject::Team));
                     }

@@ -64,6 +64,7 @@ impl Applier<'_> {
                 let mut dates = self.dates_of(&self.account(id)?);
                 dates.plans = Timeline::new(Status::Without);
                 dates.teams = Timeline::new(Status::Without);
+                dates.pauses = Added(None);
                 self.restore_member(id, dates, false)?;
             }
             (Subject::LastChange(id), Some(SubjectTerms::LastChange(last))) => {

@@ -6,6 +6,7 @@
 use crate::model::accounts::account::Role;
 use crate::model::bookings::info::Guest;
 use crate::model::command::ImportRow;
+use crate::model::memberships::dates::MAX_BACKDATE_DAYS;
 use crate::model::memberships::timeline::{DayStart, PeriodChange};
 use crate::model::refusal::Refusal;
 use crate::values::calendar::LocalDate;
@@ -18,6 +19,8 @@ use serde::{Deserialize, Serialize};
 /// The maximum number of members in one batch. This many of the longest rows without phone numbers
 /// and teams fit into a command.
 pub const MAX_MEMBER_ROWS: usize = 180;
+/// The maximum number of later plans, later teams, pauses and absences in one row.
+pub const MAX_FURTHER_PERIODS: usize = 64;
 /// The maximum number of bookings in one batch. This many of the longest rows fit into a command,
 /// and this many refusals into a stored reply.
 pub const MAX_BOOKING_ROWS: usize = 250;
@@ -36,6 +39,9 @@ pub enum Batch {
         /// Whether members who cannot sign in yet are sent an invitation, unless they have one that
         /// has not expired.
         invite: bool,
+        /// Whether invitations reach anybody. One that was made without a mail server does not
+        /// keep a member from being invited with one.
+        has_mail_server: Added<11, bool>,
     },
     /// As [`Command::ImportBookings`](super::command::Command::ImportBookings), with titles.
     Bookings {
@@ -61,7 +67,7 @@ pub struct MemberRow {
 }
 
 /// The dates of a member's row. The row itself names the plan and the team.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportedDates {
     /// The date where the member books.
     pub today: LocalDate,
@@ -70,6 +76,63 @@ pub struct ImportedDates {
     pub team: Option<PeriodChange<TeamId>>,
     /// The first day after the membership.
     pub end: Option<DayStart>,
+    /// At most [`MAX_FURTHER_PERIODS`]. They are entered in this order, after the dates above.
+    pub further: Added<11, Vec<FurtherPeriod>>,
+}
+
+/// A period of a member besides the row's own plan, team and end.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FurtherPeriod {
+    pub kind: PeriodKind,
+    pub start: DayStart,
+    /// The first day after it.
+    pub end: Option<DayStart>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PeriodKind {
+    /// `None` is a time without a plan.
+    Plan(Option<MembershipPlanId>),
+    /// A team that does not exist is created.
+    Team(Option<Name>),
+    Pause,
+    /// The days after an end of the membership, until it begins again.
+    Absence,
+}
+
+impl MemberRow {
+    /// The teams that the row names.
+    pub(crate) fn teams(&self) -> impl Iterator<Item = &Name> {
+        let further = self.dates.iter().flat_map(|dates| dates.further_periods());
+        let later = further.filter_map(|period| match &period.kind {
+            PeriodKind::Team(name) => name.as_ref(),
+            _ => None,
+        });
+        self.team.iter().chain(later)
+    }
+}
+
+impl ImportedDates {
+    #[must_use]
+    pub fn further_periods(&self) -> &[FurtherPeriod] {
+        self.further.as_deref().unwrap_or_default()
+    }
+
+    /// Whether one of the dates is too long ago for any other command.
+    pub(crate) fn has_history(&self) -> bool {
+        let of_plan = self.plan.iter().flat_map(PeriodChange::days);
+        let of_team = self.team.iter().flat_map(PeriodChange::days);
+        let further = self.further_periods().iter().map(|period| period.start);
+
+        let mut days = of_plan.chain(of_team).chain(self.end).chain(further);
+        days.any(|day| is_long_ago(day.date, self.today))
+    }
+}
+
+/// Whether a date is too long ago to be invoiced.
+#[must_use]
+pub fn is_long_ago(date: LocalDate, today: LocalDate) -> bool {
+    date.days_since_epoch() + MAX_BACKDATE_DAYS <= today.days_since_epoch()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

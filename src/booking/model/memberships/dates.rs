@@ -32,6 +32,9 @@ pub struct MembershipDates {
     /// The team that the member manages once they join it.
     pub(crate) will_manage: Option<TeamId>,
     pub(crate) pauses: Added<11, Pauses>,
+    /// Set for a member who was imported with dates from long ago. The dates before this month are
+    /// history: they are shown, and never invoiced.
+    pub(crate) moved_in: Added<11, Month>,
 }
 
 /// An administrator's change of the dates of a member's plan, team, or both.
@@ -64,14 +67,18 @@ pub(crate) struct LostAssignment {
 }
 
 impl MembershipDates {
-    /// The first date with another plan, team or pause than in `other`.
+    /// The first date with another plan, team or pause than in `other`. A difference in the
+    /// history counts from the month of moving in, so that no earlier month is invoiced.
     pub(crate) fn first_difference(&self, other: &Self) -> Option<LocalDate> {
         let of_plans = self.plans.first_difference(&other.plans);
         let of_teams = self.teams.first_difference(&other.teams);
 
         let edges = self.pause_steps().iter().chain(other.pause_steps()).map(|step| step.day.date);
         let of_pauses = edges.filter(|date| self.is_paused_on(*date) != other.is_paused_on(*date));
-        of_pauses.chain(of_plans).chain(of_teams).min()
+        let first = of_pauses.chain(of_plans).chain(of_teams).min()?;
+
+        let moved_in = self.moved_in.or(other.moved_in.get());
+        Some(first).max(moved_in.and_then(|month| month.dates().next()))
     }
 
     /// Whether the membership has ended or is paused on every day of a month.

@@ -420,7 +420,12 @@ impl<Id: Copy + Eq> Timeline<Id> {
     }
 
     /// Sets a period with an end. Another id that the later dates had goes on after it.
-    fn fill_period(&mut self, start: Option<DayStart>, end: DayStart, status: Status<Id>) {
+    pub(crate) fn fill_period(
+        &mut self,
+        start: Option<DayStart>,
+        end: DayStart,
+        status: Status<Id>,
+    ) {
         let after = self.on(end.date);
         let runs_out = status.id().is_some() && (after == status || after == Status::Without);
         if runs_out {

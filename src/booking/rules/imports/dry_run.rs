@@ -1,10 +1,12 @@
-//! The dry run of an import: what its batches would do, one after another, without changing the
-//! state.
+//! The dry run of an import of bookings: what its batches would do, one after another.
+//!
+//! It keeps only timetables. An [overlay](crate::Overlay) would hold every booking of a file with
+//! its events and charges.
 
 use super::judge::{self, Importer, RowChange};
 use crate::model::actor::Actor;
 use crate::model::bookings::timetable::Taken;
-use crate::model::imports::{Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome};
+use crate::model::imports::{Batch, BatchOutcome, BookingRow, RowOutcome};
 use crate::model::refusal::Refusal;
 use crate::rules::bookings::judge::Admitted;
 use crate::store::keys::user_timetable::Stay;
@@ -14,17 +16,17 @@ use crate::values::ids::BookingId;
 use crate::values::stamp::Stamp;
 
 /// Remembers the timetables that earlier rows would have changed, so that rows which conflict with
-/// each other are found. It does not find a member or a booking that is listed twice; the caller
+/// each other are found. It does not find a booking that is listed twice; the caller
 /// leaves such rows out.
 #[derive(Debug, Default)]
-pub struct DryRun {
+pub struct BookingsDryRun {
     /// The changes to timetables that earlier batches would have written.
     timetables: Writes,
     /// How many bookings the earlier rows would have created.
     bookings: u64,
 }
 
-impl DryRun {
+impl BookingsDryRun {
     /// Returns the outcome that `apply` would give for this batch after the earlier batches.
     pub fn run(
         &mut self,
@@ -34,16 +36,13 @@ impl DryRun {
         batch: &Batch,
     ) -> Result<BatchOutcome, Refusal> {
         judge::batch(store, actor, batch)?;
+        let Batch::Bookings { space, schedule_revision, rows } = batch else {
+            return Err(Refusal::BadCommand);
+        };
 
         let view = View { store, now: stamp.now, format: stamp.format };
-        Ok(match batch {
-            Batch::Members { rows, invite } => judge_members(view, actor, rows, *invite),
-            Batch::Bookings { space, schedule_revision, rows } => {
-                let importer =
-                    Importer { actor, space: *space, schedule_revision: *schedule_revision };
-                self.judge_bookings(view, importer, rows)
-            }
-        })
+        let importer = Importer { actor, space: *space, schedule_revision: *schedule_revision };
+        Ok(self.judge_bookings(view, importer, rows))
     }
 
     /// Judges each row with the bookings of all earlier rows in place.
@@ -87,18 +86,4 @@ impl DryRun {
             Stay { is_reserved: false, interval, booking, space: desk.space, zone: desk.zone };
         keys::user_timetable::insert(scratch, admitted.user, desk.kind(), stay);
     }
-}
-
-fn judge_members(view: View<'_>, actor: Actor, rows: &[MemberRow], invite: bool) -> BatchOutcome {
-    let mut outcome = BatchOutcome::default();
-    for row in rows {
-        match judge::member(view, actor, row) {
-            Ok(verdict) => {
-                outcome.invited += u16::from(invite && verdict.is_uninvited);
-                outcome.rows.push(verdict.change.outcome());
-            }
-            Err(refusal) => outcome.rows.push(RowOutcome::Refused(refusal)),
-        }
-    }
-    outcome
 }

@@ -1,4 +1,4 @@
-//! The rules for imported rows, which `apply` and the dry run share.
+//! The rules for imported rows, which `apply` and the dry run of bookings share.
 
 use crate::model::accounts::account::{Role, User};
 use crate::model::accounts::token::Purpose;
@@ -10,24 +10,20 @@ use crate::model::imports::{
     Batch, BookingRow, INVITATION_DAYS, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome,
 };
 use crate::model::memberships::team::MAX_TEAMS;
-use crate::model::memberships::timeline::{Period, PeriodChange};
 use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
 use crate::model::spaces::layout::Desk;
-use crate::model::statements::closed::ClosedMonths;
 use crate::rules::authorization::{account_booked_for, check_role, host_booked_for, require_admin};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::Admitted;
 use crate::rules::bookings::origin::Origin;
+use crate::rules::imports::member_dates::NewDates;
 use crate::rules::imports::needs_invitation;
 use crate::rules::memberships::anonymous;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Since;
 use crate::values::gate;
 use crate::values::ids::{SpaceId, UserId};
 use crate::values::instant::{DAY_MS, Instant, Interval};
-use crate::values::month::Month;
 
 /// The change that a row requests.
 pub(crate) enum RowChange<New, Old> {
@@ -69,6 +65,7 @@ pub(crate) fn member(
     view: View<'_>,
     actor: Actor,
     row: &MemberRow,
+    has_mail_server: bool,
 ) -> Result<MemberVerdict, Refusal> {
     let store = view.store;
     let user = keys::USER_BY_EMAIL.get(store, &row.email).and_then(|id| keys::USER.get(store, id));
@@ -92,29 +89,16 @@ pub(crate) fn member(
     }
 
     let dates = row.dates.as_deref();
-    let of_plan = dates.and_then(|dates| dates.plan).map(|change| {
-        is_new_period(store, &change, row.plan.map(Some), user.as_ref().and_then(User::plan_period))
-    });
-    let of_team = dates.and_then(|dates| dates.team).map(|change| {
-        is_new_period(store, &change, team, user.as_ref().and_then(User::team_period))
-    });
-    let has_new_plan_dates = of_plan.transpose()?;
-    let has_new_team_dates = of_team.transpose()?;
-
-    let stored_until = user.as_ref().and_then(User::membership_until);
-    let new_end =
-        dates.and_then(|dates| dates.end).filter(|end| end.date.previous() != stored_until);
-    if let Some(end) = new_end {
-        check_open(store, end.date)?;
-    }
+    let new_dates = dates.map(|dates| NewDates::of(view, user.as_ref(), dates, row.plan, team));
+    let new_dates = new_dates.transpose()?.unwrap_or_default();
 
     let Some(user) = user else {
         return Ok(MemberVerdict { change: RowChange::Create(()), is_uninvited: true });
     };
 
     // An old list must not bring back a member who has left since.
-    let has_undated_plan = row.plan.is_some() && has_new_plan_dates.is_none();
-    let has_undated_team = team.is_some() && has_new_team_dates.is_none();
+    let has_undated_plan = row.plan.is_some() && new_dates.of_plan.is_none();
+    let has_undated_team = team.is_some() && new_dates.of_team.is_none();
     let has_end = dates.is_some_and(|dates| dates.end.is_some());
     if user.has_left() && !has_end && (has_undated_plan || has_undated_team) {
         return Err(Refusal::Invalid(Invalid::MembershipEnded));
@@ -135,54 +119,23 @@ pub(crate) fn member(
 
     let differs = new_role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
-        || has_new_plan_dates.unwrap_or(row.plan.is_some() && row.plan != user.plan.get())
-        || has_new_team_dates
+        || new_dates.of_plan.unwrap_or(row.plan.is_some() && row.plan != user.plan.get())
+        || new_dates
+            .of_team
             .unwrap_or(team.is_some_and(|team| team.is_none() || team != user.team()))
-        || new_end.is_some()
+        || new_dates.has_others
         || (row.customer_ref.is_some() && row.customer_ref != user.customer_ref)
         || (row.phone.is_some() && row.phone != user.phone);
     if differs {
         check_proven(view, &user)?;
     }
 
+    let can_replace = has_mail_server && keys::INVITED_WITHOUT_SERVER.contains(store, user.id);
+    let is_invited = has_open_invitation(view, user.id) && !can_replace;
     Ok(MemberVerdict {
-        is_uninvited: needs_invitation(store, &user) && !has_open_invitation(view, user.id),
+        is_uninvited: needs_invitation(store, &user) && !is_invited,
         change: if differs { RowChange::Update(user) } else { RowChange::Nothing },
     })
-}
-
-/// Whether a row's dates differ from the `stored` period. `named` is the row's plan or team, with
-/// `None` inside for a team that does not exist yet.
-///
-/// # Errors
-/// The period ends before it starts, or a new date is in a closed month.
-fn is_new_period<Id: Copy + Eq>(
-    store: &dyn Store,
-    change: &PeriodChange<Id>,
-    named: Option<Option<Id>>,
-    stored: Option<(Id, Period)>,
-) -> Result<bool, Refusal> {
-    let end = change.end.flatten();
-    if change.start.zip(end).is_some_and(|(start, end)| end.date <= start.date) {
-        return Err(Refusal::Invalid(Invalid::EndBeforeStart));
-    }
-
-    let same = stored.filter(|(id, _)| named.is_none_or(|named| named == Some(*id)));
-    let period = same.map(|(_, period)| period).unwrap_or_default();
-    let new_start = change.start.filter(|start| period.from != Some(start.date));
-    let new_end = end.filter(|end| period.until != end.date.previous());
-    for day in new_start.iter().chain(&new_end) {
-        check_open(store, day.date)?;
-    }
-    Ok(same.is_none() || new_start.is_some() || new_end.is_some())
-}
-
-fn check_open(store: &dyn Store, date: LocalDate) -> Result<(), Refusal> {
-    let month = Month::of(date);
-    if ClosedMonths::get(store).has(month) {
-        return Err(Refusal::MonthClosed(Since, month));
-    }
-    Ok(())
 }
 
 /// Whether a member was sent an invitation that has neither expired nor been ended.

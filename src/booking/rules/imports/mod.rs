@@ -1,7 +1,8 @@
-//! The rules for imported rows, and the dry run of an import.
+//! The rules for imported rows, and the dry run of an import of bookings.
 
 pub mod dry_run;
 pub(crate) mod judge;
+pub(crate) mod member_dates;
 
 use crate::model::accounts::account::User;
 use crate::store::Store;

@@ -39,6 +39,7 @@ pub fn dates_of(view: View<'_>, user: &User, current: Month) -> MembershipDates 
         teams: Timeline::new(team.into()),
         will_manage: user.next_team.filter(|next| next.is_manager).and_then(|next| next.team),
         pauses: Added(None),
+        moved_in: Added(None),
     };
 
     for month in oldest.max(user.first_month().min(current)).up_to(current) {

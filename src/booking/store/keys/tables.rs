@@ -85,6 +85,8 @@ pub(crate) const PREFERENCES: Table<UserId, Preferences> = Table::new(0x67);
 pub(crate) const INVITED: Index<UserId> = Index::new(0x89);
 /// When a member was last sent an invitation, until its link is ended. From format 10.
 pub(crate) const INVITED_AT: Table<UserId, Instant> = Table::new(0x88);
+/// The members whose last invitation was made without a mail server. From format 11.
+pub(crate) const INVITED_WITHOUT_SERVER: Index<UserId> = Index::new(0x8b);
 pub(crate) const PROVIDER: Table<ProviderId, Provider> = Table::new(0x92);
 pub(crate) const CLIENT_SECRET: Table<ProviderId, Wrappable<PrivateKey>> = Table::new(0x93);
 /// The one-time tokens that administrators have copied for an imported member, oldest first.

@@ -4,7 +4,8 @@ use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::command::{ImportRow, MAX_COMMAND_BYTES};
 use mesto_booking::model::imports::{
-    Batch, BookingRow, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome,
+    Batch, BookingRow, FurtherPeriod, ImportedDates, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow,
+    PeriodKind, RowOutcome,
 };
 use mesto_booking::values::codec;
 use mesto_booking::values::format::{Added, Since};
@@ -15,11 +16,12 @@ use mesto_booking::{Actor, Command, Instant, Outcome, Refusal, query};
 use crate::{
     golden::Golden,
     guests::{office, traces},
+    released::dates::day,
     world::{World, hour, import_row},
 };
 
 fn members(rows: Vec<MemberRow>) -> Command {
-    Batch::Members { rows, invite: true }.into()
+    Batch::Members { rows, invite: true, has_mail_server: Added(None) }.into()
 }
 
 fn member(email: &str, name: &str) -> MemberRow {
@@ -77,6 +79,28 @@ fn the_commands_and_the_outcome_keep_their_bytes() {
     golden.pin("bookings", booked);
     golden.pin("invitation_token", token(anna));
     golden.pin("outcome", outcome);
+}
+
+#[test]
+fn further_periods_and_the_mail_server_keep_their_bytes() {
+    let period = |kind| FurtherPeriod { kind, start: day(50), end: Some(day(60)) };
+    let further = vec![
+        period(PeriodKind::Plan(Some(MembershipPlanId::from_number(5)))),
+        period(PeriodKind::Team(Some("Acme".parse().unwrap()))),
+        period(PeriodKind::Pause),
+        period(PeriodKind::Absence),
+    ];
+    let dates = ImportedDates {
+        today: day(1).date,
+        plan: None,
+        team: None,
+        end: None,
+        further: Added(Some(further)),
+    };
+
+    let rows = vec![MemberRow { dates: Added(Some(Box::new(dates))), ..member("a@b.cd", "A") }];
+    let batch = Batch::Members { rows, invite: true, has_mail_server: Added(Some(false)) };
+    Golden::open("imported_periods").pin("members", Command::from(batch));
 }
 
 #[test]

@@ -1,7 +1,6 @@
-//! The columns and rows of each export. Their headers are those that an import reads.
+//! The columns and rows of the exports of desks, bookings and usage. Their headers are those that an import reads.
 
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::{Role, User, UserStatus};
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::meetings::question::{Answer, AnswerValue};
 use mesto_booking::model::spaces::desk_kind::DeskKind;
@@ -25,13 +24,13 @@ use crate::use_cases::Service;
 use crate::use_cases::imports::file::{UNNAMED_GUEST, guest_cell};
 use crate::use_cases::statements::usage::Usage;
 
-const EMAIL: Heading<'_> = ("email", 32);
-const NAME: Heading<'_> = ("name", 24);
+pub(super) const EMAIL: Heading<'_> = ("email", 32);
+pub(super) const NAME: Heading<'_> = ("name", 24);
 const HALL: Heading<'_> = ("hall", 20);
-const PLAN: Heading<'_> = ("plan", 16);
-const SPACE: Heading<'_> = ("space_slug", 16);
+pub(super) const PLAN: Heading<'_> = ("plan", 16);
+pub(super) const SPACE: Heading<'_> = ("space_slug", 16);
 
-fn text(value: Option<impl ToString>) -> String {
+pub(super) fn text(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
@@ -53,98 +52,6 @@ fn header<'a>(
 /// Returns the cell that names the space, if the file has several spaces.
 fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<ExportCell<'a>> {
     (spaces.len() > 1).then(|| Text(space.details.slug.as_str()))
-}
-
-/// The accounts that are not erased, oldest first.
-pub(super) fn members(writer: &mut SpreadsheetWriter, service: &Service) -> Result<(), Failure> {
-    let mut rows = Vec::new();
-    let mut after = None;
-    loop {
-        service.read_local(|view| {
-            let page = query::users(view.store, after, MAX_PAGE_ITEMS);
-            after = page.next;
-            rows.extend(page.items.iter().filter_map(|user| member(view, user)));
-        })?;
-        if after.is_none() {
-            break;
-        }
-    }
-
-    let headings = [
-        EMAIL,
-        NAME,
-        ("role", 12),
-        PLAN,
-        SPACE,
-        ("status", 12),
-        ("phone", 20),
-        ("team", 24),
-        ("plan_from", 12),
-        ("plan_until", 12),
-        ("team_from", 12),
-        ("team_until", 12),
-        ("membership_until", 12),
-        ("customer_ref", 14),
-    ];
-    // The columns from the phone number on appear only if a member fills them.
-    let is_used = |column: &usize| *column < 6 || rows.iter().any(|row| !row[*column].is_empty());
-    let columns = Vec::from_iter((0..headings.len()).filter(is_used));
-
-    writer.header(&Vec::from_iter(columns.iter().map(|column| headings[*column])))?;
-
-    for row in &rows {
-        let cell = |column: &usize| match headings[*column].0 {
-            name if name.ends_with("_from") || name.ends_with("_until") => {
-                ExportCell::Date(&row[*column])
-            }
-            _ => Text(&row[*column]),
-        };
-        writer.row(columns.iter().map(cell))?;
-    }
-    Ok(())
-}
-
-/// Returns the cells of a member's row, or `None` for an erased account.
-fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 14]> {
-    let (role, space) = match user.role {
-        Role::Member => ("member", None),
-        Role::Admin => ("admin", None),
-        Role::FrontDesk(space) => ("front_desk", query::space(view.store, space)),
-    };
-    let status = match user.status {
-        UserStatus::Active => "active",
-        UserStatus::Disabled => "suspended",
-        UserStatus::Erased => return None,
-    };
-
-    // A member without a plan or a team today is listed with the next one.
-    let (plan, plan_dates) = user.plan_period().unzip();
-    let (team, team_dates) = user.team_period().unzip();
-    let plan = plan.or(user.plan.get()).and_then(|id| query::membership_plan(view.store, id));
-    let team = team.or(user.team()).and_then(|id| query::team(view.store, id));
-    let plan_dates = plan_dates.unwrap_or_default();
-    let team_dates = team_dates.unwrap_or_default();
-
-    // A member in a pause is listed with their return, which an end before it would contradict.
-    let latest_start = plan_dates.from.max(team_dates.from);
-    let membership_until = user.membership_until().filter(|until| latest_start <= Some(*until));
-
-    Some([
-        text(user.email.as_ref()),
-        text(user.display_name.as_ref()),
-        role.to_owned(),
-        text(plan.map(|plan| plan.name)),
-        text(space.map(|space| space.details.slug)),
-        status.to_owned(),
-        text(user.phone.as_ref()),
-        text(team.map(|team| team.name)),
-        text(plan_dates.from),
-        text(plan_dates.until),
-        text(team_dates.from),
-        text(team_dates.until),
-        text(membership_until),
-        text(user.customer_ref.as_ref()),
-    ])
 }
 
 /// The desks that are not archived, by hall and label.

@@ -3,6 +3,7 @@
 mod charges;
 pub mod csv;
 mod lists;
+mod members;
 mod spreadsheet;
 mod statement;
 
@@ -165,7 +166,7 @@ impl Service {
                 (ExportKind::Bookings, ..) => {
                     lists::bookings(&mut writer, &service, reader, &spaces, &selection)
                 }
-                _ => lists::members(&mut writer, &service),
+                _ => members::write(&mut writer, &service),
             }?;
             writer.finish(&name)
         });

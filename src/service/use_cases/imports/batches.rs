@@ -4,7 +4,7 @@ use std::{collections::VecDeque, sync::Arc, time::Duration};
 
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::imports::{Batch, BatchOutcome, RowOutcome};
-use mesto_booking::rules::imports::dry_run::DryRun;
+use mesto_booking::rules::imports::dry_run::BookingsDryRun;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
 use mesto_booking::{Actor, Command, Fingerprint, Refusal, Stamp};
@@ -63,6 +63,11 @@ pub(super) trait RowResolver: Send + 'static {
     /// Turns the state machine's refusal of the row at `index` into the error that the report shows.
     fn explain(refusal: &Refusal, batch: &Batch, index: usize) -> RowError;
 
+    /// Returns a warning, if any, about the row at `index`, which is not refused.
+    fn warning(&self, _batch: &Batch, _index: usize) -> Option<RowError> {
+        None
+    }
+
     /// Returns a warning, if any, about the row at `index`, which has created a record.
     fn warning_about_new(&self, _batch: &Batch, _index: usize) -> Option<RowError> {
         None
@@ -118,7 +123,9 @@ struct ImportState<R> {
     records: Vec<RowPart>,
     /// The parts of the last row that did not fit into the batch.
     waiting: VecDeque<RowPart>,
-    dry_run: Option<DryRun>,
+    is_dry_run: bool,
+    /// The bookings of a dry run's earlier batches.
+    bookings: BookingsDryRun,
     /// Whether the last batch changed something. If it did not, the next one gets a dry run first,
     /// so that a repeated import writes nothing to the log.
     is_changing: bool,
@@ -203,24 +210,32 @@ impl<R: RowResolver> ImportState<R> {
         &mut self,
         batch: &Batch,
     ) -> Result<Option<Indexed<BatchOutcome>>, Failure> {
-        let is_dry_run = self.dry_run.is_some();
-        if self.is_changing && !is_dry_run {
+        // The overlay of a review has no log to spare.
+        if (self.is_changing && !self.is_dry_run) || self.service.replica.is_dry_run() {
             return Ok(None);
         }
 
-        let mut only_this = DryRun::default();
-        let dry_run = self.dry_run.as_mut().unwrap_or(&mut only_this);
+        let outcome = match batch {
+            Batch::Members { .. } => {
+                outcome!(self.service.rehearse(self.actor, batch.clone().into())?, Batch)?
+            }
+            Batch::Bookings { .. } => self.judge_bookings(batch)?,
+        };
+        Ok((self.is_dry_run || !outcome.value.changes_anything()).then_some(outcome))
+    }
+
+    fn judge_bookings(&mut self, batch: &Batch) -> Result<Indexed<BatchOutcome>, Failure> {
+        // A real import has stored its earlier batches.
+        if !self.is_dry_run {
+            self.bookings = BookingsDryRun::default();
+        }
+
         let Indexed { value, index } = self.service.read_local(|view| {
             let stamp = Stamp { now: view.now, ..view.stamp() };
-            dry_run.run(view.store, stamp, self.actor, batch)
+            self.bookings.run(view.store, stamp, self.actor, batch)
         })?;
-
         let value = value.map_err(|refusal| Failure::refused(refusal, index))?;
-        if is_dry_run || !value.changes_anything() {
-            Ok(Some(Indexed { value, index }))
-        } else {
-            Ok(None)
-        }
+        Ok(Indexed { value, index })
     }
 
     /// Adds the outcome of a batch to the report.
@@ -238,6 +253,9 @@ impl<R: RowResolver> ImportState<R> {
             if !matches!(row, RowOutcome::Refused(_)) {
                 let unproven = prepared.unproven[index].as_ref();
                 if let Some(warning) = unproven.and_then(|user| self.warned.warning_about(user)) {
+                    self.tally.warn(number, warning);
+                }
+                if let Some(warning) = self.resolver.warning(&prepared.batch, index) {
                     self.tally.warn(number, warning);
                 }
                 self.tally.preview(number, || {
@@ -285,7 +303,8 @@ impl Job<'_> {
             warned: Warned::default(),
             records: Vec::new(),
             waiting: VecDeque::new(),
-            dry_run: self.import.dry_run.then(DryRun::default),
+            is_dry_run: self.import.dry_run,
+            bookings: BookingsDryRun::default(),
             is_changing: false,
         });
 
@@ -305,7 +324,7 @@ impl Job<'_> {
             match decided {
                 Ok((prepared, outcome)) => {
                     work.count(prepared, outcome.value);
-                    has_written |= work.is_changing && !self.import.dry_run;
+                    has_written |= work.is_changing && self.is_stored();
                     index = outcome.index;
                     stale_retries = 0;
 
@@ -377,7 +396,9 @@ impl Job<'_> {
         let applied = service.replica.wait_applied(proposed.index, RETRY_TIMEOUT).await;
         applied.map_err(|error| Failure::from(error).after())?;
 
-        tokio::time::sleep(MAX_PAUSE.min(began.elapsed() / 2)).await;
+        if self.is_stored() {
+            tokio::time::sleep(MAX_PAUSE.min(began.elapsed() / 2)).await;
+        }
         Ok(proposed)
     }
 }

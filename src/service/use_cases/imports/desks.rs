@@ -67,7 +67,7 @@ pub(super) async fn import(
         for desks in changed.chunks(DESKS_PER_COMMAND) {
             let saved = floor.save(job, space_id, desks, &mut names).await;
             index = saved.map_err(|failure| if has_written { failure.after() } else { failure })?;
-            has_written = true;
+            has_written = job.is_stored();
             job.turn.advance(desks.len());
         }
     }

@@ -5,21 +5,27 @@
 //! does not cancel itself. A link that an administrator copies also derives from that
 //! administrator, so that it can end with their right while the emailed one stays.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use mesto_booking::model::accounts::token::Purpose;
 pub use mesto_booking::model::imports::INVITATION_DAYS;
-use mesto_booking::model::imports::{Batch, MemberRow};
+use mesto_booking::model::imports::{Batch, MAX_MEMBER_ROWS, MemberRow};
 use mesto_booking::rules::imports::needs_invitation;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::values::secret::{KeySecret, TokenHash};
+use mesto_booking::values::text::Email;
 use mesto_booking::{Actor, Command, Instant, Refusal, query};
 
-use crate::shared::{Admin, Context, Failure, Write, boxed};
+use super::members::for_each_user;
+use crate::shared::{Admin, Context, Failure, Indexed, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::sessions::Secret;
 use crate::use_cases::accounts::tokens::SecretToken;
+use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::mail::PASSWORD_RESET_PATH;
 use crate::use_cases::write::outcome;
 
@@ -42,8 +48,13 @@ impl Service {
         !self.mail_queue.is_off()
     }
 
+    /// The value of `has_mail_server` for a batch with invitations.
+    pub(super) fn mail_server_of_batch(&self) -> Added<11, bool> {
+        Added(self.is_enabled(gate::REPEATS_UNSENT_INVITATIONS).then(|| self.has_mail_server()))
+    }
+
     /// Emails their invitation to those of these members who cannot sign in yet, and have no
-    /// invitation that is still open.
+    /// invitation that is still open. They must fit into one batch.
     #[boxed]
     pub async fn invite_members(
         &self,
@@ -51,44 +62,109 @@ impl Service {
         write: &Write,
         users: &[UserId],
     ) -> Result<InvitationReport, Failure> {
+        let mut report = InvitationReport::default();
+        self.invite_batch(admin, write, users, &mut report).await?;
+        Ok(report)
+    }
+
+    /// As [`Self::invite_members`], for any number of members by id or address. Without `names`,
+    /// it invites [all who are waiting](Self::members_to_invite). A repeat invites nobody twice, so
+    /// it needs no key.
+    #[boxed]
+    pub async fn invite_all(
+        self: &'async_recursion Arc<Self>,
+        admin: &Admin,
+        context: &Context,
+        names: Option<&[String]>,
+    ) -> Result<Indexed<InvitationReport>, Failure> {
+        if !self.sends_email() {
+            return Err(Failure::MailOff);
+        }
+        let Indexed { value: users, mut index } = match names {
+            Some(names) => self.members_named(admin, names).await?,
+            None => self.members_to_invite(admin).await?,
+        };
+
+        let write = Write::unkeyed(context);
+        let mut report = InvitationReport::default();
+        for batch in users.chunks(MAX_MEMBER_ROWS) {
+            let invited = self.invite_batch(admin, &write, batch, &mut report).await;
+            index = invited
+                .map_err(|failure| if report.sent > 0 { failure.after() } else { failure })?;
+        }
+        Ok(Indexed { value: report, index })
+    }
+
+    /// The members who cannot sign in yet, without those who have left. Some may be invited already.
+    #[boxed]
+    pub async fn members_to_invite(
+        self: &'async_recursion Arc<Self>,
+        admin: &Admin,
+    ) -> Result<Indexed<Vec<UserId>>, Failure> {
+        let index = self.read_as_admin(admin, |_| ()).await?.index;
+
+        let service = Arc::clone(self);
+        let listed = tokio::task::spawn_blocking(move || {
+            let mut users = Vec::new();
+            for_each_user(&service, |view, user| {
+                let has_left_for_good = user.has_left() && !user.is_paused();
+                if needs_invitation(view.store, &user) && !has_left_for_good {
+                    users.push(user.id);
+                }
+            })?;
+            Ok(Indexed { value: users, index })
+        });
+        listed.await.map_err(|_| Failure::Internal("listing the members panicked"))?
+    }
+
+    async fn members_named(
+        &self,
+        admin: &Admin,
+        names: &[String],
+    ) -> Result<Indexed<Vec<UserId>>, Failure> {
+        let found = self.read_as_admin(admin, |view| {
+            let ids = names.iter().map(|name| Some(user_named(view, name)?.id));
+            ids.collect::<Option<BTreeSet<_>>>().map(|ids| ids.into_iter().collect())
+        });
+        found.await?.found_or(Failure::NotFound("user"))
+    }
+
+    /// Invites these members with one command, and counts them in `report`. Returns its log index.
+    async fn invite_batch(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        users: &[UserId],
+        report: &mut InvitationReport,
+    ) -> Result<u64, Failure> {
         if !self.sends_email() {
             return Err(Failure::MailOff);
         }
 
-        let mut report = InvitationReport::default();
         let read = self.read_as_admin(admin, |view| {
             let users = users.iter().filter_map(|id| query::user(view.store, *id));
-            Vec::from_iter(users.map(|user| (needs_invitation(view.store, &user), user)))
+            users.map(|user| (needs_invitation(view.store, &user), user)).collect::<Vec<_>>()
         });
         let mut rows = Vec::new();
         for (is_needed, user) in read.await?.value {
             let is_active = user.is_active();
             match user.email {
-                Some(email) if is_needed => rows.push(MemberRow {
-                    email,
-                    name: None,
-                    role: None,
-                    plan: None,
-                    phone: Added(None),
-                    team: Added(None),
-                    dates: Added(None),
-                    customer_ref: Added(None),
-                }),
+                Some(email) if is_needed => rows.push(only_address(email)),
                 _ if is_active => report.can_sign_in += 1,
                 _ => report.inactive += 1,
             }
         }
 
-        // The invitations are sent by importing the members again, with nothing but their
-        // addresses.
         let needed = rows.len();
-        let batch = Batch::Members { rows, invite: true };
-        let proposed =
-            self.propose(admin.actor(), write, Command::Import { since: Since, batch }).await?;
+        let has_mail_server = self.mail_server_of_batch();
+        let batch = Batch::Members { rows, invite: true, has_mail_server };
+        let proposed = self.propose(admin.actor(), write, batch.into()).await?;
+        let Indexed { value: outcome, index } = outcome!(proposed, Batch)?;
 
-        report.sent = outcome!(proposed, Batch)?.value.invited.into();
-        report.still_invited = needed.saturating_sub(report.sent);
-        Ok(report)
+        let sent = usize::from(outcome.invited);
+        report.sent += sent;
+        report.still_invited += needed.saturating_sub(sent);
+        Ok(index)
     }
 
     /// The path and query of the link with which an imported member sets their password. No email
@@ -205,6 +281,20 @@ impl Service {
         let write = Write::unkeyed(context);
         self.propose(actor, &write, command).await?;
         Ok(Secret::new(token.reveal()))
+    }
+}
+
+/// A row that changes nothing about its member.
+fn only_address(email: Email) -> MemberRow {
+    MemberRow {
+        email,
+        name: None,
+        role: None,
+        plan: None,
+        phone: Added(None),
+        team: Added(None),
+        dates: Added(None),
+        customer_ref: Added(None),
     }
 }
 

@@ -1,10 +1,10 @@
 //! Importing members: their addresses, roles, plans and teams, and the protection of
 //! administrators.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use mesto_booking::model::accounts::account::{Role, RoleKind, User};
-use mesto_booking::model::imports::{Batch, MAX_MEMBER_ROWS, MemberRow};
+use mesto_booking::model::imports::{Batch, MAX_MEMBER_ROWS, MemberRow, PeriodKind};
 use mesto_booking::model::refusal::{Invalid, RecordKind};
 use mesto_booking::rules::imports::needs_invitation;
 use mesto_booking::values::format::Added;
@@ -16,8 +16,8 @@ use mesto_booking::{Refusal, query};
 use super::{
     ImportReport, Job,
     batches::{RowResolver, Unresolved},
-    file::{self, Field, RowValues, Rows},
-    member_dates::{dates_of, has_dates, refused_column},
+    file::{self, Field, ListedPeriod, MemberDates, RowValues, Rows},
+    member_dates::{RowDates, UNUSED_DATE, refused_column},
     names::NameIndex,
     only_space,
     report::{RowError, Tally, parse},
@@ -41,6 +41,7 @@ pub(super) async fn import(
             let plans = query::membership_plans(view.store).into_iter();
             MemberResolver {
                 invite: job.import.invite,
+                has_mail_server: job.has_mail_server,
                 is_operator: *job.admin == Admin::Operator,
                 plans: plans.map(|plan| (plan.name.into(), plan.id)).collect(),
                 teams: query::teams(view.store)
@@ -51,6 +52,7 @@ pub(super) async fn import(
                 first_rows: HashMap::new(),
                 administrators: None,
                 namesakes: HashMap::new(),
+                unused_starts: HashSet::new(),
             }
         })
         .await?
@@ -68,6 +70,7 @@ pub(super) async fn import(
 
 struct MemberResolver {
     invite: bool,
+    has_mail_server: Added<11, bool>,
     /// An administrator cannot change their own role, so one remains. The operator's import must
     /// count them.
     is_operator: bool,
@@ -81,6 +84,8 @@ struct MemberResolver {
     administrators: Option<BTreeSet<UserId>>,
     /// The addresses of the accounts before the import, by their [`identifiers`].
     namesakes: HashMap<String, Email>,
+    /// The addresses of the rows whose first day is not stored.
+    unused_starts: HashSet<Email>,
 }
 
 /// The code of the warning about a new account that may be an existing member's second. It refuses
@@ -102,7 +107,10 @@ impl RowResolver for MemberResolver {
 
     fn size_in_rows(record: &RowValues) -> usize {
         match record {
-            RowValues::Member(row) if has_dates(row) || row.customer_ref.is_some() => 2,
+            RowValues::Member(row) if *row.dates != MemberDates::default() => {
+                2 + row.dates.listed.len()
+            }
+            RowValues::Member(row) if row.customer_ref.is_some() => 2,
             _ => 1,
         }
     }
@@ -125,10 +133,10 @@ impl RowResolver for MemberResolver {
             }
             _ => None,
         };
-        let plan = row.plan.as_deref().map(|name| self.plan(name)).transpose()?;
+        let plan = row.plan.as_deref().map(|name| self.plan(Field::Plan, name)).transpose()?;
         let team = match row.team.as_deref() {
             Some(name) if gate::HAS_ALLOWANCES.is_enabled(service.replica.format()) => {
-                self.team(name)?
+                self.team(Field::Team, name)?
             }
             _ => None,
         };
@@ -157,8 +165,7 @@ impl RowResolver for MemberResolver {
             let number = row.customer_ref.as_deref().filter(|cell| !is_placeholder(cell));
             *member.customer_ref =
                 number.map(|cell| parse(Field::CustomerRef, cell)).transpose()?;
-            let dates = service.read_local(|view| dates_of(view, &member.email, row))?;
-            *member.dates = dates.value?.map(Box::new);
+            self.add_dates(service, &mut member, &row.dates)?;
         }
 
         self.first_rows.insert(member.email.clone(), number);
@@ -166,8 +173,19 @@ impl RowResolver for MemberResolver {
     }
 
     fn batch(&self, rows: Vec<MemberRow>) -> Batch {
-        let invite = self.invite;
-        Batch::Members { rows, invite }
+        let has_mail_server = if self.invite { self.has_mail_server } else { Added(None) };
+        Batch::Members { rows, invite: self.invite, has_mail_server }
+    }
+
+    fn warning(&self, batch: &Batch, index: usize) -> Option<RowError> {
+        let Batch::Members { rows, .. } = batch else {
+            return None;
+        };
+
+        let detail =
+            "the member has no plan or team that could begin on this day, so it is not stored";
+        let is_unused = self.unused_starts.contains(&rows[index].email);
+        is_unused.then(|| RowError::new(Field::PlanFrom, UNUSED_DATE, detail))
     }
 
     fn warning_about_new(&self, batch: &Batch, index: usize) -> Option<RowError> {
@@ -220,20 +238,57 @@ impl RowResolver for MemberResolver {
 }
 
 impl MemberResolver {
-    fn plan(&self, name: &str) -> Result<MembershipPlanId, RowError> {
-        let unknown = || RowError::unknown(Field::Plan, "unknown_plan", "membership plan", name);
-        self.plans.one(Field::Plan, name)?.copied().ok_or_else(unknown)
+    fn add_dates(
+        &mut self,
+        service: &Service,
+        member: &mut MemberRow,
+        written: &MemberDates,
+    ) -> Result<(), Unresolved> {
+        if *written == MemberDates::default() {
+            return Ok(());
+        }
+
+        // An older format leaves the lists out, as it does with any column that it cannot store.
+        let mut listed = Vec::new();
+        if service.is_enabled(gate::IMPORTS_WHOLE_TIMELINES) {
+            for (field, period) in &written.listed {
+                listed.push((*field, period, self.period_kind(*field, period)?));
+            }
+        }
+
+        let dates = service.read_local(|view| RowDates::read(view, member, written))?.value?;
+        *member.dates = dates.resolve(listed)?.map(Box::new);
+        if dates.has_unused_start {
+            self.unused_starts.insert(member.email.clone());
+        }
+        Ok(())
+    }
+
+    fn period_kind(&mut self, field: Field, period: &ListedPeriod) -> Result<PeriodKind, RowError> {
+        let name = period.name.as_str();
+        Ok(match field {
+            Field::LaterPlans if name.is_empty() => PeriodKind::Plan(None),
+            Field::LaterPlans => PeriodKind::Plan(Some(self.plan(field, name)?)),
+            Field::LaterTeams => PeriodKind::Team(self.team(field, name)?),
+            Field::Pauses => PeriodKind::Pause,
+            _ => PeriodKind::Absence,
+        })
+    }
+
+    fn plan(&self, field: Field, name: &str) -> Result<MembershipPlanId, RowError> {
+        let unknown = || RowError::unknown(field, "unknown_plan", "membership plan", name);
+        self.plans.one(field, name)?.copied().ok_or_else(unknown)
     }
 
     /// Returns the team's name in its known spelling, or `None` for a placeholder such as `N/A`.
-    fn team(&mut self, name: &str) -> Result<Option<Name>, RowError> {
-        if let Some(known) = self.teams.one(Field::Team, name)? {
+    fn team(&mut self, field: Field, name: &str) -> Result<Option<Name>, RowError> {
+        if let Some(known) = self.teams.one(field, name)? {
             return Ok(Some(known.clone()));
         }
         if is_placeholder(name) {
             return Ok(None);
         }
-        let new: Name = parse(Field::Team, name)?;
+        let new: Name = parse(field, name)?;
         self.teams.insert(new.to_string(), new.clone());
         Ok(Some(new))
     }

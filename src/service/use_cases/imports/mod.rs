@@ -8,6 +8,9 @@
 //! A row that is stored already changes nothing, so an import that was interrupted is simply
 //! repeated. A node runs one import at a time, on a blocking thread, with one batch in the log at a
 //! time.
+//!
+//! The dry run of members or desks is the import itself, on the service of a
+//! [review](super::review).
 
 mod batches;
 mod bookings;
@@ -21,6 +24,7 @@ mod names;
 mod places;
 mod preview;
 mod report;
+mod review;
 mod unproven;
 
 use std::sync::Arc;
@@ -28,6 +32,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::query;
+use mesto_booking::values::format::Added;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -36,13 +41,15 @@ use self::report::Tally;
 pub use self::{
     preview::{PreviewValue, StoredRow},
     report::{ImportProblem, ImportReport},
+    review::MAX_REVIEWED_ROWS,
 };
 use crate::shared::{Admin, Consistency, Context, Failure, Indexed, ReadView, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::all_spaces;
 
 /// The codes of the problems that refuse no row.
-pub const WARNINGS: [&str; 2] = [unproven::UNVERIFIED_ADDRESS, members::POSSIBLE_DUPLICATE];
+pub const WARNINGS: [&str; 3] =
+    [unproven::UNVERIFIED_ADDRESS, members::POSSIBLE_DUPLICATE, member_dates::UNUSED_DATE];
 
 /// The parameters of an import, apart from the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -159,12 +166,15 @@ impl ImportPermit {
 }
 
 /// One running import.
+#[derive(Clone)]
 struct Job<'a> {
     service: &'a Arc<Service>,
     admin: &'a Admin,
     context: &'a Context,
     import: &'a Import,
     turn: ImportPermit,
+    /// As the real service knows it; that of a dry run has no settings.
+    has_mail_server: Added<11, bool>,
 }
 
 impl Service {
@@ -182,7 +192,7 @@ impl Service {
     ) -> Result<Indexed<ImportReport>, ImportFailure> {
         let job = self.import_job(admin, context, import).await;
         let table = job.turn.read(import.kind, bytes, options).await?;
-        job.run_table(table).await
+        job.run_or_review(table).await
     }
 
     /// The first half of [`Self::import_file`], for a caller who shows a preview or offers the
@@ -207,7 +217,7 @@ impl Service {
         table: &Arc<FileTable>,
     ) -> Result<Indexed<ImportReport>, ImportFailure> {
         let job = self.import_job(admin, context, import).await;
-        job.run_table(Arc::clone(table)).await
+        job.run_or_review(Arc::clone(table)).await
     }
 
     /// Imports desks that are given directly, without a file; the report counts them from 1.
@@ -253,7 +263,9 @@ impl Service {
         context: &'a Context,
         import: &'a Import,
     ) -> Job<'a> {
-        Job { service: self, admin, context, import, turn: self.imports.turn().await }
+        let turn = self.imports.turn().await;
+        let has_mail_server = self.mail_server_of_batch();
+        Job { service: self, admin, context, import, turn, has_mail_server }
     }
 }
 
@@ -274,6 +286,11 @@ impl Job<'_> {
             FileKind::Bookings => Box::pin(bookings::import(self, rows, tally)).await,
         };
         Ok(report?)
+    }
+
+    /// Whether its commands go to the log.
+    fn is_stored(&self) -> bool {
+        !self.import.dry_run && !self.service.replica.is_dry_run()
     }
 
     /// Waits until this node has all earlier writes, and returns the space that the rows are for.

@@ -4,12 +4,13 @@ use std::fmt;
 
 use jiff::{Timestamp, tz::TimeZone};
 use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::imports::Batch;
+use mesto_booking::model::imports::{Batch, ImportedDates, PeriodKind};
 use mesto_booking::model::memberships::timeline::DayStart;
 use mesto_booking::values::text::TimeZoneName;
 use mesto_booking::{Instant, query};
 
-use super::file::{Field, UNNAMED_GUEST};
+use super::file::{Field, ListedPeriod, UNNAMED_GUEST};
+use super::member_dates::column_of;
 use crate::shared::ReadView;
 
 pub(super) const PREVIEW_ROWS: usize = 10;
@@ -71,6 +72,7 @@ pub(super) fn of_batch(
             let of_plan = dates.and_then(|dates| dates.plan);
             let of_team = dates.and_then(|dates| dates.team);
             let last_day = |end: Option<DayStart>| end?.date.previous();
+            let list = |field| text(field, dates.and_then(|dates| listed(view, dates, field)));
 
             vec![
                 text(Field::Email, Some(&row.email)),
@@ -83,6 +85,10 @@ pub(super) fn of_batch(
                 text(Field::TeamFrom, of_team.and_then(|team| Some(team.start?.date))),
                 text(Field::TeamUntil, of_team.and_then(|team| last_day(team.end?))),
                 text(Field::MembershipUntil, dates.and_then(|dates| last_day(dates.end))),
+                list(Field::LaterPlans),
+                list(Field::LaterTeams),
+                list(Field::Pauses),
+                list(Field::Absences),
                 text(Field::CustomerRef, row.customer_ref.as_ref()),
                 text(Field::Phone, row.phone.as_ref()),
                 text(Field::Space, space.map(|space| space.details.slug)),
@@ -116,4 +122,24 @@ pub(super) fn of_batch(
         }
     };
     values.into_iter().flatten().collect()
+}
+
+/// The cell of a row's further periods of one kind; `None` if it has none.
+fn listed(view: &ReadView<'_>, dates: &ImportedDates, field: Field) -> Option<String> {
+    let periods = dates.further_periods().iter().filter(|period| column_of(&period.kind) == field);
+    let cell = ListedPeriod::join(periods.map(|period| {
+        let name = match &period.kind {
+            PeriodKind::Plan(id) => {
+                id.and_then(|id| query::membership_plan(view.store, id)).map(|plan| plan.name)
+            }
+            PeriodKind::Team(name) => name.clone(),
+            PeriodKind::Pause | PeriodKind::Absence => None,
+        };
+        ListedPeriod {
+            from: period.start.date,
+            until: period.end.and_then(|end| end.date.previous()),
+            name: name.map(String::from).unwrap_or_default(),
+        }
+    }));
+    (!cell.is_empty()).then_some(cell)
 }

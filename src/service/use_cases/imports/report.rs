@@ -8,6 +8,7 @@ use super::{
 };
 use crate::shared::FieldError;
 use crate::shared::text::{self, Typed};
+use crate::use_cases::review::Review;
 
 /// How much of a cell or a header a problem quotes, in characters.
 const QUOTED_CHARS: usize = 80;
@@ -31,6 +32,8 @@ pub struct ImportReport {
     pub warnings: Vec<ImportProblem>,
     /// The first rows that are not refused, as they are stored.
     pub preview: Vec<StoredRow>,
+    /// Set by the dry run of an import that [has one](super::Import::has_review).
+    pub review: Option<Box<Review>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

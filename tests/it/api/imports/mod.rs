@@ -3,7 +3,10 @@
 mod bookings;
 mod desks;
 mod failover;
+mod invitations;
+mod member_dates;
 mod members;
+mod reviews;
 mod round_trip;
 
 use serde_json::{Value, json};
@@ -22,10 +25,12 @@ async fn import_as(app: &Fixture, token: &str, what: &str, file: impl AsRef<[u8]
     let file = file.as_ref();
     let before = app.send(get("/livez")).await.index();
     let joint = if what.contains('?') { '&' } else { '?' };
-    let dry = send(app, token, &format!("{what}{joint}dry_run=true"), file).await;
+    let mut dry = send(app, token, &format!("{what}{joint}dry_run=true"), file).await;
     assert_eq!(app.send(get("/livez")).await.index(), before);
     let first = send(app, token, what, file).await;
     assert_eq!(first.status, 200, "{first:?}");
+    let review = dry.body.as_object_mut().expect("a report").remove("review");
+    assert_eq!(review.is_some(), !what.starts_with("bookings"));
     assert_eq!(dry.body, first.body);
     let after = app.send(get("/livez")).await.index();
     let again = send(app, token, what, file).await.body;

@@ -288,7 +288,10 @@ fn imports() -> World {
     });
     for invite in [false, true, true] {
         let rows = rows.to_vec();
-        world.must(Actor::Operator, Batch::Members { rows, invite }.into());
+        world.must(
+            Actor::Operator,
+            Batch::Members { rows, invite, has_mail_server: Default::default() }.into(),
+        );
     }
     let gleb = query::user_by_email(&world.store, &rows[1].email).unwrap();
     for user in [anna, gleb.id] {

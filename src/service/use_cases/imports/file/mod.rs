@@ -10,6 +10,7 @@ mod dates;
 mod delimited;
 mod error;
 mod headers;
+mod member_dates;
 mod places;
 mod remarks;
 mod rows;
@@ -26,10 +27,9 @@ mod zones;
 
 use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::model::accounts::account::RoleKind;
-use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::values::calendar::LocalDate;
 
+pub use self::member_dates::{ListedPeriod, MemberDates};
 pub use self::{error::FileError, rows::Rows, table::FileTable, typed_date::TypedDate};
 pub(crate) use rows::guest_cell;
 
@@ -83,6 +83,11 @@ impl FileKind {
                 TeamFrom,
                 TeamUntil,
                 MembershipUntil,
+                CancellationDate,
+                LaterPlans,
+                LaterTeams,
+                Pauses,
+                Absences,
                 CustomerRef,
                 Phone,
                 Status,
@@ -120,6 +125,13 @@ pub enum Field {
     TeamUntil,
     /// The last day of the membership.
     MembershipUntil,
+    /// The same, in a row that has no other.
+    CancellationDate,
+    /// Lists of [periods](ListedPeriod).
+    LaterPlans,
+    LaterTeams,
+    Pauses,
+    Absences,
     CustomerRef,
     Hall,
     Label,
@@ -176,6 +188,11 @@ impl Field {
             Self::TeamFrom => "team_from",
             Self::TeamUntil => "team_until",
             Self::MembershipUntil => "membership_until",
+            Self::CancellationDate => "cancellation_date",
+            Self::LaterPlans => "later_plans",
+            Self::LaterTeams => "later_teams",
+            Self::Pauses => "pauses",
+            Self::Absences => "absences",
             Self::CustomerRef => "customer_ref",
             Self::Hall => "hall",
             Self::Label => "label",
@@ -303,9 +320,7 @@ pub struct MemberValues {
     pub plan: Option<String>,
     pub phone: Option<String>,
     pub team: Option<String>,
-    pub plan_dates: Period,
-    pub team_dates: Period,
-    pub membership_until: Option<LocalDate>,
+    pub dates: Box<MemberDates>,
     pub customer_ref: Option<String>,
     /// Whether the file gives the member a status other than active.
     pub is_inactive: bool,

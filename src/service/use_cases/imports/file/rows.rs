@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use mesto_booking::model::accounts::account::RoleKind;
-use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 
 use super::{
@@ -254,15 +253,16 @@ impl Values<'_> {
             }
         }
 
-        let date = |field| self.local_date(field, spelling);
+        // The last day says when a cancelled membership ends, which may be months ahead.
+        let dates = Box::new(self.member_dates(spelling)?);
+        let is_dated_end = dates.membership_until.is_some() && statuses::is_only_ended(self);
+
         Ok(MemberValues {
-            plan_dates: Period { from: date(Field::PlanFrom)?, until: date(Field::PlanUntil)? },
-            team_dates: Period { from: date(Field::TeamFrom)?, until: date(Field::TeamUntil)? },
-            membership_until: date(Field::MembershipUntil)?,
+            dates,
             customer_ref: self.text(Field::CustomerRef),
             phone,
             team: self.text(Field::Team),
-            is_inactive: self.is_active()? == Some(false),
+            is_inactive: self.is_active()? == Some(false) && !is_dated_end,
             email: self.required(Field::Email)?,
             name: self.name(),
             role: self.keyword(Field::Role, &ROLES, "is not member, front_desk or admin")?,

@@ -20,7 +20,8 @@ fn words(kind: FileKind) -> [&'static str; 2] {
         // Slack gives the role as the status.
         FileKind::Members => [
             "current trial invited pending member fullmember admin owner primaryowner workspaceadmin workspaceowner",
-            "cancelled canceled former left expired",
+            "cancelled canceled former left expired ended terminated бывший расторгнут \
+             gekundigt ehemalig ausgetreten cancelado baja resilie ancien",
         ],
         FileKind::Desks => [
             "available free occupied booked reserved assigned inservice ok свободно занято \
@@ -89,4 +90,19 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, RowProblem>
         all = Some(said.ok_or_else(unknown)? && all.unwrap_or(true));
     }
     Ok(all)
+}
+
+/// Whether a member's status says that the membership is cancelled or over, and no column says
+/// that the account is switched off.
+pub(super) fn is_only_ended(values: &Values<'_>) -> bool {
+    let [_, ended] = words(FileKind::Members);
+    let mut statuses = values.filled().filter(|(column, _)| {
+        matches!(column.field, Some(Field::Status | Field::Active | Field::Inactive))
+    });
+
+    statuses.all(|(column, cell)| match column.field {
+        Some(Field::Status) => has(ended, &key(cell)),
+        Some(Field::Active) => yes_or_no(cell) == Some(true),
+        _ => yes_or_no(cell) == Some(false),
+    })
 }

@@ -7,8 +7,6 @@ use jiff::{
     tz::{AmbiguousOffset, Offset, TimeZone},
 };
 
-use mesto_booking::values::calendar::LocalDate;
-
 use super::{
     DateOrder, Field, FileError, Moment, RowProblem,
     dates::{self, DAY_SECONDS, ParsedDate, Written},
@@ -32,12 +30,18 @@ const FIELDS: [Field; 7] = [
 ];
 
 /// The fields that hold the dates of a membership.
-const MEMBERSHIP_FIELDS: [Field; 5] =
-    [Field::PlanFrom, Field::PlanUntil, Field::TeamFrom, Field::TeamUntil, Field::MembershipUntil];
+const MEMBERSHIP_FIELDS: [Field; 6] = [
+    Field::PlanFrom,
+    Field::PlanUntil,
+    Field::TeamFrom,
+    Field::TeamUntil,
+    Field::MembershipUntil,
+    Field::CancellationDate,
+];
 
-/// The words that people write in place of a last day. Programs write the year 9999.
-const OPEN_ENDS: [&str; 8] =
-    ["open", "ongoing", "never", "unbefristet", "offen", "бессрочно", "indefinido", "indéterminée"];
+/// The keys of what people and programs write in place of a last day, besides the year 9999.
+const OPEN_ENDS: &str = "open openended ongoing never indefinite monthtomonth unbefristet offen \
+    бессрочно indefinido indeterminee 00000000 00000000000000";
 
 /// Whether `field` holds a date or a time.
 pub(super) fn is_time(field: Field) -> bool {
@@ -147,24 +151,36 @@ impl Spelling {
 }
 
 impl Values<'_> {
-    /// The date in a field's cell, unless that is empty or says that there is none.
-    pub(super) fn local_date(
+    /// The day in a field's cell, unless that is empty or says that there is none.
+    pub(super) fn day(
         &self,
         field: Field,
         spelling: Spelling,
-    ) -> Result<Option<LocalDate>, RowProblem> {
+    ) -> Result<Option<Moment>, RowProblem> {
         let has_no_date = |cell: &str| {
-            let is_open =
-                OPEN_ENDS.contains(&cell.to_lowercase().as_str()) || cell.contains("9999");
+            let mut numbers = cell.split(|character: char| !character.is_ascii_digit());
+            let is_open = vocabulary::has(OPEN_ENDS, &vocabulary::key(cell))
+                || numbers.any(|number| ["9999", "99991231"].contains(&number));
             is_open || members::is_placeholder(cell)
         };
         if self.get(field).is_none_or(has_no_date) {
             return Ok(None);
         }
 
-        let date = TimeColumns::read(self, &[field], spelling)?.date;
-        let date = date.and_then(|date| date.to_string().parse().ok());
-        date.map(Some).ok_or_else(|| self.wrong(field, "invalid_date", "is not a date"))
+        let spelling = Spelling { has_dates_at_midnight: false, ..spelling };
+        let TimeColumns { date, seconds, offset, zone, .. } =
+            TimeColumns::read(self, &[field], spelling)?;
+        let no_date = || self.wrong(field, "invalid_date", "is not a date");
+        let midnight = date.ok_or_else(no_date)?.to_datetime(Time::midnight());
+
+        // Programs pad a plain date with 00:00 or 23:59, and call that UTC. Any other time is a
+        // real moment, whose date may be another one where the member books.
+        let seconds = seconds.filter(|seconds| (1..DAY_SECONDS - 60).contains(seconds));
+        let Some((seconds, zone)) = seconds.zip(offset.map(TimeZone::fixed).or(zone)) else {
+            return Ok(Some(Moment::Local(midnight)));
+        };
+        let written = midnight.saturating_add(SignedDuration::from_secs(seconds));
+        zone.to_timestamp(written).map(|at| Some(Moment::Exact(at))).map_err(|_| no_date())
     }
 }
 

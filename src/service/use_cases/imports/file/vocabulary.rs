@@ -37,18 +37,25 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
         Field::Role => ("role роль rolle rol", ""),
         Field::Plan => (
             "plan membershipplan тариф тарифныйплан tarif formule",
-            "membership план абонемент mitgliedschaft membresia tarifa abonnement forfait",
+            "membership planname membershipname tariffname tariff план абонемент mitgliedschaft membresia tarifa abonnement forfait",
         ),
         Field::Team => (
             "team teamname команда equipo equipe",
             "company companyname компания firma unternehmen empresa entreprise societe",
         ),
-        // A plain "Start date" may be that of an employment, so these name what starts or ends.
+        // The headers that name what starts come first: a plain "Start date" may be an employment's.
         Field::PlanFrom => (
             "planfrom planstart planstartdate planstarts firstdayoftheplan тарифс началотарифа \
              tarifab tarifbeginn plandesde iniciodelplan formuleapartirdu debutdelaformule",
             "membershipstart membershipstartdate contractstart contractstartdate началодоговора \
-             vertragsbeginn iniciodelcontrato debutducontrat",
+             vertragsbeginn iniciodelcontrato debutducontrat \
+             subscriptionstart subscriptionstartdate \
+             startdate startsat startson starts start begindate \
+             датаначала начало startdatum anfangsdatum beginn \
+             fechadeinicio fechainicio inicio datededebut datedebut debut \
+             membersince joindate joinedon joinedat datejoined joined \
+             датавступления mitgliedseit eintritt eintrittsdatum \
+             miembrodesde fechadealta membredepuis datedadhesion",
         ),
         Field::PlanUntil => (
             "planuntil planto planend planenddate planends lastdayoftheplan тарифдо тарифпо \
@@ -70,7 +77,28 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "membershipuntil memberuntil членстводо mitgliedschaftbis mitgliedbis membresiahasta \
              adhesionjusquau",
             "membershipend membershipenddate contractend contractenddate окончаниедоговора \
-             vertragsende austritt austrittsdatum findelcontrato finducontrat",
+             vertragsende austritt austrittsdatum findelcontrato finducontrat \
+             canceledto cancelledto subscriptionend subscriptionenddate \
+             enddate endsat endson ends end lastday leavingdate lefton exitdate \
+             датаокончания окончание enddatum ende gekundigtzum \
+             fechadefin fechafin fechadefinalizacion fechadebaja datedefin datefin fin",
+        ),
+        Field::CancellationDate => (
+            "cancellationdate датарасторжения kundigungsdatum fechadecancelacion datederesiliation",
+            "cancelationdate contractcancellationdate canceldate terminationdate \
+             cancelledon canceledon cancelledat canceledat датаотмены gekundigtam",
+        ),
+        Field::LaterPlans => {
+            ("laterplans следующиетарифы spateretarife planesposteriores formulessuivantes", "")
+        }
+        Field::LaterTeams => {
+            ("laterteams следующиекоманды spatereteams equiposposteriores equipessuivantes", "")
+        }
+        Field::Pauses => ("pauses паузы pausen pausas", ""),
+        Field::Absences => (
+            "absences перерывывчленстве zeitenohnemitgliedschaft periodossinmembresia \
+             periodessansadhesion",
+            "",
         ),
         Field::CustomerRef => (
             "customerref customerreference customernumber customerno customernr номерклиента \
