@@ -29,6 +29,8 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/setup/access", setup::access::show)
         .post("/admin/setup/access", setup::access::save)
         .get("/admin/imports", imports::overview)
+        .get("/admin/imports/invitations", imports::invitations::show)
+        .post("/admin/imports/invitations", imports::invitations::send)
         .get("/admin/imports/{list}", imports::show)
         .post("/admin/imports/{list}", imports::submit)
         .post("/admin/imports/{list}/refused", imports::refused_rows)

@@ -14,6 +14,7 @@ mod email_links;
 mod find;
 mod guests;
 mod home;
+mod imports;
 mod intervals;
 mod invitations;
 mod later_dates;

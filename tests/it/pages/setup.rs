@@ -11,7 +11,11 @@ use super::{
 use crate::api::fixture::{Fixture, OPERATOR, Response, get, post};
 
 /// Sends a form as a browser sends one with files.
-async fn upload(browser: &mut Browser<'_>, form: &Form, file: Option<(&str, &str)>) -> Response {
+pub(super) async fn upload(
+    browser: &mut Browser<'_>,
+    form: &Form,
+    file: Option<(&str, &str)>,
+) -> Response {
     let part = |disposition: String, value: &str| {
         format!("--b\r\nContent-Disposition: form-data; {disposition}\r\n\r\n{value}\r\n")
     };

@@ -5,6 +5,7 @@
 
 mod carried;
 pub(crate) mod exports;
+pub(crate) mod invitations;
 mod messages;
 mod plans;
 mod preview;
@@ -25,13 +26,15 @@ use mesto_service::use_cases::exports::ExportKind;
 use mesto_service::use_cases::imports::file::{
     self, DateOrder, FileKind, FileTable, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS, Options,
 };
-use mesto_service::use_cases::imports::{Import, ImportFailure};
+use mesto_service::use_cases::imports::{Import, ImportFailure, ImportReport};
+use mesto_service::use_cases::review::{Reviewed, UndoToken};
 
 pub(super) use self::exports::{file_links, statement_links};
 use self::{preview::PreviewPage, report::ImportOutcome};
 use super::{
     context::AdminContext,
     layout::{Section, page},
+    review,
     setup::{self, SetupStep},
 };
 use crate::{
@@ -127,6 +130,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
                             .map_or("export-usage-why", columns_message)))
                     }
                     (file_links(ctx, subject, &[]))
+                    @if subject == ExportKind::Members { p.links { (invitations::link(ctx)) } }
                 }
             }
         }
@@ -208,7 +212,10 @@ pub(super) async fn choose_file(
             }
 
             @if target.kind == FileKind::Members {
-                p.links { a href="/admin/invites" { (locale.t("setup-invite")) } }
+                p.links {
+                    a href="/admin/invites" { (locale.t("setup-invite")) }
+                    " " (invitations::link(ctx))
+                }
             }
         }
 
@@ -275,7 +282,7 @@ pub(crate) async fn submit(
     Path(kind): Path<String>,
     upload: Upload<MAX_FORM_BYTES>,
 ) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let ctx = &admin_ctx.ctx;
     let form = &upload.form;
     let target = ImportTarget::new(&kind, |name| form.optional(name))?;
     let options = options_of(form);
@@ -303,20 +310,17 @@ pub(crate) async fn submit(
         invite: form.optional("invite").is_some(),
     };
 
-    let service = ctx.service();
-    let result = match Box::pin(service.import_table(admin, &ctx.context, &import, &table)).await {
-        Ok(report) => {
+    let (result, stage) = match run(&admin_ctx, &import, &table, form).await {
+        Ok((report, stage)) => {
             let locale = ctx.locale.clone();
             let table = Arc::clone(&table);
-            Ok(blocking(move || ImportOutcome::new(&locale, &table, report.value)).await?)
+            (Ok(blocking(move || ImportOutcome::new(&locale, &table, report)).await?), stage)
         }
-        Err(failure) => Err(failure),
+        Err(failure) => (Err(failure), Stage::Previewed),
     };
 
-    if !import.dry_run
-        && let Ok(outcome) = &result
-    {
-        let main = report::result(ctx, &target, outcome);
+    if let (Ok(outcome), Stage::Saved(undo)) = (&result, &stage) {
+        let main = report::result(ctx, &target, outcome, undo.as_ref());
         return target.page(&admin_ctx, &main, StatusCode::OK).await;
     }
 
@@ -336,8 +340,40 @@ pub(crate) async fn submit(
         import: &import,
         missing_plans,
         is_changed: is_confirmed && import.dry_run,
+        is_stale: matches!(stage, Stage::Stale),
     };
     target.page(&admin_ctx, &preview.show(ctx), status).await
+}
+
+/// How far a request has brought an import.
+enum Stage {
+    Previewed,
+    /// It was confirmed, but its review is no longer the one that was shown.
+    Stale,
+    Saved(Option<UndoToken>),
+}
+
+/// Makes the dry run, or the import that `form` confirms.
+async fn run(
+    AdminContext { ctx, admin, .. }: &AdminContext,
+    import: &Import,
+    table: &Arc<FileTable>,
+    form: &Form,
+) -> Result<(ImportReport, Stage), ImportFailure> {
+    let service = ctx.service();
+    if import.dry_run {
+        let report = service.import_table(admin, &ctx.context, import, table).await?;
+        return Ok((report.value, Stage::Previewed));
+    }
+
+    let digest = form.optional(review::DIGEST);
+    let confirmed = (table, digest.as_deref());
+    Ok(match service.confirm_import(admin, &ctx.context, import, confirmed).await? {
+        Reviewed::Saved { value, undo } => (value, Stage::Saved(undo)),
+        Reviewed::Pending { review, value } => {
+            (ImportReport { review: Some(review), ..value }, Stage::Stale)
+        }
+    })
 }
 
 /// Why nothing, or not everything, was imported.

@@ -1,13 +1,14 @@
-//! The preview of an import: the dry run's numbers, the assignment of columns, and the order of
-//! dates.
+//! The preview of an import: the dry run's numbers and review, the assignment of columns, and the
+//! order of dates.
 
 use maud::{Markup, html};
 use mesto_service::use_cases::imports::file::{
     Column, DateOrder, FileError, FileKind, FileTable, Options,
 };
-use mesto_service::use_cases::imports::{Import, ImportFailure};
+use mesto_service::use_cases::imports::{Import, ImportFailure, ImportReport, MAX_REVIEWED_ROWS};
 
 use super::{ImportTarget, carried, messages::field_name, refusal, report::ImportOutcome, stored};
+use crate::admin::review;
 use crate::shared::{context::PageContext, field::Field};
 use mesto_booking::values::text::Name;
 
@@ -29,6 +30,8 @@ pub(super) struct PreviewPage<'a> {
     pub result: Result<ImportOutcome, ImportFailure>,
     /// The import was confirmed with other choices than were previewed.
     pub is_changed: bool,
+    /// The import was confirmed, but its review has changed since.
+    pub is_stale: bool,
     pub missing_plans: Vec<Name>,
 }
 
@@ -108,18 +111,19 @@ impl PreviewPage<'_> {
         let locale = &ctx.locale;
         let report = &outcome.report;
         let is_members = self.target.kind == FileKind::Members;
-        // Members who are stored already can still be invited.
         let can_invite = is_members && ctx.service().sends_email();
-        let has_work = report.created + report.updated > 0 || can_invite && report.unchanged > 0;
+        let has_work = report.created + report.updated > 0;
 
         html! {
             @if self.is_changed { div.alert role="alert" { (locale.t("import-choices-changed")) } }
+            @if self.is_stale { (review::stale_banner(ctx)) }
             p { (locale.t(if has_work { "import-not-yet" } else { "import-nothing-new" })) }
             (super::plans::offer(ctx, &self.missing_plans))
             (outcome.numbers(locale))
             (stored::table(locale, self.target.kind, &report.preview))
 
             @if has_work {
+                (self.review(ctx, report))
                 @if can_invite {
                     (Field::checkbox("invite", locale.t("import-invite"), self.import.invite)
                         .hint(locale.t("import-invite-hint"))
@@ -132,6 +136,21 @@ impl PreviewPage<'_> {
                     p.fine { (locale.t("import-bookings-silent")) }
                 }
                 button.main name="confirm" value="yes" { (locale.t("import-confirm")) }
+            } @else if can_invite {
+                p.links { (super::invitations::link(ctx)) }
+            }
+        }
+    }
+
+    /// Renders what the import does to statements and bookings, with the digest that confirms it.
+    fn review(&self, ctx: &PageContext, report: &ImportReport) -> Markup {
+        let limit = [("rows", MAX_REVIEWED_ROWS.into())];
+        html! {
+            @if let Some(shown) = &report.review {
+                input type="hidden" name=(review::DIGEST) value=(shown.digest());
+                @if !shown.is_empty() { (review::contents(ctx, shown)) }
+            } @else if self.target.kind != FileKind::Bookings {
+                p.alert #import-no-review { (ctx.locale.t_with("import-no-review", &limit)) }
             }
         }
     }

@@ -5,15 +5,19 @@ use std::collections::HashMap;
 use maud::{Markup, html};
 use mesto_service::use_cases::imports::file::{FileKind, FileTable};
 use mesto_service::use_cases::imports::{ImportReport, WARNINGS};
+use mesto_service::use_cases::review::UndoToken;
 
-use super::{ImportTarget, carried, messages};
+use super::{ImportTarget, carried, invitations, messages};
 use crate::{
-    admin::mail,
+    admin::{mail, review},
     shared::{context::PageContext, links, locale::Locale},
 };
 
 /// How many refused rows the page lists. The download has all.
 const PROBLEMS_SHOWN: usize = 50;
+/// The message of each of the [`WARNINGS`].
+const WARNING_MESSAGES: [&str; WARNINGS.len()] =
+    ["import-unverified", "import-possible-duplicate", "import-unused-date"];
 
 pub(super) struct ImportOutcome {
     /// The report, whose problems are cut down to the first refused rows.
@@ -64,9 +68,7 @@ impl ImportOutcome {
                 }
             }
 
-            @for (code, id) in
-                WARNINGS.into_iter().zip(["import-unverified", "import-possible-duplicate"])
-            {
+            @for (code, id) in WARNINGS.into_iter().zip(WARNING_MESSAGES) {
                 (self.warning(locale, code, id))
             }
         }
@@ -138,7 +140,12 @@ impl ImportOutcome {
 }
 
 /// The page after an import.
-pub(super) fn result(ctx: &PageContext, target: &ImportTarget, outcome: &ImportOutcome) -> Markup {
+pub(super) fn result(
+    ctx: &PageContext,
+    target: &ImportTarget,
+    outcome: &ImportOutcome,
+    undo: Option<&UndoToken>,
+) -> Markup {
     let locale = &ctx.locale;
     let space = links::encoded(&target.space);
     let (onward, id) = match (target.kind, target.in_setup) {
@@ -160,6 +167,13 @@ pub(super) fn result(ctx: &PageContext, target: &ImportTarget, outcome: &ImportO
             p.actions {
                 a.button.main href=(onward) { (locale.t(id)) }
                 a.button href=(target.link()) { (locale.t("import-another")) }
+            }
+            @if target.kind == FileKind::Members && outcome.report.invited == 0 {
+                p.links { (invitations::link(ctx)) }
+            }
+            @if let Some(token) = undo {
+                p.fine { (locale.t("import-undo-why")) }
+                (review::undo_button(ctx, token))
             }
         }
         (outcome.problems(ctx, target))

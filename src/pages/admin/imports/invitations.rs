@@ -1,0 +1,59 @@
+//! The page that invites all members who cannot sign in yet.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use maud::{Markup, html};
+use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
+
+use crate::admin::context::AdminContext;
+use crate::admin::layout::{Section, page};
+use crate::admin::mail;
+use crate::shared::calls::with_retries;
+use crate::shared::context::PageContext;
+use crate::shared::form::Form;
+use crate::shared::notice::Notice;
+use crate::{PageError, PageResult};
+
+const PATH: &str = "/admin/imports/invitations";
+
+pub(super) fn link(ctx: &PageContext) -> Markup {
+    html! { a href=(PATH) { (ctx.locale.t("import-invitations")) } }
+}
+
+pub(crate) async fn show(AdminContext { ctx, admin, .. }: AdminContext) -> PageResult {
+    let locale = &ctx.locale;
+    let waiting = ctx.service().members_to_invite(&admin).await?.value.len();
+    let days = [("days", INVITATION_DAYS.into())];
+
+    let title = locale.t("import-invitations");
+    let main = html! {
+        div.guide {
+            h1 { (title) }
+            p.lead { (locale.t_with("import-invitations-why", &days)) }
+            (mail::not_set_up(&ctx))
+
+            form.card.stack method="post" action=(PATH) data-send {
+                (ctx.hidden_fields())
+                p #waiting { (locale.t_with("import-invitations-count", &[("count", waiting.into())])) }
+                @if waiting > 0 && ctx.service().sends_email() {
+                    button.main { (locale.t("import-invite")) }
+                }
+            }
+            p.links { a href="/admin/users" { (locale.t("import-see-members")) } }
+        }
+    };
+    Ok(page(&ctx, Section::Imports, title, &main).show(&ctx))
+}
+
+pub(crate) async fn send(AdminContext { ctx, admin, .. }: AdminContext, form: Form) -> PageResult {
+    let locale = &ctx.locale;
+    let invited = with_retries(|| ctx.service().invite_all(&admin, &ctx.context, None)).await;
+    let report = invited.map_err(|failure| PageError::of_form(failure, &ctx, &form))?.value;
+
+    let mut text = locale.t_with("invited-sent", &[("count", report.sent.into())]);
+    if report.still_invited > 0 {
+        let with = [("count", report.still_invited.into()), ("days", INVITATION_DAYS.into())];
+        text = format!("{text} {}", locale.t_with("invited-already", &with));
+    }
+    Ok(Notice::new(text).back(&ctx, PATH))
+}

@@ -1,0 +1,109 @@
+//! The review and the Undo of an import of members, and the page that invites them.
+
+use mesto_service::shared::replica::report::MailRoute;
+use serde_json::json;
+
+use super::{admin::admin, browser::Browser, mail::configure, setup::upload};
+use crate::api::club::{Club, days, succeeded};
+use crate::api::fixture::{OPERATOR, Response};
+use crate::api::imports::send;
+
+const PATH: &str = "/admin/imports/members";
+const INVITATIONS: &str = "/admin/imports/invitations";
+const BACKDATING: &str = "Email,Plan,Contract start\nanna@example.com,Flex,2026-03-01\n";
+
+/// On 5 April. Anna had Lite in March, and has Flex now.
+async fn after_upgrade() -> Club {
+    let club = Club::new(&["anna"]).await;
+    club.add_plan("Lite", &[days(1, "desk")]).await;
+    club.add_plan("Flex", &[days(5, "desk")]).await;
+    club.set("anna", json!({"plan": "Lite"})).await;
+    club.go_to("04-05", 9).await;
+    club.set("anna", json!({"plan": "Flex", "plan_from": "2026-04-01"})).await;
+    club
+}
+
+async fn preview(root: &mut Browser<'_>, file: &str) -> Response {
+    let form = root.open(PATH).await.form(PATH);
+    upload(root, &form, Some(("file", file))).await
+}
+
+async fn confirm(root: &mut Browser<'_>, page: &Response) -> Response {
+    upload(root, &page.form(PATH).fill("confirm", "yes"), None).await
+}
+
+async fn statements(club: &Club) -> [Vec<String>; 3] {
+    [club.lines("03").await, club.lines("04").await, club.lines("05").await]
+}
+
+#[tokio::test]
+async fn an_import_is_reviewed_saved_and_undone() {
+    let club = after_upgrade().await;
+    let mut root = admin(&club.app).await;
+    let before = statements(&club).await;
+
+    let file = "Email,Plan,Contract start,Company,End date,Pauses\n\
+        anna@example.com,Flex,2026-03-01,,,\n\
+        carl@example.com,Flex,2021-05-17,Acme,,2026-05-01..2026-05-31\n\
+        dora@example.com,Flex,2019-01-01,,2022-06-30,\n";
+    let page = preview(&mut root, file).await;
+    assert!(page.text.contains("Plan: Lite"), "{}", page.text);
+    assert_eq!(statements(&club).await, before);
+
+    let result = confirm(&mut root, &page).await;
+    assert_eq!(club.lines_with("03", " plan ").await, ["anna plan 1 03-01.."]);
+    assert_eq!(club.lines_with("04", "carl plan ").await.len(), 1);
+
+    root.submit(&result.form("/admin/undo")).await;
+    assert_eq!(statements(&club).await, before);
+    assert_eq!(club.read("users/carl@example.com").await["pauses"], json!([]));
+}
+
+#[tokio::test]
+async fn a_stale_review_is_shown_again_and_nothing_is_imported() {
+    let club = after_upgrade().await;
+    let mut root = admin(&club.app).await;
+    let page = preview(&mut root, BACKDATING).await;
+
+    club.import("anna", "D", &["03-10", "03-11"]).await;
+    let before = statements(&club).await;
+    let again = confirm(&mut root, &page).await;
+    assert!(again.text.contains("review-stale"), "{}", again.text);
+    assert_eq!(statements(&club).await, before);
+
+    confirm(&mut root, &again).await;
+    assert_ne!(statements(&club).await, before);
+}
+
+/// Presses the button of the page. Returns the page after it.
+async fn invite_all(root: &mut Browser<'_>) -> String {
+    let form = root.open(INVITATIONS).await.form(INVITATIONS);
+    let sent = root.submit(&form).await;
+    root.follow(&sent).await.text
+}
+
+#[tokio::test]
+async fn a_file_with_nothing_new_leads_to_the_invitations() {
+    let club = Club::new(&[]).await;
+    let file = "email\ncarl@example.com\n";
+    succeeded(send(&club.app, OPERATOR, "members", file.as_bytes()).await);
+
+    let mut root = admin(&club.app).await;
+    let page = preview(&mut root, file).await;
+    assert_eq!(page.links(INVITATIONS), [INVITATIONS]);
+    assert!(invite_all(&mut root).await.contains("Invitations sent: 1."));
+}
+
+#[tokio::test]
+async fn invitations_from_before_email_was_set_up_are_sent_again_once() {
+    let club = Club::new(&[]).await;
+    let file = b"email\ncarl@example.com\n";
+    assert_eq!(send(&club.app, OPERATOR, "members?invite=true", file).await.body["invited"], 1);
+    let mut root = admin(&club.app).await;
+    club.emails().await;
+
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
+    assert!(invite_all(&mut root).await.contains("Invitations sent: 1."));
+    assert_eq!(club.emails().await.len(), 1);
+    assert!(invite_all(&mut root).await.contains("Invitations sent: 0. Already invited: 1."));
+}
