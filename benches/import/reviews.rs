@@ -1,4 +1,6 @@
 //! The cost of reviewing a change of terms: an import of all members, and one member's pause.
+//!
+//! The import page makes one dry run for its preview. Confirming makes another, and then the import.
 
 use std::time::Duration;
 
@@ -11,7 +13,9 @@ use super::{DESKS, MAX_MEMORY_MIB, MAX_P99, csv, meanwhile, start, upload};
 
 const MEMBERS: usize = 3_000;
 const BOOKINGS_OF_MEMBER: usize = 20;
-const MAX_IMPORT_REVIEW: Duration = Duration::from_secs(5);
+const IMPORT: &str = "imports/members";
+const REVIEW: &str = "imports/members?dry_run=true";
+const MAX_IMPORT_TIME: Duration = Duration::from_secs(5);
 const MAX_MEMBER_REVIEW_CPU_MS: f64 = 100.0;
 /// Processor time is counted in ticks, so one review is too short to measure.
 const MEMBER_REVIEWS: u32 = 50;
@@ -41,30 +45,36 @@ pub(super) async fn run() {
         assert_eq!(cluster.post(node, "/admin/plans", OPERATOR, &plan).await.status, 201);
     }
 
-    println!(
-        "| review of {MEMBERS} rows | seconds | more memory, MiB | p99 of other bookings, ms |"
-    );
+    println!("| {MEMBERS} members | seconds | more memory, MiB | p99 of other bookings, ms |");
     println!("|---|---|---|---|");
-    let mut review = async |what: &str, file: Vec<u8>| {
-        let work = upload(&cluster, node, Method::POST, "imports/members?dry_run=true", file);
+    let mut measure = async |what: &str, path: &str, file: Vec<u8>| {
+        let work = upload(&cluster, node, Method::POST, path, file);
         let (done, p99) = meanwhile((&cluster, node, &person), &mut cells, work).await;
-        let lines = done.body["review"]["months"][0]["after"].as_array().map_or(0, Vec::len);
-        assert!(lines >= MEMBERS, "{} with {lines} lines", done.status);
+        assert_eq!(done.body["problems"], json!([]), "{what}: {}", done.status);
+        if path == REVIEW {
+            let lines = done.body["review"]["months"][0]["after"].as_array().map_or(0, Vec::len);
+            assert!(lines >= MEMBERS, "{what}: {lines} lines");
+        }
 
         let seconds = done.time.as_secs_f64();
         println!("| {what} | {seconds:.1} | {} | {} |", done.memory_mib, p99.as_millis());
-        done.time < MAX_IMPORT_REVIEW && done.memory_mib < MAX_MEMORY_MIB && p99 < MAX_P99
+        done.time < MAX_IMPORT_TIME && done.memory_mib < MAX_MEMORY_MIB && p99 < MAX_P99
     };
 
+    let veterans = members("Flex", today - 5.years());
+    let mut are_kept = measure("review: new, who began years ago", REVIEW, veterans).await;
+
     let first_file = members("Flex", today - 90.days());
-    let mut are_kept = review("new members", first_file.clone()).await;
-    for (path, file) in
-        [("imports/members", first_file), ("imports/bookings?space=house", bookings(today))]
-    {
-        let done = upload(&cluster, node, Method::POST, path, file).await;
-        assert_eq!(done.body["problems"], json!([]));
-    }
-    are_kept &= review("another plan for all", members("Lite", today)).await;
+    are_kept &= measure("review: new, who began 90 days ago", REVIEW, first_file.clone()).await;
+    are_kept &= measure("import of those", IMPORT, first_file).await;
+
+    let path = "imports/bookings?space=house";
+    let booked = upload(&cluster, node, Method::POST, path, bookings(today)).await;
+    assert_eq!(booked.body["problems"], json!([]));
+
+    let second_file = members("Lite", today);
+    are_kept &= measure("review: another plan for all", REVIEW, second_file.clone()).await;
+    are_kept &= measure("import of that", IMPORT, second_file).await;
 
     let cpu_ms = member_review_cpu_ms(&cluster, node, today).await;
     println!("\nOne member's pause: {cpu_ms:.1} ms of processor time");
