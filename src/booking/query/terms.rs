@@ -137,3 +137,9 @@ pub fn undoable_entries(store: &dyn Store, actor: Actor, range: &RangeInclusive<
     entries.retain(|(index, entry)| range.contains(index) && entry.actor == actor);
     entries.into_iter().map(|(index, _)| index).collect()
 }
+
+/// Whether the entry at `index` has changed terms, and has been undone.
+#[must_use]
+pub fn is_undone(store: &dyn Store, index: u64) -> bool {
+    keys::UNDOABLE_ENTRY.get(store, index).is_some_and(|entry| entry.undone_until.is_some())
+}

@@ -41,6 +41,7 @@ use crate::shared::replica::{OverlayReplica, ProposeError, Replica};
 use crate::shared::write::TermsStart;
 use crate::shared::{Consistency, Context, Failure, Proposed, ReadView, Write, boxed};
 use crate::use_cases::Service;
+use crate::use_cases::review::entries;
 
 impl Write {
     /// The dedup key under which `actor` makes this write. A client's key is bound to the actor, so
@@ -203,7 +204,13 @@ impl Service {
             Duration::from_millis(self.limits.write_ms),
             Arc::clone(&context.request_id),
         );
-        self.send_fairly(context, envelope, decision).await
+        let reply = self.send_fairly(context, envelope, decision).await?;
+
+        // The new entries of a dry run are in no log.
+        if reply.result.is_ok() && (reply.replayed || !self.replica.is_dry_run()) {
+            entries::note(reply.index);
+        }
+        Ok(reply)
     }
 
     /// A new random dedup key, for this node's own retries.
@@ -333,7 +340,12 @@ impl Service {
         // expired.
         let look_up =
             |view: &ReadView<'_>| query::stored_reply(view.store, dedup, fingerprint, view.stamp());
-        Ok(self.read(None, Consistency::Linearizable, look_up).await?.value)
+        let stored = self.read(None, Consistency::Linearizable, look_up).await?.value;
+
+        if let Some(Reply { index, result: Ok(_), .. }) = &stored {
+            entries::note(*index);
+        }
+        Ok(stored)
     }
 
     /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact

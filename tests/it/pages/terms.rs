@@ -1,5 +1,10 @@
 //! Changing the terms of a member or a team on the pages, without scripts.
 
+use std::sync::Arc;
+
+use mesto_service::use_cases::memberships::leaving::MembershipEnd;
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::{Admin, Context, Service, Write};
 use serde_json::json;
 
 use super::admin::admin;
@@ -133,17 +138,75 @@ async fn a_stale_review_is_shown_again_and_saves_nothing() {
 }
 
 #[tokio::test]
-async fn a_confirmation_that_is_sent_twice_keeps_its_undo() {
+async fn a_change_that_was_undone_is_reported_as_saved_only_if_it_is_saved_again() {
     let club = with_flex().await;
     let mut root = admin(&club.app).await;
     let end = form(&mut root, &club, "end", &[]).await;
     let review = root.submit(&end).await;
 
-    root.confirm(&review).await;
-    let repeated = root.confirm(&review).await;
-    let undo = undo_of(&mut root, &repeated).await;
+    let saved = root.confirm(&review).await;
+    let undo = undo_of(&mut root, &saved).await;
+    assert_eq!(root.confirm(&review).await.status, 303, "a repeat");
     root.submit(&undo).await;
+    assert_eq!(root.confirm(&review).await.status, 412, "a repeat after the Undo");
     assert_eq!(plans(&club).await, "Flex Flex Flex Flex Flex Flex");
+
+    root.save(&end).await;
+    assert_eq!(plans(&club).await, "Flex - - - - -");
+}
+
+#[tokio::test]
+async fn an_old_confirmation_saves_nothing_that_it_did_not_show() {
+    let club = with_flex().await;
+    club.team(&["anna"], &[]).await;
+    let end = json!({"until": "2026-03-31"});
+    succeeded(club.admin_post("teams/Acme/end", &end).await);
+
+    let mut root = admin(&club.app).await;
+    let team = format!("/admin/teams/{}", id_of(&club, "teams/Acme").await);
+    let keep = root.open(&team).await.form(&format!("{team}/keep"));
+    let review = root.submit(&keep).await;
+    root.confirm(&review).await;
+
+    club.set("boris", json!({"team": "Acme"})).await;
+    succeeded(club.admin_post("teams/Acme/end", &end).await);
+    assert!(root.confirm(&review).await.is_review());
+    assert_eq!(club.read("users/boris@example.com").await["membership_until"], "2026-03-31");
+}
+
+#[tokio::test]
+async fn an_undo_leaves_what_the_same_administrator_has_changed_meanwhile() {
+    let club = with_flex().await;
+    let service = &club.app.service;
+    let write = &Write::unkeyed(&Context::new("test"));
+    let until = |date: &str| MembershipEnd {
+        until: date.parse().expect("a date"),
+        cancel_bookings: true,
+        expected_version: None,
+    };
+
+    // Another request ends Boris between the two commands of the change.
+    let change = |target: Arc<Service>| async move {
+        target.end_membership(&Admin::Operator, write, &email("anna"), until("2026-04-30")).await?;
+        if Arc::ptr_eq(&target, service) {
+            let other = (Arc::clone(service), write.clone(), until("2026-03-31"));
+            let ended = tokio::spawn(async move {
+                other.0.end_membership(&Admin::Operator, &other.1, &email("boris"), other.2).await
+            });
+            ended.await.expect("it does not panic")?;
+        }
+        target.end_membership(&Admin::Operator, write, &email("anna"), until("2026-05-31")).await
+    };
+
+    let shown = service.review_or_save(&Admin::Operator, None, change).await;
+    let Ok(Reviewed::Pending { review, .. }) = shown else { panic!("{shown:?}") };
+    let saved = service.review_or_save(&Admin::Operator, Some(&review.digest()), change).await;
+    let Ok(Reviewed::Saved { undo: Some(token), .. }) = saved else { panic!("{saved:?}") };
+
+    let token = token.to_string().parse().expect("a token");
+    service.undo_terms(&Admin::Operator, &write.context, &token).await.expect("it is undone");
+    assert_eq!(plans(&club).await, "Flex Flex Flex Flex Flex Flex");
+    assert_eq!(club.read("users/boris@example.com").await["membership_until"], "2026-03-31");
 }
 
 #[tokio::test]

@@ -150,11 +150,12 @@ pub(super) fn stale_banner(ctx: &PageContext) -> Markup {
 }
 
 /// The fields of a form as it was sent, without a digest and without those that are `replaced`.
+/// They get a new key, so that a change which was undone can be made again.
 fn resent_fields(ctx: &PageContext, form: &Form, replaced: &[&str]) -> Markup {
     html! {
-        input type="hidden" name="form" value=(ctx.csrf_token());
+        (ctx.hidden_fields())
         @for (name, value) in form.pairs() {
-            @if name != DIGEST && !replaced.contains(&name) {
+            @if ![DIGEST, "key", "page"].contains(&name) && !replaced.contains(&name) {
                 input type="hidden" name=(name) value=(value);
             }
         }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::{Instant, Overlay, Stamp, Store, decode_reply};
+use mesto_booking::{Instant, Overlay, Stamp, Store};
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
@@ -17,8 +17,6 @@ pub(crate) struct OverlayReplica {
     real: Arc<dyn Replica>,
     snapshot: Arc<dyn ReadSnapshot>,
     overlay: Arc<Mutex<Overlay>>,
-    /// The log indexes at which the cluster had already decided some of the commands.
-    replayed: Arc<Mutex<Vec<u64>>>,
     applied: watch::Sender<u64>,
     format: u32,
 }
@@ -36,7 +34,6 @@ impl OverlayReplica {
         Ok(Self {
             applied: watch::Sender::new(overlay.stamp().index),
             overlay: Arc::new(Mutex::new(overlay)),
-            replayed: Arc::default(),
             real,
             snapshot,
             format,
@@ -51,22 +48,12 @@ impl OverlayReplica {
         read(self.snapshot.as_ref(), |store, _| work(&mut self.overlay.lock(), store))
     }
 
-    pub(crate) fn replayed(&self) -> Vec<u64> {
-        self.replayed.lock().clone()
-    }
-
     fn decide(&self, command: &[u8]) -> Result<Decided, ReadError> {
         let decided = self.with_overlay(|overlay, snapshot| {
             let reply = overlay.apply(snapshot, command).into();
             Decided { index: overlay.stamp().index, reply }
         })?;
 
-        if let Ok(reply) = decode_reply(&decided.reply)
-            && reply.replayed
-            && reply.result.is_ok()
-        {
-            self.replayed.lock().push(reply.index);
-        }
         self.applied.send_replace(decided.index);
         Ok(decided)
     }

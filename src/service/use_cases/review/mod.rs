@@ -13,12 +13,13 @@ mod bookings;
 mod compare;
 mod difference;
 mod digest;
+pub(crate) mod entries;
 mod lines;
 mod undo;
 
 use std::sync::Arc;
 
-use mesto_booking::query;
+use mesto_booking::{Refusal, query};
 use tokio::sync::OwnedSemaphorePermit;
 
 pub use self::difference::{
@@ -130,38 +131,33 @@ impl Service {
         E: From<Failure>,
     {
         let dry_run = self.begin_dry_run(admin).await?;
-        let value = change(Arc::clone(dry_run.service())).await?;
-        let replayed = dry_run.replica.replayed();
-        let Indexed { value: review, index } = dry_run.review().await?;
+        let (value, repeated) = entries::of(change(Arc::clone(dry_run.service()))).await;
+        let value = value?;
+        let review = dry_run.review().await?.value;
 
-        // A confirmed change that was interrupted has less left to do than was shown.
-        let is_confirmed =
-            confirmed.is_some_and(|digest| digest == review.digest() || !replayed.is_empty());
-        if !is_confirmed && !review.is_empty() {
+        // A request that was interrupted shows what it has left to do.
+        if !review.is_empty() && confirmed != Some(&review.digest()) {
             return Ok(Reviewed::Pending { review: Box::new(review), value });
         }
+        self.require_not_undone(&repeated)?;
 
-        let value = change(Arc::clone(self)).await?;
-        let undo = match replayed.first().zip(replayed.last()) {
-            None => self.undo_token(admin, index + 1, None).await,
-            Some((first, last)) if review.is_empty() => {
-                self.undo_token(admin, *first, Some(*last)).await
-            }
-            // Other changes may lie between its two parts.
-            Some(_) => None,
-        };
+        let (value, made) = entries::of(change(Arc::clone(self))).await;
+        let value = value?;
+
+        // A repeat does not pass all entries of its first attempt, and would be undone in part.
+        let undo = if repeated.is_empty() { self.undo_token(admin, &made).await } else { None };
         Ok(Reviewed::Saved { value, undo })
     }
 
-    /// The token for the entries from `first` to `last`, or to the newest. The change is saved by
-    /// now, so a failed read only costs its Undo.
-    #[boxed]
-    async fn undo_token(&self, admin: &Admin, first: u64, last: Option<u64>) -> Option<UndoToken> {
-        let read = self.read_as_admin(admin, |view| {
-            let range = first..=last.unwrap_or(view.index);
-            let entries = query::terms::undoable_entries(view.store, admin.actor(), &range);
-            (!entries.is_empty()).then_some(UndoToken(range))
-        });
-        read.await.ok()?.value
+    /// The repeat of a request only gets its first reply. After an Undo, that would report a change
+    /// that is not there.
+    fn require_not_undone(&self, repeated: &[u64]) -> Result<(), Failure> {
+        let Indexed { value: is_undone, index } = self.read_local(|view| {
+            repeated.iter().any(|entry| query::terms::is_undone(view.store, *entry))
+        })?;
+        if is_undone {
+            return Err(Failure::refused(Refusal::VersionMismatch { current: 0 }, index));
+        }
+        Ok(())
     }
 }

@@ -1,5 +1,6 @@
 //! The Undo of a reviewed change, however many members and commands it had.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::str::FromStr;
@@ -11,7 +12,7 @@ use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::{BookingId, UserId, index_of};
 use mesto_booking::{Actor, Command, Refusal, query};
 
-use crate::shared::{Admin, Context, Failure, Indexed, Write, boxed};
+use crate::shared::{Admin, Context, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::command;
 use crate::use_cases::memberships::restore::Restored;
@@ -19,13 +20,27 @@ use crate::use_cases::memberships::restore::Restored;
 /// More entries than a cluster decides during the largest import.
 const MAX_ENTRIES: u64 = 1_000_000;
 
-/// The log entries during which a change was made. Those of its administrator are the change.
+/// The log entries of a change: those of its administrator within a range, except some `others`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct UndoToken(pub(super) RangeInclusive<u64>);
+pub struct UndoToken {
+    range: RangeInclusive<u64>,
+    /// The entries that the same administrator made meanwhile, in another tab or through the API.
+    others: BTreeSet<u64>,
+}
 
+impl UndoToken {
+    fn entries(&self, view: &ReadView<'_>, actor: Actor) -> Vec<u64> {
+        let mut entries = query::terms::undoable_entries(view.store, actor, &self.range);
+        entries.retain(|index| !self.others.contains(index));
+        entries
+    }
+}
+
+/// Such as `120-135.127.128`.
 impl fmt::Display for UndoToken {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", self.0.start(), self.0.end())
+        write!(f, "{}-{}", self.range.start(), self.range.end())?;
+        self.others.iter().try_for_each(|index| write!(f, ".{index}"))
     }
 }
 
@@ -33,10 +48,10 @@ impl FromStr for UndoToken {
     type Err = Failure;
 
     fn from_str(text: &str) -> Result<Self, Failure> {
-        let (first, last) = text.split_once('-').unwrap_or_default();
-        match (first.parse::<u64>(), last.parse()) {
-            (Ok(first), Ok(last)) if first <= last && last - first < MAX_ENTRIES => {
-                Ok(Self(first..=last))
+        let numbers: Result<Vec<u64>, _> = text.split(['-', '.']).map(str::parse).collect();
+        match numbers.as_deref() {
+            Ok(&[first, last, ref others @ ..]) if first <= last && last - first < MAX_ENTRIES => {
+                Ok(Self { range: first..=last, others: others.iter().copied().collect() })
             }
             _ => Err(Failure::NotFound("change")),
         }
@@ -53,6 +68,24 @@ struct Traces {
 }
 
 impl Service {
+    /// The token of the change that has `made` these entries, if it has changed terms. The change
+    /// is saved by now, so a failed read only costs its Undo.
+    #[boxed]
+    pub(super) async fn undo_token(&self, admin: &Admin, made: &[u64]) -> Option<UndoToken> {
+        let range = *made.first()?..=*made.last()?;
+        let actor = admin.actor();
+        let mut token = UndoToken { range, others: BTreeSet::new() };
+
+        let undoable = self.read_as_admin(admin, |view| token.entries(view, actor)).await.ok()?;
+        let traces = self.traces(actor, &token, *token.range.end()).await.ok()?;
+        let (own, others): (Vec<u64>, Vec<u64>) =
+            undoable.value.into_iter().partition(|index| made.contains(index));
+
+        token.others.extend(others);
+        token.others.extend(traces.entries.into_iter().filter(|index| !made.contains(index)));
+        (!own.is_empty()).then_some(token)
+    }
+
     /// Restores the terms that a change has replaced, and the bookings that it has cancelled as
     /// far as their places are free. A repeat finishes what a failure has left.
     ///
@@ -81,9 +114,7 @@ impl Service {
         write: &Write,
         token: &UndoToken,
     ) -> Result<u64, Failure> {
-        let found = self.read_as_admin(admin, |view| {
-            query::terms::undoable_entries(view.store, admin.actor(), &token.0)
-        });
+        let found = self.read_as_admin(admin, |view| token.entries(view, admin.actor()));
         let Indexed { value: entries, index: mut last } = found.await?;
         if entries.is_empty() {
             return Err(Failure::refused(Refusal::Invalid(Invalid::TooLateToUndo), last));
@@ -94,7 +125,7 @@ impl Service {
             let undo = command(MembershipCommand::UndoTerms {
                 since: Since,
                 index,
-                last_index: *token.0.end(),
+                last_index: *token.range.end(),
             });
             last = self.propose(admin.actor(), write, undo).await?.index;
         }
@@ -109,8 +140,7 @@ impl Service {
         mut index: u64,
     ) -> Result<Indexed<Restored>, Failure> {
         self.replica.wait_applied(index, self.read_deadline()).await?;
-        let range = *token.0.start()..=index.min(*token.0.end());
-        let traces = self.traces(admin.actor(), range).await?;
+        let traces = self.traces(admin.actor(), token, index).await?;
 
         for (booking, version) in traces.restored {
             let cancel = Command::CancelBooking { booking, expected_version: Some(version) };
@@ -119,9 +149,17 @@ impl Service {
         self.restore_cancelled(admin, write, &traces.members, &traces.entries, index).await
     }
 
-    async fn traces(&self, actor: Actor, range: RangeInclusive<u64>) -> Result<Traces, Failure> {
+    /// The traces in the entries of a token, as far as they reach `applied`.
+    async fn traces(
+        &self,
+        actor: Actor,
+        token: &UndoToken,
+        applied: u64,
+    ) -> Result<Traces, Failure> {
+        let range = *token.range.start()..=applied.min(*token.range.end());
+
         let mut traces = Traces::default();
-        for index in range {
+        for index in range.filter(|index| !token.others.contains(index)) {
             self.read_local(|view| {
                 let events = query::events_of_entry(view.store, index);
                 for event in events.filter(|event| event.actor == actor) {
