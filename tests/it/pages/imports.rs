@@ -39,12 +39,14 @@ async fn statements(club: &Club) -> [Vec<String>; 3] {
 #[tokio::test]
 async fn an_import_is_reviewed_saved_and_undone() {
     let club = after_upgrade().await;
+    club.change("settings", json!({"default_plan": "Lite"})).await;
     let mut root = admin(&club.app).await;
     let before = statements(&club).await;
 
     let file = "Email,Plan,Contract start,Company,End date,Pauses\n\
         anna@example.com,Flex,2026-03-01,,,\n\
         carl@example.com,Flex,2021-05-17,Acme,,2026-05-01..2026-05-31\n\
+        emil@example.com,,,,,\n\
         dora@example.com,Flex,2019-01-01,,2022-06-30,\n";
     let page = preview(&mut root, file).await;
     assert!(page.text.contains("Plan: Lite"), "{}", page.text);
@@ -56,7 +58,21 @@ async fn an_import_is_reviewed_saved_and_undone() {
 
     root.submit(&result.form("/admin/undo")).await;
     assert_eq!(statements(&club).await, before);
-    assert_eq!(club.read("users/carl@example.com").await["pauses"], json!([]));
+    let again = preview(&mut root, file).await;
+    assert!(again.text.contains("id=\"import-created\">3<"), "{}", again.text);
+}
+
+#[tokio::test]
+async fn an_undo_deletes_no_account_that_has_been_used() {
+    let club = after_upgrade().await;
+    let mut root = admin(&club.app).await;
+    let page = preview(&mut root, "Email\ncarl@example.com\nemil@example.com\n").await;
+    let result = confirm(&mut root, &page).await;
+
+    club.import("emil", "D", &["04-02"]).await;
+    let refused = root.submit(&result.form("/admin/undo")).await;
+    assert!(root.follow(&refused).await.text.contains("can no longer be undone"));
+    assert_eq!(club.read("users/carl@example.com").await["status"], "active");
 }
 
 #[tokio::test]

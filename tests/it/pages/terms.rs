@@ -395,3 +395,26 @@ async fn a_paused_member_is_not_told_that_their_membership_has_ended() {
         assert!(words.contains("paused from Wednesday, 1 April") && !words.contains("has ended"));
     }
 }
+
+#[tokio::test]
+async fn an_undo_does_not_bring_an_end_back_over_a_later_sale() {
+    for sells_pass in [true, false] {
+        let club = with_flex().await;
+        succeeded(club.end("anna", "03-31", true).await);
+        let mut root = admin(&club.app).await;
+        let page = page_of(&club, "anna").await;
+        let form = root.open(&page).await.form(&format!("{page}/membership/withdraw"));
+        let saved = root.save(&form).await;
+        let undo = undo_of(&mut root, &saved).await;
+
+        if sells_pass {
+            club.pass("anna", json!({"unit": "days", "amount": 1, "covers_from": "2026-04-01"}))
+                .await;
+        } else {
+            club.set_desk(&club.desk, json!({"assigned_to": email("anna")})).await;
+        }
+        let before = club.lines("04").await;
+        root.submit(&undo).await;
+        assert_eq!(club.lines("04").await, before);
+    }
+}

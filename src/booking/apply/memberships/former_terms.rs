@@ -51,14 +51,18 @@ impl Applier<'_> {
                 changed.push(FormerTerms { subject, before, after });
             }
         }
-        self.keep_former_terms(&changed);
+
+        let is_import = matches!(command, Command::Import { .. });
+        if !changed.is_empty() || is_import && !self.accounts_made_by(self.stamp.index).is_empty() {
+            self.keep_former_terms(&changed);
+        }
         Ok(outcome)
     }
 
     fn keep_former_terms(&mut self, changed: &[FormerTerms]) {
         // Only a plan with hundreds of zones, or a desk with hundreds of owners, is this large.
         let is_too_large = |former| codec::encode(former).len() > MAX_VALUE_BYTES;
-        if changed.is_empty() || changed.iter().any(is_too_large) {
+        if changed.iter().any(is_too_large) {
             return;
         }
 
@@ -169,7 +173,7 @@ impl Applier<'_> {
 }
 
 /// Whether these are the terms of an account that has never had a plan, a team or an end.
-fn is_bare_account(terms: &SubjectTerms) -> bool {
+pub(super) fn is_bare_account(terms: &SubjectTerms) -> bool {
     let SubjectTerms::Member { dates, .. } = terms else {
         return false;
     };

@@ -7,6 +7,7 @@ mod date_events;
 mod dates;
 mod ending;
 mod former_terms;
+mod imported_accounts;
 mod imported_dates;
 mod invited_plan;
 mod next_terms;

@@ -1,13 +1,12 @@
 //! Undoing a log entry's change of terms, from the [former terms](super::former_terms).
 
-use super::former_terms::hash;
+use super::former_terms::{hash, is_bare_account};
 use crate::apply::Applier;
 use crate::model::accounts::identity::AccountEvent;
 use crate::model::memberships::dates::MembershipDates;
 use crate::model::memberships::plan::MembershipPlan;
 use crate::model::memberships::team::Team;
 use crate::model::memberships::terms::Grant;
-use crate::model::memberships::timeline::{Status, Timeline};
 use crate::model::memberships::undo::{DefaultOfMonth, FormerTerms, Subject, SubjectTerms};
 use crate::model::refusal::{Invalid, Refusal};
 use crate::model::reply::Outcome;
@@ -15,10 +14,10 @@ use crate::query;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
 use crate::values::format::{Added, Since};
-use crate::values::ids::{MembershipPlanId, UserId};
+use crate::values::ids::{MembershipPlanId, UserId, index_of};
 use crate::values::month::Month;
 
-const TOO_LATE: Refusal = Refusal::Invalid(Invalid::TooLateToUndo);
+pub(super) const TOO_LATE: Refusal = Refusal::Invalid(Invalid::TooLateToUndo);
 
 impl Applier<'_> {
     /// Restores all terms that the entry at `index` has changed. A repeat changes nothing. It
@@ -39,6 +38,19 @@ impl Applier<'_> {
         if all.iter().any(|former| hash(self.terms_of(former.subject)) != former.after) {
             return Err(TOO_LATE);
         }
+        if all.iter().any(|former| self.would_cut_off_more(former, &all, last_index)) {
+            return Err(TOO_LATE);
+        }
+
+        // A new account without terms has no record that would show a change since.
+        for user in self.accounts_made_by(index) {
+            let subject = Subject::Member(user.id);
+            let is_recorded = all.iter().any(|former| former.subject == subject);
+            if !is_recorded && !self.terms_of(subject).as_ref().is_some_and(is_bare_account) {
+                return Err(TOO_LATE);
+            }
+            self.delete_imported(user)?;
+        }
         for former in all {
             self.restore_terms(former)?;
         }
@@ -46,6 +58,33 @@ impl Applier<'_> {
         entry.undone_until = Some(last_index.min(self.stamp.index));
         keys::UNDOABLE_ENTRY.put(self.store, index, &entry);
         Ok(Outcome::Done)
+    }
+
+    /// Whether a member's former terms have an end that a later sale or booking lies beyond.
+    fn would_cut_off_more(
+        &self,
+        former: &FormerTerms,
+        all: &[FormerTerms],
+        last_index: u64,
+    ) -> bool {
+        let (Subject::Member(id), Some(SubjectTerms::Member { dates, .. })) =
+            (former.subject, &former.before)
+        else {
+            return false;
+        };
+        let Some(end) = dates.final_end().filter(|end| self.end_of_membership(id) != Some(*end))
+        else {
+            return false;
+        };
+
+        let passes = query::leaving::passes_from(self.store, id, end.date);
+        let bookings = query::leaving::bookings_from(self.view(), id, end.date);
+        let desks = query::leaving::assignments_from(self.store, id, end.date);
+        let is_restored = |desk| all.iter().any(|other| other.subject == Subject::Desk(desk));
+
+        passes.iter().any(|pass| index_of(pass.id.number()) > last_index)
+            || bookings.iter().any(|booking| index_of(booking.id.number()) > last_index)
+            || desks.iter().any(|(desk, _)| !is_restored(desk.id))
     }
 
     /// Whether the entry at `index` is part of a change that the caller has made and undone.
@@ -59,14 +98,8 @@ impl Applier<'_> {
             (Subject::Member(id), Some(SubjectTerms::Member { dates, is_manager })) => {
                 self.restore_member(id, dates, is_manager)?;
             }
-            // An account that an import has made stays, without terms of its own.
-            (Subject::Member(id), _) => {
-                let mut dates = self.dates_of(&self.account(id)?);
-                dates.plans = Timeline::new(Status::Without);
-                dates.teams = Timeline::new(Status::Without);
-                dates.pauses = Added(None);
-                self.restore_member(id, dates, false)?;
-            }
+            // The import has made this account, which is deleted by now.
+            (Subject::Member(_), _) => {}
             (Subject::LastChange(id), Some(SubjectTerms::LastChange(last))) => {
                 keys::LAST_MEMBERSHIP_CHANGE.put(self.store, id, &last);
             }
