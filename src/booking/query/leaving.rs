@@ -1,8 +1,9 @@
 //! What the end of a membership affects, for its preview and for the command itself.
 
+use crate::model::accounts::account::User;
 use crate::model::bookings::booking::Booking;
 use crate::model::bookings::series::record::Series;
-use crate::model::memberships::dates::LastChange;
+use crate::model::memberships::dates::{CutOff, LastChange, MembershipDates};
 use crate::model::memberships::pass::Pass;
 use crate::model::memberships::timeline::Period;
 use crate::model::spaces::layout::Desk;
@@ -93,4 +94,16 @@ pub fn last_change(store: &dyn Store, user: UserId) -> Option<LastChange> {
 pub fn undone_endings(store: &dyn Store, user: UserId, index: u64) -> Vec<u64> {
     let undone = keys::UNDONE_ENDINGS.get(store, user).filter(|(undo, _)| *undo == index);
     undone.map(|(_, endings)| endings).unwrap_or_default()
+}
+
+/// The terms that the end in these `dates` of a member has cut off.
+pub(crate) fn cut_off(store: &dyn Store, user: UserId, dates: &MembershipDates) -> Option<CutOff> {
+    let end = dates.final_end()?.date;
+    keys::CUT_OFF.get(store, user).filter(|cut_off| cut_off.end == end)
+}
+
+/// For a member who ends with their team: the last day for which they had given notice before.
+#[must_use]
+pub fn own_last_day(store: &dyn Store, user: &User) -> Option<LocalDate> {
+    cut_off(store, user.id, user.dates.as_deref()?)?.own_last_day
 }

@@ -316,3 +316,5 @@ pub const ENDS_DELETED_TEAMS_EARLY: Gate = Gate(11);
 pub const IMPORTS_WHOLE_TIMELINES: Gate = Gate(11);
 /// Whether an invitation that was made without a mail server can be repeated once there is one.
 pub const REPEATS_UNSENT_INVITATIONS: Gate = Gate(11);
+/// Whether the terms that an end cuts off outlast other changes of the member.
+pub const KEEPS_CUT_OFF_TERMS: Gate = Gate(11);

@@ -418,3 +418,54 @@ async fn an_undo_does_not_bring_an_end_back_over_a_later_sale() {
         assert_eq!(club.lines("04").await, before);
     }
 }
+
+#[tokio::test]
+async fn a_withdrawn_end_gives_later_plans_and_pauses_back_after_another_change() {
+    let club = with_flex().await;
+    let pause = async |from: &str, until: &str| {
+        let body = json!({"from": from, "until": until});
+        succeeded(club.admin_post("users/anna@example.com/membership/pause", &body).await);
+    };
+    club.set("anna", json!({"plan": "Lite", "plan_from": "2026-05-01"})).await;
+    pause("2026-06-01", "2026-07-31").await;
+    succeeded(club.end("anna", "04-30", true).await);
+    pause("2026-03-02", "2026-03-05").await;
+
+    withdraw(&mut admin(&club.app).await, &club).await;
+    assert_eq!(plans(&club).await, "Flex Flex Lite - - Lite");
+}
+
+#[tokio::test]
+async fn a_members_own_notice_outlasts_the_end_of_their_team() {
+    let club = with_flex().await;
+    club.team(&["anna"], &[]).await;
+    succeeded(club.end("anna", "05-31", true).await);
+    let end_team = async |until: &str| {
+        succeeded(club.admin_post("teams/Acme/end", &json!({"until": until})).await);
+    };
+
+    end_team("2026-03-31").await;
+    end_team("2026-04-30").await;
+    assert_eq!(plans(&club).await, "Flex Flex - - - -");
+
+    let mut root = admin(&club.app).await;
+    let team = format!("/admin/teams/{}", id_of(&club, "teams/Acme").await);
+    let keep = root.open(&team).await.form(&format!("{team}/keep"));
+    root.save(&keep).await;
+    assert_eq!(plans(&club).await, "Flex Flex Flex - - -");
+
+    end_team("2026-03-31").await;
+    end_team("2026-07-31").await;
+    assert_eq!(plans(&club).await, "Flex Flex Flex - - -");
+}
+
+#[tokio::test]
+async fn somebody_who_moves_from_a_team_to_a_plan_stays_when_the_team_ends() {
+    let club = with_flex().await;
+    club.team(&["anna"], &[]).await;
+    let change = json!({"team_until": "2026-03-31", "plan": "Lite", "plan_from": "2026-04-01"});
+    club.set("anna", change).await;
+
+    succeeded(club.admin_post("teams/Acme/end", &json!({"until": "2026-03-31"})).await);
+    assert_eq!(plans(&club).await, "Flex Lite Lite Lite Lite Lite");
+}

@@ -87,14 +87,20 @@ impl Applier<'_> {
             last.endings.remove(0);
         }
         keys::LAST_MEMBERSHIP_CHANGE.put(self.store, id, &last);
+        self.keep_cut_off(user, &present, end.date, &last);
         Ok(())
     }
 
     /// A member's dates and desks as they were before their membership got its last day.
     fn before_ending(&self, user: &User, present: &MembershipDates) -> LastChange {
         let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, user.id);
-        let last = last.filter(|last| !last.endings.is_empty());
-        last.unwrap_or_else(|| self.without_end(user, present))
+        if let Some(last) = last.filter(|last| !last.endings.is_empty()) {
+            return last;
+        }
+
+        let mut last = self.without_end(user, present);
+        self.add_cut_off(user, present, &mut last);
+        last
     }
 
     /// A member's dates and desks without the end of their membership. A team or a desk with the
@@ -255,6 +261,9 @@ impl Applier<'_> {
         dates.teams.end_at_once(end, Status::Without);
         self.store_dates(user, dates, self.month());
 
+        if self.is_enabled(gate::KEEPS_CUT_OFF_TERMS) {
+            keys::CUT_OFF.delete(self.store, user.id);
+        }
         for pass in keys::LOST_PASS.all_of(self.store, user.id) {
             keys::LOST_PASS.delete(self.store, (user.id, pass.id));
         }

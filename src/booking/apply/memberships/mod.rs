@@ -3,6 +3,7 @@
 mod assignment_dates;
 mod assignments;
 mod charging;
+mod cut_off;
 mod date_events;
 mod dates;
 mod ending;

@@ -59,6 +59,17 @@ pub struct LastChange {
     pub endings: Vec<u64>,
 }
 
+/// The terms that the end of a membership has cut off. Unlike the [`LastChange`], it outlasts other
+/// changes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct CutOff {
+    /// The first day after the membership. The record counts only while that is still so.
+    pub(crate) end: LocalDate,
+    pub(crate) terms: LastChange,
+    /// The last day that this end has replaced, unless that was the last day of their team.
+    pub(crate) own_last_day: Option<LocalDate>,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LostAssignment {
     pub(crate) desk: DeskId,

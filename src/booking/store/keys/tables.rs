@@ -31,7 +31,7 @@ use crate::model::meetings::visitor::Visitor;
 use crate::model::memberships::assignment::Assignment;
 use crate::model::memberships::charges::{DayCharges, Quantities};
 use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::dates::LastChange;
+use crate::model::memberships::dates::{CutOff, LastChange};
 use crate::model::memberships::pass::Pass;
 use crate::model::memberships::plan::MembershipPlan;
 use crate::model::memberships::saved::{SavedChange, SavedDay};
@@ -216,6 +216,8 @@ pub(crate) const LEFT_TEAMS: Table<(Month, UserId), Vec<(TeamId, Instant)>> = Ta
 pub(crate) const LAST_MEMBERSHIP_CHANGE: Table<UserId, LastChange> = Table::new(0x42);
 /// The log index of a member's last Undo of an ending, and those of the endings.
 pub(crate) const UNDONE_ENDINGS: Table<UserId, (u64, Vec<u64>)> = Table::new(0x49);
+/// From format 11.
+pub(crate) const CUT_OFF: Table<UserId, CutOff> = Table::new(0x52);
 /// The passes that the end of a membership has taken back, for its Undo.
 pub(crate) const LOST_PASS: Table<(UserId, PassId), Pass> = Table::new(0x4a);
 /// The owners that an archived desk was to have, for when it is restored.

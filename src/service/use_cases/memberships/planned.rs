@@ -4,7 +4,6 @@ use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::timeline::{Status, Timeline};
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::gate;
 
 use super::dates::RequestedDates;
 use super::periods::assignment_to;
@@ -44,12 +43,8 @@ impl Service {
             Planned::Pause(day) => {
                 self.resume_membership(admin, write, name, day, None).await?;
             }
-            Planned::End if self.is_enabled(gate::HAS_PAUSES) => {
-                self.withdraw_end(admin, write, name, None).await?;
-            }
-            // Format 10 can take an end back only while it is the last change.
             Planned::End => {
-                self.undo_membership_change(admin, write, name, None).await?;
+                self.withdraw_end(admin, write, name, None).await?;
             }
         }
         Ok(())

@@ -16,7 +16,6 @@ use mesto_booking::{Command, query};
 use super::balances::today_for;
 use super::dates::RequestedDates;
 use super::leaving::MembershipEnd;
-use super::planned::Planned;
 use super::team_members::people_of;
 use super::teams::{MembershipRequest, TeamRequest};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
@@ -103,7 +102,7 @@ impl Service {
             let id = user.id.to_string();
             let write = write.step(user.id);
             if user.membership_until() == period.until {
-                self.withdraw(admin, &write, &id, Planned::End).await?;
+                self.withdraw_end_with_team(admin, &write, &user).await?;
                 continue;
             }
 
@@ -121,6 +120,25 @@ impl Service {
 
         let change = TeamChange { until: Added(Some(None)), ..TeamChange::default() };
         self.save_team(admin, write, Some(name), &TeamRequest { change, zones: None }, None).await
+    }
+
+    /// Lets a member stay, or leave on the day for which they had given notice themselves.
+    async fn withdraw_end_with_team(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        user: &User,
+    ) -> Result<(), Failure> {
+        let id = user.id.to_string();
+        let own = self.read_local(|view| query::leaving::own_last_day(view.store, user))?.value;
+
+        if let Some(until) = own {
+            let end = MembershipEnd { until, cancel_bookings: false, expected_version: None };
+            self.end_membership(admin, write, &id, end).await?;
+        } else {
+            self.withdraw_end(admin, write, &id, None).await?;
+        }
+        Ok(())
     }
 
     async fn end_for(
@@ -200,14 +218,23 @@ fn leaver(view: &ReadView<'_>, team: &Team, user: &User, end: TeamEnd) -> Option
     }
 
     let joins_later = period.from > Some(end.until.max(today));
-    let has_next_team = span.end.is_some_and(|day| dates.teams.on(day.date).id().is_some());
-    if has_next_team && period.ends_before(end.until) {
+    let has_next_terms = span.end.is_some_and(|day| {
+        let mut plans = dates.plans.steps().iter().filter(|step| step.status.id().is_some());
+        dates.teams.on(day.date).id().is_some() || plans.any(|step| step.day.date == day.date)
+    });
+    if has_next_terms && period.ends_before(end.until) {
         return None;
     }
 
+    // A later last day of the team does not outlast a member's own notice.
+    let ends_with_team = user.membership_until().is_some() && period.until == former_last_day;
+    let own_last_day = query::leaving::own_last_day(view.store, user);
+    let last_day =
+        own_last_day.filter(|own| ends_with_team && *own < end.until).unwrap_or(end.until);
+
     // Nobody can leave before the day on which they came.
-    let last_day = period.from.map_or(end.until, |first| first.max(end.until));
-    let is_ended = end.end_members && !joins_later && !has_next_team;
+    let last_day = period.from.map_or(last_day, |first| first.max(last_day));
+    let is_ended = end.end_members && !joins_later && !has_next_terms;
     Some(Leaver { user: user.id, period, last_day: is_ended.then_some(last_day) })
 }
 
