@@ -469,3 +469,34 @@ async fn somebody_who_moves_from_a_team_to_a_plan_stays_when_the_team_ends() {
     succeeded(club.admin_post("teams/Acme/end", &json!({"until": "2026-03-31"})).await);
     assert_eq!(plans(&club).await, "Flex Lite Lite Lite Lite Lite");
 }
+
+#[tokio::test]
+async fn a_desk_without_a_last_day_is_kept_only_until_its_next_owner() {
+    let club = with_flex().await;
+    club.set_desk(
+        &club.desk,
+        json!({"assigned_to": email("anna"), "assigned_until": "2026-03-31"}),
+    )
+    .await;
+    club.set_desk(
+        &club.desk,
+        json!({"assigned_to": email("boris"), "assigned_from": "2026-05-01"}),
+    )
+    .await;
+    succeeded(club.end("anna", "06-30", true).await);
+
+    let mut root = admin(&club.app).await;
+    change(&mut root, &club, "desk", &[("desk", &club.desk), ("assigned_from", "2026-03-20")])
+        .await;
+    assert_eq!(club.lines_with("04", "desk").await, ["anna assigned_desk 1 ..04-30 D"]);
+    assert_eq!(club.lines_with("05", "desk").await, ["boris assigned_desk 1 05-01.. D"]);
+}
+
+#[tokio::test]
+async fn a_last_day_alone_is_reviewed_too() {
+    let club = with_flex().await;
+    let mut root = admin(&club.app).await;
+    let path = page_of(&club, "anna").await;
+    let details = root.open(&format!("{path}?tab=details")).await.form_with(&path, "phone");
+    assert!(root.submit(&details.fill("plan_until", "2026-03-31")).await.is_review());
+}

@@ -163,9 +163,9 @@ async fn suspend_and_end(
             let heading = Heading::new(Section::Users, with_name("person-suspend-and-end"));
             review::page(admin_ctx, form, heading, &review).await
         }
-        Reviewed::Saved { undo, .. } => {
-            let notice = Notice::new(with_name("person-suspended-and-ended"));
-            Ok(review::with_undo(notice, undo).back(ctx, &path(user)))
+        // An Undo would bring the fees back, but not the access.
+        Reviewed::Saved { .. } => {
+            Ok(Notice::new(with_name("person-suspended-and-ended")).back(ctx, &path(user)))
         }
     }
 }

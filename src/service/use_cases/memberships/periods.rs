@@ -5,10 +5,11 @@
 
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::query;
 use mesto_booking::query::terms::{MemberTimeline, Term};
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::ids::{DeskId, UserId};
 use mesto_booking::values::month::Month;
 
 use super::assignments::{AssignmentRequest, NewOwner};
@@ -85,7 +86,17 @@ impl Present {
         (until != Some(last_day)).then_some(until)
     }
 
-    pub(super) fn terms_at(&self, desk: DeskId) -> Vec<Term<DeskId>> {
+    /// The member's assignments of a desk, and the present and later ones of others.
+    fn owners_of(&self, view: &ReadView<'_>, desk: DeskId) -> Vec<Term<UserId>> {
+        let own = self.terms_at(desk).into_iter().map(|term| (self.user.id, term.period));
+        let mut others =
+            query::desk(view.store, desk).map(|it| it.assignments()).unwrap_or_default();
+        others.retain(|(owner, _)| *owner != self.user.id);
+
+        own.chain(others).map(|(id, period)| Term { id, name: String::new(), period }).collect()
+    }
+
+    fn terms_at(&self, desk: DeskId) -> Vec<Term<DeskId>> {
         self.timeline.desks.iter().filter(|term| term.id == desk).cloned().collect()
     }
 }
@@ -147,11 +158,19 @@ impl Service {
     ) -> Result<(), Failure> {
         if let NewOwner::User(name) = &request.owner
             && self.is_enabled(gate::HAS_MEMBERSHIP_DATES)
-            // An unknown owner is refused below, at its field.
-            && let Ok(present) = self.read_as_admin(admin, |view| Present::of(view, name)).await?.value
         {
-            let terms = present.terms_at(desk);
-            request.dates = present.dates_for(Some(desk), &terms, request.dates, write.terms_start);
+            let dated = self.read_as_admin(admin, |view| {
+                let present = Present::of(view, name).ok()?;
+                let owners = present.owners_of(view, desk);
+                Some(present.dates_for(
+                    Some(present.user.id),
+                    &owners,
+                    request.dates,
+                    write.terms_start,
+                ))
+            });
+            // An unknown owner is refused below, at its field.
+            request.dates = dated.await?.value.unwrap_or(request.dates);
         }
 
         self.assign_desk(admin, write, desk, &request).await?;

@@ -61,12 +61,10 @@ impl Fields<'_> {
 
         let running = self.running(&timeline.teams);
         let chosen = self.value("team", running.map(|term| term.id));
-        let manages = self.values.all("manages_team").last().is_some_and(|value| value == "yes");
 
         html! {
             (self.show(Field::select("team", self.t("team"), options, &chosen)))
             (self.period("team_", running.is_some()))
-            (self.show(Field::checkbox("manages_team", self.t("team-manages"), manages)))
         }
     }
 

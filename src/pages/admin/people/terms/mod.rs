@@ -74,9 +74,10 @@ impl Action {
 
     /// The action of a form that is sent to the member's own path, if it changes terms.
     pub(super) fn of_fields(form: &Form) -> Option<Self> {
-        if form.has("plan") || form.has("next_plan/from") {
+        let has_any = |names: [&str; 4]| names.into_iter().any(|name| form.has(name));
+        if has_any(["plan", "plan_from", "plan_until", "next_plan/from"]) {
             Some(Self::Plan)
-        } else if form.has("team") || form.has("next_team/from") {
+        } else if has_any(["team", "team_from", "team_until", "next_team/from"]) {
             Some(Self::Team)
         } else {
             None

@@ -68,7 +68,6 @@ team-all-members = Alle Mitglieder des Teams
 team-add = Zum Team hinzufügen
 team-no-team = Kein Team
 team-manager = Teamleitung
-team-manages = Verwaltet das Team
 team-make-manager = Zur Teamleitung machen
 team-unmake-manager = Teamleitung beenden
 team-remove = Entfernen

@@ -68,7 +68,6 @@ team-all-members = All members of the team
 team-add = Add to team
 team-no-team = No team
 team-manager = Manager
-team-manages = Manages the team
 team-make-manager = Make manager
 team-unmake-manager = End manager role
 team-remove = Remove

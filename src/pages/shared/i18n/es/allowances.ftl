@@ -68,7 +68,6 @@ team-all-members = Todos los miembros del equipo
 team-add = Añadir al equipo
 team-no-team = Sin equipo
 team-manager = Responsable
-team-manages = Gestiona el equipo
 team-make-manager = Nombrar responsable
 team-unmake-manager = Quitar como responsable
 team-remove = Quitar

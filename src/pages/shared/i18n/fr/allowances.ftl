@@ -68,7 +68,6 @@ team-all-members = Tous les membres de l’équipe
 team-add = Ajouter à l’équipe
 team-no-team = Aucune équipe
 team-manager = Responsable
-team-manages = Gère l’équipe
 team-make-manager = Nommer responsable
 team-unmake-manager = Retirer le rôle
 team-remove = Retirer

@@ -69,7 +69,6 @@ team-all-members = Все участники команды
 team-add = Добавить в команду
 team-no-team = Без команды
 team-manager = Руководитель
-team-manages = Управляет командой
 team-make-manager = Сделать руководителем
 team-unmake-manager = Снять с руководства
 team-remove = Убрать
