@@ -123,3 +123,25 @@ async fn invitations_from_before_email_was_set_up_are_sent_again_once() {
     assert_eq!(club.emails().await.len(), 1);
     assert!(invite_all(&mut root).await.contains("Invitations sent: 0. Already invited: 1."));
 }
+
+#[tokio::test]
+async fn a_day_of_joining_rewrites_no_past_and_refuses_no_row() {
+    let club = after_upgrade().await;
+    let before = statements(&club).await;
+    let anna = "Email,Plan,Joined\nanna@example.com,Flex,2026-03-01\n";
+    succeeded(send(&club.app, OPERATOR, "members", anna.as_bytes()).await);
+    assert_eq!(statements(&club).await, before);
+
+    succeeded(club.close("03").await);
+    let carl = anna.replace("anna", "carl");
+    succeeded(send(&club.app, OPERATOR, "members", carl.as_bytes()).await);
+    assert_eq!(club.lines_with("04", "carl plan ").await, ["carl plan 1 04-01.."]);
+}
+
+#[tokio::test]
+async fn a_cancelled_administrator_gets_no_account() {
+    let club = Club::new(&[]).await;
+    let file = "Email,Role,Status,End date\nx@example.com,admin,cancelled,2026-01-31\n";
+    let report = succeeded(send(&club.app, OPERATOR, "members", file.as_bytes()).await);
+    assert_eq!([&report["created"], &report["refused"]], [0, 1]);
+}

@@ -7,6 +7,7 @@ use mesto_booking::model::imports::{
 use mesto_booking::model::memberships::dates::MembershipDates;
 use mesto_booking::model::memberships::timeline::{DayStart, Period, PeriodChange, Timeline};
 use mesto_booking::model::refusal::Invalid;
+use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::rules::memberships::implied_dates;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::Added;
@@ -68,11 +69,42 @@ impl RowDates {
             None => None,
         };
 
+        let start = date(Field::StartDate, written.start)?;
+
         let today = today_for(view, id);
         let mut dates = Self { zone, today, plan, team, last_day, has_unused_start: false };
+        if let Some(start) = start
+            && dates.plan.from.is_none()
+        {
+            dates.plan.from = dates.first_day_of_plan(view, start, user.as_ref());
+        }
+
         dates.check_order()?;
         dates.fit_to_account(view, member, user.as_ref());
         Ok(dates)
+    }
+
+    /// The first day that the day of joining gives a plan. It says less than a `plan_from`, so it
+    /// neither rewrites the past of an account from an earlier month, nor gets a row refused.
+    fn first_day_of_plan(
+        &self,
+        view: &ReadView<'_>,
+        joined: LocalDate,
+        user: Option<&User>,
+    ) -> Option<LocalDate> {
+        let current = Month::of(self.today);
+        if let Some(user) = user.filter(|user| user.first_month() < current) {
+            let stored = implied_dates::dates_of(view.judged(), user, current);
+            let is_stored = begins_on(&stored.plans, joined) || begins_on(&stored.teams, joined);
+            return (is_stored || joined >= self.today).then_some(joined);
+        }
+
+        let first_open = ClosedMonths::get(view.store).first_open().dates().next();
+        let has_ended_before = self.last_day.is_some_and(|(_, last)| Some(last) < first_open);
+        if is_long_ago(joined, self.today) || has_ended_before {
+            return Some(joined);
+        }
+        Some(joined).max(first_open)
     }
 
     /// Checks that nothing ends before it starts. The end of a membership would otherwise drop the

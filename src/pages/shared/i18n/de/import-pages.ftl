@@ -164,3 +164,4 @@ import-plans-create = Tarife anlegen
 import-row-membership-ended = Diese Mitgliedschaft ist beendet. Um sie neu zu beginnen, geben Sie dem Tarif einen ersten Tag
 import-row-month-closed = Dieses Datum liegt in einem abgeschlossenen Monat
 import-undo-why = Rückgängig nimmt Tarife, Teams und Zeiträume zurück und löscht die neuen Konten. Andere Angaben bestehender Mitglieder bleiben.
+import-field-start-date = Startdatum

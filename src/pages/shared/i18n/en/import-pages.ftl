@@ -164,3 +164,4 @@ import-plans-create = Create the plans
 import-row-membership-ended = This membership has ended. To begin it again, give the plan a first day
 import-row-month-closed = This date is in a closed month
 import-undo-why = Undo takes back the plans, teams and dates, and deletes the new accounts. Other details of existing members stay.
+import-field-start-date = Start date

@@ -164,3 +164,4 @@ import-plans-create = Crear los planes
 import-row-membership-ended = Esta membresía ha terminado. Para reanudarla, indique el primer día del plan
 import-row-month-closed = Esta fecha está en un mes cerrado
 import-undo-why = Deshacer retira los planes, equipos y fechas, y elimina las cuentas nuevas. Los demás datos de los miembros existentes se mantienen.
+import-field-start-date = Fecha de inicio

@@ -164,3 +164,4 @@ import-plans-create = Créer les formules
 import-row-membership-ended = Cette adhésion a pris fin. Pour la reprendre, indiquez le premier jour de la formule
 import-row-month-closed = Cette date tombe dans un mois clôturé
 import-undo-why = L’annulation retire les formules, les équipes et les dates, et supprime les nouveaux comptes. Les autres informations des membres existants sont conservées.
+import-field-start-date = Date de début

@@ -13,6 +13,8 @@ const LISTS: [Field; 4] = [Field::Absences, Field::LaterPlans, Field::LaterTeams
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MemberDates {
     pub plan_from: Option<Moment>,
+    /// The day of joining, for a row that has no `plan_from`.
+    pub start: Option<Moment>,
     pub plan_until: Option<Moment>,
     pub team_from: Option<Moment>,
     pub team_until: Option<Moment>,
@@ -98,6 +100,7 @@ impl Values<'_> {
 
         Ok(MemberDates {
             plan_from: day(Field::PlanFrom)?,
+            start: day(Field::StartDate)?,
             plan_until: day(Field::PlanUntil)?,
             team_from: day(Field::TeamFrom)?,
             team_until: day(Field::TeamUntil)?,

@@ -78,6 +78,7 @@ impl FileKind {
                 Role,
                 Plan,
                 PlanFrom,
+                StartDate,
                 PlanUntil,
                 Team,
                 TeamFrom,
@@ -123,6 +124,8 @@ pub enum Field {
     PlanUntil,
     TeamFrom,
     TeamUntil,
+    /// The day on which somebody joined. Their present plan may have begun later.
+    StartDate,
     /// The last day of the membership.
     MembershipUntil,
     /// The same, in a row that has no other.
@@ -184,6 +187,7 @@ impl Field {
             Self::Phone => "phone",
             Self::Team => "team",
             Self::PlanFrom => "plan_from",
+            Self::StartDate => "start_date",
             Self::PlanUntil => "plan_until",
             Self::TeamFrom => "team_from",
             Self::TeamUntil => "team_until",

@@ -253,9 +253,13 @@ impl Values<'_> {
             }
         }
 
-        // The last day says when a cancelled membership ends, which may be months ahead.
+        // The last day says when a cancelled membership ends, which may be months ahead. A staff
+        // role would outlast it.
+        let role = self.keyword(Field::Role, &ROLES, "is not member, front_desk or admin")?;
+        let is_staff = role.is_some_and(|role| role != RoleKind::Member);
         let dates = Box::new(self.member_dates(spelling)?);
-        let is_dated_end = dates.membership_until.is_some() && statuses::is_only_ended(self);
+        let is_dated_end =
+            !is_staff && dates.membership_until.is_some() && statuses::is_only_ended(self);
 
         Ok(MemberValues {
             dates,
@@ -265,7 +269,7 @@ impl Values<'_> {
             is_inactive: self.is_active()? == Some(false) && !is_dated_end,
             email: self.required(Field::Email)?,
             name: self.name(),
-            role: self.keyword(Field::Role, &ROLES, "is not member, front_desk or admin")?,
+            role,
             plan: self.text(Field::Plan),
             space: self.text(Field::Space),
         })

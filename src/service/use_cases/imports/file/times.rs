@@ -30,8 +30,9 @@ const FIELDS: [Field; 7] = [
 ];
 
 /// The fields that hold the dates of a membership.
-const MEMBERSHIP_FIELDS: [Field; 6] = [
+const MEMBERSHIP_FIELDS: [Field; 7] = [
     Field::PlanFrom,
+    Field::StartDate,
     Field::PlanUntil,
     Field::TeamFrom,
     Field::TeamUntil,

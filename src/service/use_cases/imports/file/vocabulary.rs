@@ -43,14 +43,16 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "team teamname команда equipo equipe",
             "company companyname компания firma unternehmen empresa entreprise societe",
         ),
-        // The headers that name what starts come first: a plain "Start date" may be an employment's.
         Field::PlanFrom => (
             "planfrom planstart planstartdate planstarts firstdayoftheplan тарифс началотарифа \
              tarifab tarifbeginn plandesde iniciodelplan formuleapartirdu debutdelaformule",
             "membershipstart membershipstartdate contractstart contractstartdate началодоговора \
              vertragsbeginn iniciodelcontrato debutducontrat \
-             subscriptionstart subscriptionstartdate \
-             startdate startsat startson starts start begindate \
+             subscriptionstart subscriptionstartdate",
+        ),
+        Field::StartDate => (
+            "startdate",
+            "startsat startson starts start begindate \
              датаначала начало startdatum anfangsdatum beginn \
              fechadeinicio fechainicio inicio datededebut datedebut debut \
              membersince joindate joinedon joinedat datejoined joined \
