@@ -26,6 +26,7 @@ const PENDING_WORK: u8 = 4;
 const REMINDER: u8 = 5;
 const REMINDED: u8 = 6;
 const SWEEP_REPLIES: u8 = 32;
+const FORMER_TERMS_EXPIRE: u8 = 57;
 const REQUEST_EXPIRES: u8 = 48;
 
 /// The timers, as their keys say: due, kind, id.
@@ -111,7 +112,7 @@ impl Timers {
             wanted.extend(held.map(|until_ms| (until_ms, HOLD_EXPIRES, wait.id.number())));
         }
         // These have audits of their own, or belong to no record.
-        let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES];
+        let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES, FORMER_TERMS_EXPIRE];
         let others =
             [&others[..], &charges::TIMERS, &charges::EXPIRIES, &meetings::TIMERS].concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
