@@ -40,7 +40,7 @@ mod rooms;
 mod running;
 mod series;
 mod sessions;
-mod setup;
+pub(crate) mod setup;
 mod setup_choices;
 mod sheet;
 mod space_times;

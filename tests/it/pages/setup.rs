@@ -11,7 +11,7 @@ use super::{
 use crate::api::fixture::{Fixture, OPERATOR, Response, get, post};
 
 /// Sends a form as a browser sends one with files.
-pub(super) async fn upload(
+pub(crate) async fn upload(
     browser: &mut Browser<'_>,
     form: &Form,
     file: Option<(&str, &str)>,

@@ -230,7 +230,7 @@ async fn the_page_warns_when_an_unverified_account_gets_a_role() {
     let carl = app.member(CARL).await;
     let carl = app.succeeds(get("/api/v1/me").token(&carl)).await;
     let path = format!("/admin/users/{}", id(&carl));
-    let form = root.open(&path).await.form_with(&path, "role");
+    let form = root.open(&format!("{path}?tab=details")).await.form_with(&path, "role");
     let changed = root.submit(&form.fill("role", "admin")).await;
     let page = root.follow(&changed).await;
     assert!(page.text.contains("is not verified"));

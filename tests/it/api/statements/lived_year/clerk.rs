@@ -14,6 +14,9 @@ use crate::api::club::{Club, email};
 use crate::api::fixture::Response;
 use crate::pages::browser::{Browser, Form};
 use crate::pages::review::undo_of;
+use crate::pages::setup::upload;
+
+const IMPORT: &str = "/admin/imports/members";
 
 /// A payer's id and a month.
 type Place = (String, String);
@@ -74,16 +77,34 @@ impl<'a> Clerk<'a> {
         }
 
         let saved = self.browser.confirm(&review).await;
-        let after = self.state().await;
-        let real = difference(&before, &after);
-        assert_eq!(self.shown_difference(&review), real, "{}", review.text);
-        let cancelled = &before.active_bookings - &after.active_bookings;
-        assert_eq!(shown_cancellations(&review), cancelled);
-
         let undo = undo_of(&mut self.browser, &saved).await;
-        self.browser.submit(&undo).await;
+        self.check(&before, &review, &undo).await
+    }
+
+    /// As [`Self::try_out`], for an import of members.
+    pub(super) async fn try_import(&mut self, file: &str) -> bool {
+        eprintln!("{file}");
+        let before = self.state().await;
+        let form = self.browser.open(IMPORT).await.form(IMPORT);
+        let review = upload(&mut self.browser, &form, Some(("file", file))).await;
+        assert!(self.state().await == before, "a line has changed unshown");
+
+        let confirmation = review.form(IMPORT).fill("confirm", "yes");
+        let result = upload(&mut self.browser, &confirmation, None).await;
+        self.check(&before, &review, &result.form("/admin/undo")).await
+    }
+
+    /// Compares a saved change with its review, and undoes it. Returns whether it changed a line.
+    async fn check(&mut self, before: &State, review: &Response, undo: &Form) -> bool {
+        let after = self.state().await;
+        let real = difference(before, &after);
+        assert_eq!(self.shown_difference(review), real, "{}", review.text);
+        let cancelled = &before.active_bookings - &after.active_bookings;
+        assert_eq!(shown_cancellations(review), cancelled);
+
+        self.browser.submit(undo).await;
         let undone = self.state().await;
-        assert_eq!(difference(&before, &undone), Difference::new(), "Undo leaves a change");
+        assert_eq!(difference(before, &undone), Difference::new(), "Undo leaves a change");
         assert_eq!(undone.active_bookings, before.active_bookings);
         !real.is_empty()
     }

@@ -11,8 +11,8 @@ use super::office::Office;
 use crate::pages::browser::Form;
 
 /// The kinds of change that the year's facts do not have.
-pub(super) const TRIALS: [&str; 8] =
-    ["pause", "renewal", "many", "allowances", "default plan", "team", "company", "end"];
+pub(super) const TRIALS: [&str; 9] =
+    ["pause", "renewal", "many", "allowances", "default plan", "team", "company", "end", "import"];
 
 impl Office<'_> {
     async fn clerk(&self, today: Date) -> Clerk<'_> {
@@ -60,13 +60,26 @@ impl Office<'_> {
         let mut changed = BTreeSet::new();
 
         for kind in TRIALS {
-            if let Some(form) = self.trial(&mut clerk, kind, rng).await
-                && clerk.try_out(&form).await
-            {
-                changed.insert(kind);
-            }
+            let has_changed = if kind == "import" {
+                clerk.try_import(&self.file_of_members(rng)).await
+            } else if let Some(form) = self.trial(&mut clerk, kind, rng).await {
+                clerk.try_out(&form).await
+            } else {
+                false
+            };
+            changed.extend(has_changed.then_some(kind));
         }
         changed
+    }
+
+    /// Gives every member some plan from some day of this month.
+    fn file_of_members(&self, rng: &mut Rng) -> String {
+        let mut file = "Email,Plan,Contract start\n".to_owned();
+        for member in 0..MEMBERS {
+            let day = self.today.first_of_month() + rng.below(28).cast_signed().days();
+            file += &format!("member{member}@example.com,{},{day}\n", rng.pick(&PLANS).code);
+        }
+        file
     }
 
     async fn trial(&self, clerk: &mut Clerk<'_>, kind: &str, rng: &mut Rng) -> Option<Form> {
