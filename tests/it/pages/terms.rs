@@ -251,6 +251,27 @@ async fn a_plan_for_many_shows_what_it_replaces_and_whom_it_leaves_out() {
 }
 
 #[tokio::test]
+async fn a_plan_for_many_brings_back_nobody_who_has_given_notice() {
+    let club = with_flex().await;
+    succeeded(club.end("anna", "04-30", false).await);
+    let users = [club.id_of("anna").await, club.id_of("boris").await];
+    let users = users.map(|id| id.as_str().expect("an id").to_owned()).join(" ");
+
+    let mut root = admin(&club.app).await;
+    let table = root.open("/admin/users").await.forms("/admin/users").pop().expect("the table");
+    let table = table.fill("users", &users).fill("plan", "Lite").fill("plan_from", "2026-05-01");
+    let review = root.submit(&table).await;
+    assert!(review.words().contains("last day of the membership is Thu, 30 Apr"));
+    root.confirm(&review).await;
+    assert_eq!(plans(&club).await, "Flex Flex - - - -");
+
+    // On her own page it is allowed, and the review says what it means.
+    let plan = form(&mut root, &club, "plan", &[("plan_from", "2026-05-01")]).await;
+    let review = root.submit(&plan).await;
+    assert!(review.words().contains("its last day was set to Thu, 30 Apr"), "{}", review.words());
+}
+
+#[tokio::test]
 async fn a_plan_that_begins_later_warns_of_free_bookings_and_offers_a_default_plan() {
     let club = with_flex().await;
     let mut root = admin(&club.app).await;

@@ -13,6 +13,9 @@ use mesto_api::problem::Problem;
 use mesto_api::wire::Fields;
 use mesto_booking::model::accounts::account::{AccountDetailsChange, User};
 use mesto_booking::model::memberships::plan::MembershipPlan;
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::month::Month;
+use mesto_service::shared::write::TermsStart;
 use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::imports::invitations::{INVITATION_DAYS, InvitationReport};
 use mesto_service::use_cases::memberships::teams::MembershipRequest;
@@ -123,14 +126,24 @@ async fn set_plan(
     let locale = &ctx.locale;
     let wanted = &plan_change(form)?;
     let write = &form.write();
+    let first_day = first_day(ctx, form, write);
 
     let change = |service: Arc<Service>| async move {
         let mut refused = Vec::new();
         for user in users {
+            // A plan would bring them back, which nobody means by selecting a whole page.
+            if let Some(last) = user.membership_until().filter(|last| *last < first_day)
+                && user.is_away_on(first_day)
+            {
+                let with = [("date", locale.short_date(last).into())];
+                refused.push((user, locale.t_with("people-leaves-before", &with)));
+                continue;
+            }
+
             let id = user.id.to_string();
             match service.enter_terms(admin, &write.step(&id), &id, wanted.clone()).await {
                 Ok(_) => {}
-                Err(failure) if is_refusal(&failure) => refused.push((user, failure)),
+                Err(failure) if is_refusal(&failure) => refused.push((user, reason(ctx, &failure))),
                 Err(failure) => return Err(failure),
             }
         }
@@ -153,7 +166,7 @@ async fn set_plan(
             let text = with_refused(ctx, locale.t_with("people-plan-set", &with), refused.len());
 
             let notice = match refused.first() {
-                Some((_, failure)) if changed == 0 => Notice::refusal(reason(ctx, failure)),
+                Some((_, reason)) if changed == 0 => Notice::refusal(reason.clone()),
                 _ => Notice::new(text),
             };
             Ok(review::with_undo(notice, undo).back(ctx, PATH))
@@ -170,14 +183,27 @@ fn plan_change(form: &Form) -> Result<UserChange, Failure> {
     Ok(UserChange { plan: Some(form.optional("plan")), membership, ..UserChange::default() })
 }
 
+/// The day on which the new plan begins.
+fn first_day(ctx: &PageContext, form: &Form, write: &Write) -> LocalDate {
+    let today = ctx.service().latest_date();
+    let typed = form.text("plan_from").parse().unwrap_or(today);
+
+    match write.terms_start {
+        TermsStart::ThisMonth => typed,
+        TermsStart::NextMonth => Month::of(today).next().dates().next().unwrap_or(typed).max(typed),
+    }
+}
+
 /// The members who stay as they are, each with the reason.
-fn refusals(ctx: &PageContext, refused: &[(&User, Failure)]) -> Markup {
+fn refusals(ctx: &PageContext, refused: &[(&User, String)]) -> Markup {
+    let heading = ctx.locale.t_with("people-not-changed", &[("count", refused.len().into())]);
+
     html! {
         @if !refused.is_empty() {
             div.alert #refused {
-                strong { (ctx.locale.t_with("people-not-changed", &[("count", refused.len().into())])) }
+                strong { (heading) }
                 ul.user-text {
-                    @for (user, failure) in refused { li { (name(ctx, user)) ": " (reason(ctx, failure)) } }
+                    @for (user, reason) in refused { li { (name(ctx, user)) ": " (reason) } }
                 }
             }
         }

@@ -135,5 +135,8 @@ fn warning_in_words(locale: &Locale, warning: &Warning) -> String {
             "review-desk-without-plan",
             &[("desk", desk.clone().into()), ("date", locale.short_date(*day).into())],
         ),
+        Warning::EndRemoved(last) => {
+            locale.t_with("review-end-removed", &[("date", locale.short_date(*last).into())])
+        }
     }
 }

@@ -140,6 +140,10 @@ impl<'a> Comparison<'a> {
 
         // A gap that was there before is named only to somebody who changes this member's terms.
         change.warnings = self.gaps(&self.after, user, &after);
+        if let (Some(last), None) = (last_day(&before), last_day(&after)) {
+            change.warnings.push(Warning::EndRemoved(last));
+        }
+
         if before != after {
             change.timeline = Some(TimelineChange { before, after });
         } else if let Some(old) = old {
@@ -157,7 +161,7 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// The first days on which a member books without limits, and the desks that outlast their plan.
+    /// The first days on which a member books without limits, and desks that outlast their plan.
     fn gaps(&self, view: &ReadView<'_>, user: &User, timeline: &MemberTimeline) -> Vec<Warning> {
         // Access can only change with a step, or with next month's default plan.
         let mut days = timeline.steps().split_off(&self.today);
@@ -188,6 +192,11 @@ impl<'a> Comparison<'a> {
         }
         warnings
     }
+}
+
+/// The day after which a member does not return.
+fn last_day(timeline: &MemberTimeline) -> Option<LocalDate> {
+    timeline.absences.iter().find(|absence| absence.until.is_none())?.from?.previous()
 }
 
 fn has_team_limits(view: &ReadView<'_>, user: &User, day: LocalDate) -> bool {

@@ -59,6 +59,8 @@ pub enum Warning {
     OverLimit(Month),
     /// The desk with this label is still invoiced from a day on which the member has no plan left.
     DeskWithoutPlan(String, LocalDate),
+    /// The membership had this last day, and now has none.
+    EndRemoved(LocalDate),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

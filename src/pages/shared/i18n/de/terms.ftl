@@ -119,3 +119,5 @@ people-set-plan = Tarif „{ $plan }“ für { $count ->
     } festlegen
 limit-not-paused = An diesem Tag ist die Mitgliedschaft nicht pausiert.
 membership-paused = Ihre Mitgliedschaft pausiert von { $from } bis { $until }. Die Tage danach können Sie buchen.
+people-leaves-before = Der letzte Tag der Mitgliedschaft ist { $date }. Für eine Rückkehr ändern Sie den Tarif auf der Seite des Mitglieds.
+review-end-removed = Die Mitgliedschaft läuft weiter, obwohl als letzter Tag { $date } eingetragen war.

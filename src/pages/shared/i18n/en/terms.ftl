@@ -119,3 +119,5 @@ people-set-plan = Set the plan “{ $plan }” for { $count ->
     }
 limit-not-paused = The membership is not paused on this day.
 membership-paused = Your membership is paused from { $from } to { $until }. You can book the days after that.
+people-leaves-before = The last day of the membership is { $date }. To bring them back, change the plan on their own page.
+review-end-removed = The membership goes on, although its last day was set to { $date }.

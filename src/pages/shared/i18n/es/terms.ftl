@@ -119,3 +119,5 @@ people-set-plan = Asignar el plan «{ $plan }» a { $count ->
     }
 limit-not-paused = La membresía no está en pausa ese día.
 membership-paused = Su membresía está en pausa del { $from } al { $until }. Puede reservar los días posteriores.
+people-leaves-before = El último día de la membresía es { $date }. Para que vuelva, cambie el plan en su propia página.
+review-end-removed = La membresía continúa, aunque su último día estaba fijado: { $date }.

@@ -119,3 +119,5 @@ people-set-plan = Attribuer la formule « { $plan } » à { $count ->
     }
 limit-not-paused = L’abonnement n’est pas en pause ce jour-là.
 membership-paused = Votre abonnement est en pause du { $from } au { $until }. Vous pouvez réserver les jours suivants.
+people-leaves-before = Le dernier jour de l’adhésion est { $date }. Pour un retour, changez la formule sur la page du membre.
+review-end-removed = L’adhésion continue, alors que son dernier jour était fixé : { $date }.
