@@ -79,6 +79,12 @@ impl RowDates {
             dates.plan.from = dates.first_day_of_plan(view, start, user.as_ref());
         }
 
+        // Somebody who joins later does not use their company's allowances until then.
+        let is_in_team = user.as_ref().is_some_and(|user| user.team().is_some());
+        if member.team.is_some() && !is_in_team {
+            dates.team.from = dates.team.from.or(start.filter(|start| *start > today));
+        }
+
         dates.check_order()?;
         dates.fit_to_account(view, member, user.as_ref());
         Ok(dates)

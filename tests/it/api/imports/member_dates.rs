@@ -133,6 +133,17 @@ async fn a_start_date_without_a_plan_is_that_of_the_company_or_is_named_as_unuse
 }
 
 #[tokio::test]
+async fn somebody_who_starts_later_joins_their_company_on_that_day() {
+    let club = with_plans(&[]).await;
+    let file = "Email,Plan,Company,Start date\ncarl@example.com,Flex,Acme,2026-04-01\n";
+    assert_eq!(counts(&import(&club.app, "members", file).await), [1, 0, 0, 0]);
+    assert_eq!(counts(&import(&club.app, "members", file).await), [0, 0, 1, 0]);
+
+    let carl = user(&club, "carl").await;
+    assert_eq!([&carl["plan_from"], &carl["team_from"]], ["2026-04-01"; 2]);
+}
+
+#[tokio::test]
 async fn a_moment_is_read_as_its_date_where_the_member_books() {
     for (header, cell, date) in [
         ("plan_from", "2026-03-31T22:00:00Z", "2026-04-01"),
