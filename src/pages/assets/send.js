@@ -86,22 +86,40 @@ function putBack(typed) {
 }
 
 /**
- * The pages that a question has replaced, with all that was typed into them.
+ * The pages that a question has replaced, with all that was typed into them. Each question is an entry of the history.
  * @type {{title: string, main: Element}[]}
  */
 const replaced = [];
+
+/** Keeps the page that a question is about to replace. */
+function keepPage() {
+  history.replaceState({ ...history.state, questions: replaced.length }, "");
+  replaced.push({ title: document.title, main: document.querySelector("#main") });
+  history.pushState({ ...history.state, questions: replaced.length }, "");
+}
+
+/**
+ * Shows a kept page again, if there is one.
+ * @param {number} questions How many questions had been asked before it.
+ */
+function restorePage(questions) {
+  const [before] = replaced.splice(questions);
+  if (!before) return;
+
+  document.title = before.title;
+  document.querySelector("#main").replaceWith(before.main);
+  before.main.querySelector("form button.main")?.focus();
+}
 
 /**
  * Leads from a question back to its form.
  * @param {MouseEvent} event
  */
 function goBack(event) {
-  const before = event.target.closest?.("a[data-back]") && replaced.pop();
-  if (!before) return;
+  if (!event.target.closest?.("a[data-back]") || !replaced.length) return;
   event.preventDefault();
-  document.title = before.title;
-  document.querySelector("#main").replaceWith(before.main);
-  before.main.querySelector("form button.main")?.focus();
+  restorePage(replaced.length - 1);
+  history.back();
 }
 
 /**
@@ -131,7 +149,7 @@ async function show(response, typed) {
   const back = page.querySelector("a[data-back]");
   back?.removeAttribute("hidden");
   // A review that is shown again takes the place of the first, so that Back still leads to the form.
-  if (back && !document.querySelector("#review")) replaced.push({ title: document.title, main: document.querySelector("#main") });
+  if (back && !document.querySelector("#review")) keepPage();
   showPage(page);
   const heading = document.querySelector("#main h1");
   // The same form with other choices stays where it is.
@@ -196,5 +214,6 @@ export function takeOver(sheetShower) {
     if (!form.dataset.sending || (form.dataset.sending === "refresh" && !isRefresh(event.submitter))) send(form, event.submitter);
   });
   document.addEventListener("click", goBack);
+  addEventListener("popstate", ({ state }) => restorePage(state?.questions ?? replaced.length));
   sendAgain();
 }

@@ -63,6 +63,10 @@ export const alone = {
     await owner.getByRole("link", { name: "Back" }).click();
     assert.equal(await owner.inputValue("main [name=until]"), dayFromNow(70));
     await owner.getByRole("button", { name: "Review the change" }).click();
+    await owner.waitForSelector("#review");
+    await owner.goBack();
+    assert.equal(await owner.inputValue("main [name=until]"), dayFromNow(70));
+    await owner.getByRole("button", { name: "Review the change" }).click();
     await owner.click("#review button.main");
     await toast(owner, "is saved");
     await owner.getByRole("button", { name: "Undo" }).click();
