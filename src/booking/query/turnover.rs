@@ -74,7 +74,7 @@ fn first_day(store: &dyn Store, user: &User) -> Option<LocalDate> {
         return is_member.then_some(created);
     };
 
-    // A team that was given without a date pays from the first of the month, also for a new account.
+    // A team that was given without a date pays from the 1st, also for a new account.
     let of_plan = dates.plans.spans().find(|span| span.status.id().is_some());
     let of_team = dates.teams.spans().find(|span| span.status.id().is_some());
     let starts = [

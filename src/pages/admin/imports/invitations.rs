@@ -34,7 +34,9 @@ pub(crate) async fn show(AdminContext { ctx, admin, .. }: AdminContext) -> PageR
 
             form.card.stack method="post" action=(PATH) data-send {
                 (ctx.hidden_fields())
-                p #waiting { (locale.t_with("import-invitations-count", &[("count", waiting.into())])) }
+                p #waiting {
+                    (locale.t_with("import-invitations-count", &[("count", waiting.into())]))
+                }
                 @if waiting > 0 && ctx.service().sends_email() {
                     button.main { (locale.t("import-invite")) }
                 }

@@ -149,7 +149,9 @@ fn row(
 
     html! {
         tr {
-            th scope="row" { (name) @if let Some(code) = desk.code.as_ref() { " " span.tag { (code) } } }
+            th scope="row" {
+                (name) @if let Some(code) = desk.code.as_ref() { " " span.tag { (code) } }
+            }
             td { (people::link(ctx, owner)) " " span.fine { (dates::in_words(locale, period)) } }
             td {
                 form.inline method="post" action=(action) data-send {
@@ -162,7 +164,8 @@ fn row(
                         }
                         label {
                             span.fine { (last_day) " " }
-                            input type="date" name="ending_until" value=[suggested] required[has_begun]
+                            input type="date" name="ending_until" value=[suggested]
+                                required[has_begun]
                                 aria-label={ (last_day) ": " (name) };
                         }
                     }

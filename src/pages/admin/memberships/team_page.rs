@@ -187,7 +187,9 @@ fn members_card(ctx: &PageContext, people: &TeamMembers, sent: RefusedForm<'_>) 
         section.card #members {
             h2 { (locale.t_with("membership-members", &[("count", team.members.into())])) }
             ul.rows {
-                @for (user, periods) in &people.members { (member_row(ctx, team, user, periods, today)) }
+                @for (user, periods) in &people.members {
+                    (member_row(ctx, team, user, periods, today))
+                }
             }
             @if people.has_more {
                 p { a href={ "/admin/users?team=" (team.id) } { (locale.t("team-all-members")) } }
@@ -238,7 +240,8 @@ fn member_row(
                     form method="post" action=(people::path(user)) data-send {
                         (ctx.hidden_fields())
                         input type="hidden" name="version" value=(user.version);
-                        button.small name="manages_team" value=(if is_manager { "no" } else { "yes" })
+                        button.small name="manages_team"
+                            value=(if is_manager { "no" } else { "yes" })
                             aria-label={ (role_label) ": " (user.name()) }
                         {
                             (role_label)

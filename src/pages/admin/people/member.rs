@@ -172,7 +172,8 @@ fn book_links(ctx: &PageContext, spaces: &[Space], user_param: &str) -> Markup {
         p.links {
             @for space in &in_use {
                 @let path = format!("/admin/spaces/{}/book", space.details.slug);
-                a.button.main.small[in_use.len() > 1] href=(links::with_query(&path, [("user", user_param.to_owned())])) {
+                @let href = links::with_query(&path, [("user", user_param.to_owned())]);
+                a.button.main.small[in_use.len() > 1] href=(href) {
                     @if in_use.len() == 1 {
                         (locale.t("person-book"))
                     } @else {

@@ -137,7 +137,9 @@ fn all_dates(locale: &Locale, member: &MemberDetails) -> Markup {
                     dt { (row.label) }
                     dd.who.user-text {
                         @if row.bars.is_empty() { (locale.t("membership-none")) }
-                        @for bar in &row.bars { div { (dates::named(locale, &bar.name, bar.period)) } }
+                        @for bar in &row.bars {
+                            div { (dates::named(locale, &bar.name, bar.period)) }
+                        }
                     }
                 }
             }

@@ -37,10 +37,13 @@ pub(super) fn list(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
                         }
                         span.user-text { (entry.text) }
                         @if can_change && let Some(planned) = entry.withdrawal {
-                            form method="post" action=(Action::Withdraw.path(&member.user)) data-send {
+                            @let action = Action::Withdraw.path(&member.user);
+                            form method="post" action=(action) data-send {
                                 (ctx.hidden_fields())
                                 (withdrawal_fields(planned))
-                                button.small aria-label={ (withdraw) ": " (entry.text) } { (withdraw) }
+                                button.small aria-label={ (withdraw) ": " (entry.text) } {
+                                    (withdraw)
+                                }
                             }
                         }
                     }

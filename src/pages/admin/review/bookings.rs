@@ -104,11 +104,14 @@ fn entry(ctx: &PageContext, review: &Review, dates: &[&AffectedBooking]) -> Mark
                 details {
                     summary {
                         (name) " "
-                        span.tag { (locale.t_with("review-date-count", &[("count", dates.len().into())])) }
+                        span.tag {
+                            (locale.t_with("review-date-count", &[("count", dates.len().into())]))
+                        }
                         br;
                         span.fine {
                             (describe_rule(locale, &series.series.rule)) ". "
-                            (locale.t(if series.ends { "review-it-ends" } else { "review-it-goes-on" }))
+                            @if series.ends { (locale.t("review-it-ends")) }
+                            @else { (locale.t("review-it-goes-on")) }
                         }
                     }
                     ul { @for date in dates { li { (when(ctx, date)) } } }

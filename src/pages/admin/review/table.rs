@@ -162,7 +162,9 @@ fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Markup {
     html! {
         td data-quantity=(quantity) {
             @if rows.is_empty() { (locale.t("review-no-line")) }
-            @for row in rows { div { (figures(locale, row.line)) (lines::remarks(locale, row.line)) } }
+            @for row in rows {
+                div { (figures(locale, row.line)) (lines::remarks(locale, row.line)) }
+            }
         }
     }
 }

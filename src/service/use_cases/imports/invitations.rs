@@ -95,7 +95,7 @@ impl Service {
         Ok(Indexed { value: report, index })
     }
 
-    /// The members who cannot sign in yet, without those who have left. Some may be invited already.
+    /// The members who cannot sign in yet, and have not left. Some may be invited already.
     #[boxed]
     pub async fn members_to_invite(
         self: &'async_recursion Arc<Self>,

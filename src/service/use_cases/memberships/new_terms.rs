@@ -44,8 +44,8 @@ impl Service {
         Ok(read?.value)
     }
 
-    /// Today's date in the space that is furthest ahead, or in UTC without one. New allowances begin
-    /// with its month.
+    /// Today's date in the space that is furthest ahead, or in UTC without one. New allowances
+    /// begin with its month.
     #[must_use]
     pub fn latest_date(&self) -> LocalDate {
         let in_spaces = self.read_local(|view| local_dates(view).max());

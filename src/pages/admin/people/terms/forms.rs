@@ -86,7 +86,8 @@ impl Fields<'_> {
             (self.period("assigned_", !kept.is_empty()))
             @for (id, label) in &kept {
                 @let text = locale.t_with("terms-give-up", &[("desk", (*label).clone().into())]);
-                (Field::checkbox("gives_up", text, gives_up(id)).value(id).show(&self.admin_ctx.ctx, None))
+                @let field = Field::checkbox("gives_up", text, gives_up(id)).value(id);
+                (field.show(&self.admin_ctx.ctx, None))
             }
         })
     }
@@ -129,7 +130,8 @@ impl Fields<'_> {
             p { (self.t("terms-pause-why")) }
             div.columns {
                 (self.show(self.first_day("from", next_month.dates().next())))
-                (self.show(self.date("until", "last-day", next_month.dates().last()).required(true)))
+                @let last_day = self.date("until", "last-day", next_month.dates().last());
+                (self.show(last_day.required(true)))
             }
             (self.cancel_box("terms-pause-cancel"))
         }
