@@ -1,6 +1,8 @@
 //! The cost of reviewing a change of terms: an import of all members, and one member's pause.
 //!
-//! The import page makes one dry run for its preview. Confirming makes another, and then the import.
+//! The import page makes one dry run for its preview, and another before it imports.
+
+#![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 
 use std::time::Duration;
 

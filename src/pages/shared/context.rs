@@ -115,7 +115,7 @@ impl PageContext {
     /// Whether private spaces are hidden from the visitor.
     #[must_use]
     pub fn is_stranger(&self) -> bool {
-        self.caller().is_none_or(|caller| caller.sees_only_public())
+        self.caller().is_none_or(Caller::sees_only_public)
     }
 
     /// Returns the viewer for the page's reads.

@@ -118,11 +118,11 @@ impl Applier<'_> {
 
     /// Stores dates from [`Self::changed_dates`], so that they can be undone. The caller saves the
     /// account.
-    pub(in crate::apply) fn commit_dates(&mut self, user: &mut User, new: MembershipDates) {
+    pub(in crate::apply) fn commit_dates(&mut self, user: &mut User, new: &MembershipDates) {
         let before = self.dates_of(user);
         self.replace_dates(user, before.clone(), new.clone());
-        if let Some(from) = before.first_difference(&new) {
-            self.note_new_dates(user.id, &before, &new, from);
+        if let Some(from) = before.first_difference(new) {
+            self.note_new_dates(user.id, &before, new, from);
         }
     }
 

@@ -25,7 +25,7 @@ impl Applier<'_> {
         }
 
         let dates = self.changed_dates(&user, change)?;
-        self.commit_dates(&mut user, dates);
+        self.commit_dates(&mut user, &dates);
         self.save_user(&mut user);
 
         if let Some(end) = imported.end
@@ -84,7 +84,7 @@ impl Applier<'_> {
 
         new.reconcile_with_leaving();
         self.check_new_dates(&old, &new)?;
-        self.commit_dates(user, new);
+        self.commit_dates(user, &new);
         self.save_user(user);
         Ok(())
     }

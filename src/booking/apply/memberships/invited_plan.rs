@@ -24,7 +24,7 @@ impl Applier<'_> {
         let change = DatedChange { today: self.today(), plan: Some(period), team: None };
 
         if let Ok(dates) = self.changed_dates(&user, &change) {
-            self.commit_dates(&mut user, dates);
+            self.commit_dates(&mut user, &dates);
             self.save_user(&mut user);
         }
     }

@@ -104,7 +104,7 @@ impl Applier<'_> {
             let change = DatedChange { today: self.today(), plan: None, team: Some(team) };
             let dates = self.changed_dates(&user, &change)?;
             self.forget_team_invitation(&invitation);
-            self.commit_dates(&mut user, dates);
+            self.commit_dates(&mut user, &dates);
         } else {
             self.forget_team_invitation(&invitation);
             self.change_team(&mut user, Some(invitation.team));

@@ -188,7 +188,7 @@ impl Applier<'_> {
             if dated.team.is_some() && team != dates.teams.present(self.now()).status.id() {
                 dates.will_manage = if manages_team.take() == Some(true) { team } else { None };
             }
-            self.commit_dates(user, dates);
+            self.commit_dates(user, &dates);
         }
 
         self.set_team(user, change.team.unwrap_or(user.team()), manages_team);

@@ -133,7 +133,7 @@ impl Applier<'_> {
     /// Stores a change that cannot be refused.
     fn store_undated(&mut self, user: &mut User, mut dates: MembershipDates) {
         dates.reconcile_with_leaving();
-        self.commit_dates(user, dates);
+        self.commit_dates(user, &dates);
     }
 
     /// Lets a team's dates decide for one of its members, from a month on.

@@ -96,7 +96,7 @@ impl Applier<'_> {
     fn restore_terms(&mut self, former: FormerTerms) -> Result<(), Refusal> {
         match (former.subject, former.before) {
             (Subject::Member(id), Some(SubjectTerms::Member { dates, is_manager })) => {
-                self.restore_member(id, dates, is_manager)?;
+                self.restore_member(id, &dates, is_manager)?;
             }
             // The import has made this account, which is deleted by now.
             (Subject::Member(_), _) => {}
@@ -105,17 +105,17 @@ impl Applier<'_> {
             }
             (Subject::LastChange(id), _) => keys::LAST_MEMBERSHIP_CHANGE.delete(self.store, id),
             (Subject::Desk(id), Some(SubjectTerms::Desk(owners))) => {
-                self.restore_owners(id, owners)?
+                self.restore_owners(id, owners)?;
             }
             (_, Some(SubjectTerms::Team { team, this_month })) => {
-                self.restore_team(team, this_month)?
+                self.restore_team(team, this_month)?;
             }
             (Subject::Team(id), _) => {
                 self.delete_team(id)?;
                 keys::TEAM_PERIOD.put(self.store, id, &None);
             }
             (_, Some(SubjectTerms::Plan { plan, this_month })) => {
-                self.restore_plan(plan, this_month)?
+                self.restore_plan(plan, this_month)?;
             }
             (_, Some(SubjectTerms::DefaultPlan { plan, this_month })) => {
                 self.restore_default_plan(plan, this_month)?;
@@ -130,13 +130,13 @@ impl Applier<'_> {
     fn restore_member(
         &mut self,
         id: UserId,
-        dates: MembershipDates,
+        dates: &MembershipDates,
         was_manager: bool,
     ) -> Result<(), Refusal> {
         let mut user = self.account(id)?;
         let present = self.dates_of(&user);
-        self.check_new_dates(&present, &dates)?;
-        let Some(from) = present.first_difference(&dates) else {
+        self.check_new_dates(&present, dates)?;
+        let Some(from) = present.first_difference(dates) else {
             return Ok(());
         };
 
@@ -149,7 +149,7 @@ impl Applier<'_> {
             self.set_team(&mut user, former_team, Some(was_manager));
         }
         self.save_user(&mut user);
-        self.note_new_dates(id, &present, &dates, from);
+        self.note_new_dates(id, &present, dates, from);
 
         if end != present.final_end() {
             self.restore_lost_passes(id, present.final_end());

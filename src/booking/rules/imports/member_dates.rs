@@ -136,7 +136,7 @@ pub(crate) fn is_stored(
     }
 }
 
-fn has_span<Id: Eq>(
+fn has_span<Id: Copy + Eq>(
     mut spans: impl Iterator<Item = Span<Id>>,
     period: &FurtherPeriod,
     status: Status<Id>,

@@ -48,11 +48,11 @@ struct Words<'a> {
 }
 
 impl Words<'_> {
-    fn plan<Id>(&self, plan: Option<Id>) -> String {
+    fn plan<Id: Copy>(&self, plan: Option<Id>) -> String {
         if plan.is_some() { self.name() } else { self.locale.t("membership-no-plan") }
     }
 
-    fn team<Id>(&self, team: Option<Id>) -> String {
+    fn team<Id: Copy>(&self, team: Option<Id>) -> String {
         if team.is_none() {
             return self.locale.t("team-no-team");
         }

@@ -4,6 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::statements::line::{Item, Line, Overage};
 use mesto_booking::query::terms::{MemberTimeline, Term};
+use mesto_booking::values::text::Code;
 use mesto_service::use_cases::review::{MonthChange, PayerChange, TimelineChange};
 use mesto_service::use_cases::statements::read::PayerStatement;
 use mesto_service::use_cases::statements::row::StatementRow;
@@ -203,7 +204,7 @@ fn changed_details(locale: &Locale, before: &PayerStatement, after: &PayerStatem
 fn details(statement: &PayerStatement) -> [(&'static str, Option<&str>); 3] {
     [
         ("name", Some(statement.name())),
-        ("customer-ref", statement.customer_ref().map(|number| number.as_str())),
+        ("customer-ref", statement.customer_ref().map(Code::as_str)),
         ("team", statement.figures.team.as_ref().map(|(_, name)| name.as_str())),
     ]
 }

@@ -117,7 +117,7 @@ impl<'a> Comparison<'a> {
         match payer {
             Payer::Member(id) => self.add_terms(&mut change, &query::user(self.after.store, id)?),
             Payer::Team(id) => {
-                change.is_new = team_grant(self.before.store, id, Month::LAST).is_none()
+                change.is_new = team_grant(self.before.store, id, Month::LAST).is_none();
             }
             Payer::Customer(_) => {}
         }

@@ -161,7 +161,8 @@ fn shown_items(month: &str) -> BTreeMap<String, i64> {
     for row in rows {
         let Some(item) = attribute(row, "data-item") else { continue };
         for (cell, sign) in row.split("<td").skip(1).zip([-1, 1]) {
-            let quantity: i64 = attribute(cell, "data-quantity").unwrap().parse().unwrap();
+            let quantity = attribute(cell, "data-quantity").expect("a quantity");
+            let quantity: i64 = quantity.parse().expect("a number");
             *items.entry(item.to_owned()).or_default() += sign * quantity;
         }
     }
