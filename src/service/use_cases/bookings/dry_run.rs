@@ -71,8 +71,17 @@ impl Service {
             None
         };
 
-        let Indexed { value, index } =
-            self.read(Some(caller), consistency, |view| judge(view, caller.user, wanted)).await?;
+        // Somebody who no longer sees a private space can still shorten their booking there.
+        let shortens = |view: &ReadView<'_>| shortens_own_booking(view, caller.user, wanted);
+        let needs_own_view =
+            caller.sees_only_public() && self.read_own(caller, consistency, shortens).await?.value;
+
+        let judged = |view: &ReadView<'_>| judge(view, caller.user, wanted);
+        let Indexed { value, index } = if needs_own_view {
+            self.read_own(caller, consistency, judged).await?
+        } else {
+            self.read(Some(caller), consistency, judged).await?
+        };
 
         let user = wanted.user.unwrap_or(caller.user);
         let value = value.map_err(|failure| forbidden_first(failure, caller, user))?;
@@ -114,6 +123,21 @@ impl Service {
             Err(failure) => failure.refusal().cloned(),
         }
     }
+}
+
+/// Whether a dry run asks only about the desk and the time that the caller has booked.
+fn shortens_own_booking(view: &ReadView<'_>, caller: UserId, wanted: &DryRunQuery) -> bool {
+    let Some(booking) = wanted.moving.and_then(|id| query::booking(view.store, id)) else {
+        return false;
+    };
+
+    let is_within = |(starts, ends): &(Instant, Option<Instant>)| {
+        booking.interval.starts() <= *starts
+            && ends.is_some_and(|ends| ends <= booking.interval.ends())
+    };
+    booking.user == caller
+        && wanted.desk.is_none_or(|desk| desk == booking.desk)
+        && wanted.spans.iter().all(is_within)
 }
 
 /// Places each interval on the desk's schedule, and asks the booking rules about it.
