@@ -80,6 +80,8 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
         let holds = !sent.text.contains("Reason: ")
             || property(&sent, "METHOD") == Some("CANCEL")
             || sent.text.contains("closed this place while your booking is running")
+            // A series that stops says why. Its event stays, with the dates that it has had.
+            || sent.text.contains("No further dates of this series are booked")
             || [
                 "Booking cancelled",
                 "Request declined",
