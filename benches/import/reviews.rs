@@ -92,7 +92,10 @@ async fn member_review_cpu_ms(cluster: &Cluster, node: u64, today: Date) -> f64 
     for n in 0..MEMBER_REVIEWS {
         let path = format!("/admin/users/member{n}@example.org/membership/pause?dry_run=true");
         let review = cluster.post(node, &path, OPERATOR, &pause).await.body;
-        assert_eq!(review["bookings"][0]["effect"], "cancelled", "{review}");
+
+        // Today's booking stays if it has begun.
+        let bookings = review["bookings"].as_array().expect("bookings");
+        assert!(bookings.iter().any(|booking| booking["effect"] == "cancelled"), "{review}");
     }
     (cluster.cpu_ms(node) - before_ms) / f64::from(MEMBER_REVIEWS)
 }
