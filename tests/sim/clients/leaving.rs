@@ -63,7 +63,7 @@ impl Client {
         self.require_status(&booking, &token, "active").await?;
 
         self.pause_and_resume(&user, &booking, &token).await?;
-        self.end_company(&team, &member).await?;
+        self.end_company(&team, &user).await?;
         self.invite_successor().await
     }
 
@@ -106,11 +106,12 @@ impl Client {
     }
 
     /// The member's company leaves, and the member stays after all.
-    async fn end_company(&mut self, team: &str, member: &str) -> Option<()> {
+    async fn end_company(&mut self, team: &str, user: &str) -> Option<()> {
         let until = date(SLOT + 120);
         self.order(post(&format!("admin/teams/{team}/end"), json!({"until": until}))).await?;
 
-        let user = member.parse().ok()?;
+        let account = self.order(call("GET", user)).await?.body;
+        let user = text(&account, "id").parse().expect("an account has an id");
         let command = MembershipCommand::WithdrawEnd { since: Since, user, expected_version: None };
         self.propose(Command::Membership { since: Since, command }).await
     }
