@@ -47,6 +47,7 @@ async fn an_import_is_reviewed_saved_and_undone() {
         anna@example.com,Flex,2026-03-01,,,\n\
         carl@example.com,Flex,2021-05-17,Acme,,2026-05-01..2026-05-31\n\
         emil@example.com,,,,,\n\
+        finn@example.com,,2026-04-01,Later,,\n\
         dora@example.com,Flex,2019-01-01,,2022-06-30,\n";
     let page = preview(&mut root, file).await;
     assert!(page.text.contains("Plan: Lite"), "{}", page.text);
@@ -59,7 +60,7 @@ async fn an_import_is_reviewed_saved_and_undone() {
     root.submit(&result.form("/admin/undo")).await;
     assert_eq!(statements(&club).await, before);
     let again = preview(&mut root, file).await;
-    assert!(again.text.contains("id=\"import-created\">3<"), "{}", again.text);
+    assert!(again.text.contains("id=\"import-created\">4<"), "{}", again.text);
 }
 
 #[tokio::test]

@@ -19,7 +19,7 @@ use super::{
     file::{self, Field, ListedPeriod, MemberDates, RowValues, Rows},
     member_dates::{RowDates, UNUSED_DATE, refused_column},
     names::NameIndex,
-    only_space,
+    new_teams, only_space,
     report::{RowError, Tally, parse},
 };
 use crate::shared::{Admin, Failure, Indexed, ReadView, text};
@@ -65,7 +65,16 @@ pub(super) async fn import(
             }
         }
     })?;
-    job.run_batches(members, rows, tally).await
+
+    let teams = job.service.read_local(|view| query::teams(view.store))?.value;
+    let known_teams = teams.iter().map(|team| team.id).collect();
+    let mut report = job.run_batches(members, rows, tally).await?;
+
+    // The rows are stored, so a failure cannot promise that nothing has happened.
+    let last_write =
+        new_teams::begin_with_members(job, &known_teams).await.map_err(Failure::after)?;
+    report.index = last_write.unwrap_or(report.index);
+    Ok(report)
 }
 
 struct MemberResolver {

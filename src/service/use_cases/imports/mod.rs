@@ -21,6 +21,7 @@ mod layout;
 mod member_dates;
 mod members;
 mod names;
+mod new_teams;
 mod places;
 mod preview;
 mod report;

@@ -17,7 +17,7 @@ async fn user(club: &Club, name: &str) -> Value {
     club.read(&format!("users/{}", email(name))).await
 }
 
-/// Who is invoiced for which plan or team in a month.
+/// The monthly fees of a statement: each member with their plan, and each team.
 async fn fees(club: &Club, month: &str) -> Vec<String> {
     let statement = club.read(&format!("statements/2026-{month}")).await;
 
@@ -144,6 +144,21 @@ async fn somebody_who_starts_later_joins_their_company_on_that_day() {
 }
 
 #[tokio::test]
+async fn a_new_company_is_invoiced_from_the_first_day_of_its_people() {
+    let club = with_plans(&[]).await;
+    let file = "Email,Company,Start date\n\
+        carl@example.com,Later,2026-05-01\n\
+        dora@example.com,Later,2026-04-15\n\
+        emil@example.com,Present,2026-05-01\n\
+        finn@example.com,Present,\n";
+    assert_eq!(counts(&import(&club.app, "members", file).await), [4, 0, 0, 0]);
+
+    assert_eq!(fees(&club, "03").await, ["Present"]);
+    assert_eq!(fees(&club, "04").await, ["Later", "Present"]);
+    assert_eq!(club.read("teams/Later").await["from"], "2026-04-15");
+}
+
+#[tokio::test]
 async fn a_moment_is_read_as_its_date_where_the_member_books() {
     for (header, cell, date) in [
         ("plan_from", "2026-03-31T22:00:00Z", "2026-04-01"),
@@ -179,7 +194,7 @@ async fn with_later_changes() -> Club {
 
     club.set("carl", json!({"next_plan": {"plan": null, "from": "2026-04-01"}})).await;
     for (team, from) in [("Acme", "2026-03-02"), ("Beta; Sons", "2026-06-01")] {
-        succeeded(club.admin_post("teams", &json!({"name": team})).await);
+        succeeded(club.admin_post("teams", &json!({"name": team, "from": from})).await);
         club.set("dora", json!({"team": team, "team_from": from})).await;
     }
     club.set("dora", json!({"plan": "Flex", "plan_from": "2026-04-01"})).await;
