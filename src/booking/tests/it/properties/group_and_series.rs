@@ -111,7 +111,7 @@ impl Model {
         index: u64,
         actor: Actor,
         group_or_series: Option<usize>,
-        from: Instant,
+        is_wanted: impl Fn(&Booking) -> bool,
         kind: RecordKind,
     ) -> Result<Vec<Booking>, Refusal> {
         self.role(actor).ok_or(Refusal::Forbidden)?;
@@ -126,7 +126,7 @@ impl Model {
         };
         let mut verdicts: Vec<(BookingId, Result<(), Refusal>)> = Vec::new();
         for booking in self.bookings.iter().filter(|b| ids.contains(&b.id)) {
-            if booking.cancelled_at.is_some() || booking.interval.starts() < from {
+            if booking.cancelled_at.is_some() || !is_wanted(booking) {
                 continue;
             }
             let manages = self.manages(actor, Some(booking.space));
@@ -281,8 +281,13 @@ impl Pair {
         let own = self.model.bookings.iter_mut().filter(|b| ids.contains(&b.id));
         own.for_each(belongs);
         self.model.groups_and_series.push((owner, made[0].space, ids.clone()));
+
         let own = self.model.bookings.iter().filter(|b| ids.contains(&b.id));
-        Ok(own.cloned().collect())
+        let own: Vec<Booking> = own.cloned().collect();
+        if let Some(group) = own[0].group {
+            self.model.group_times.insert(group, own[0].interval);
+        }
+        Ok(own)
     }
 
     fn cancel_group_or_series(
@@ -302,16 +307,28 @@ impl Pair {
         let (group, series) = first.map_or((Some(nobody), None), |b| (b.group, b.series));
         let from = from_hour.map(|hour| moment(1, hour * 60));
         if let Some(group) = group {
-            let all = Instant::EPOCH;
-            let expected =
-                self.model.cancel_parts(index, actor, group_or_series, all, RecordKind::Group);
+            // A seat that has moved to another time stays.
+            let time = self.model.group_times.get(&group).copied();
+            let is_wanted = |seat: &Booking| time.is_some_and(|time| time.overlaps(seat.interval));
+            let expected = self.model.cancel_parts(
+                index,
+                actor,
+                group_or_series,
+                is_wanted,
+                RecordKind::Group,
+            );
             self.compare_all(actor, Command::CancelGroup { group }, expected);
         } else {
             let series = series.unwrap();
             let since = from.unwrap_or(Instant::EPOCH);
-            let model = &mut self.model;
-            let expected =
-                model.cancel_parts(index, actor, group_or_series, since, RecordKind::Series);
+            let is_wanted = |date: &Booking| date.interval.starts() >= since;
+            let expected = self.model.cancel_parts(
+                index,
+                actor,
+                group_or_series,
+                is_wanted,
+                RecordKind::Series,
+            );
             self.compare_all(
                 actor,
                 Command::CancelSeries {

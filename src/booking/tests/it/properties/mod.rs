@@ -86,6 +86,7 @@ impl Pair {
             blocks: Vec::new(),
             spared: Vec::new(),
             groups_and_series: Vec::new(),
+            group_times: BTreeMap::new(),
             desks,
         };
         let replica = world.store.clone();

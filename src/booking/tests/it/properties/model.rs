@@ -9,7 +9,9 @@ use mesto_booking::model::refusal::{Quota, RecordKind};
 use mesto_booking::model::spaces::block::InTheWay;
 use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
 use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId};
+use mesto_booking::values::ids::{
+    BlockId, BookingId, DeskId, GroupId, HallId, SpaceId, UserId, ZoneId,
+};
 use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
 use mesto_booking::{Actor, Instant, Interval, Placement, Refusal};
 
@@ -32,6 +34,8 @@ pub(crate) struct Model {
     pub(crate) spared: Vec<BookingId>,
     /// Groups and series: whose each is, where it was made, and its bookings.
     pub(crate) groups_and_series: Vec<(UserId, SpaceId, Vec<BookingId>)>,
+    /// The time for which each group was booked.
+    pub(crate) group_times: BTreeMap<GroupId, Interval>,
 }
 
 /// A booking that is to leave its place.
