@@ -12,7 +12,7 @@ use axum::{
     response::IntoResponse,
 };
 use bytes::BytesMut;
-use mesto_service::Indexed;
+use mesto_service::{Failure, Indexed};
 use serde::Serialize;
 
 use crate::middleware::ResponseIndex;
@@ -87,6 +87,16 @@ impl<T> JsonResponse<T> {
         self.version = Some(version(&self.body));
         self
     }
+}
+
+/// As [`JsonResponse::ok`], off the async threads. A body of megabytes would hold up other requests.
+pub(crate) async fn large_json<S: Send + 'static, T: Serialize>(
+    result: Indexed<S>,
+    show: impl FnOnce(S) -> T + Send + 'static,
+) -> Result<Response<Body>, Failure> {
+    let respond = move || JsonResponse::ok(result, show).into_response();
+    let response = tokio::task::spawn_blocking(respond).await;
+    response.map_err(|_| Failure::Internal("writing a response panicked"))
 }
 
 /// Serializes a response body.

@@ -5,6 +5,7 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, Request, State};
+use axum::response::Response;
 use mesto_service::Admin;
 use mesto_service::use_cases::imports::file::{FileError, FileKind, MAX_FILE_BYTES, Options};
 use mesto_service::use_cases::imports::{Import, ImportFailure};
@@ -19,7 +20,7 @@ use crate::{
         Administrator, JsonOrNothing, NoParameters, Query, bad_query, context_of, read_upload,
     },
     problem::{Code, Problem},
-    response::JsonResponse,
+    response::{JsonResponse, large_json},
 };
 
 /// Import members from a file
@@ -81,7 +82,7 @@ pub(crate) async fn members(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Request,
-) -> Result<JsonResponse<ImportReportBody>, Problem> {
+) -> Result<Response, Problem> {
     import(&app, &admin, FileKind::Members, request).await
 }
 
@@ -170,7 +171,7 @@ pub(crate) async fn desks(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Request,
-) -> Result<JsonResponse<ImportReportBody>, Problem> {
+) -> Result<Response, Problem> {
     import(&app, &admin, FileKind::Desks, request).await
 }
 
@@ -241,7 +242,7 @@ pub(crate) async fn bookings(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Request,
-) -> Result<JsonResponse<ImportReportBody>, Problem> {
+) -> Result<Response, Problem> {
     import(&app, &admin, FileKind::Bookings, request).await
 }
 
@@ -270,7 +271,7 @@ async fn import(
     admin: &Admin,
     kind: FileKind,
     request: Request,
-) -> Result<JsonResponse<ImportReportBody>, Problem> {
+) -> Result<Response, Problem> {
     let (mut parts, body) = request.into_parts();
     let query = Query::<ImportParameters>::from_request_parts(&mut parts, app).await;
     let context = context_of(&parts.extensions);
@@ -296,7 +297,7 @@ async fn import(
         ..Options::default()
     };
     let report = app.service.import_file(admin, &context, &import, (bytes, &options)).await?;
-    Ok(JsonResponse::ok(report, ImportReportBody::show))
+    Ok(large_json(report, ImportReportBody::show).await?)
 }
 
 impl From<FileError> for Problem {

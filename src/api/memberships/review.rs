@@ -13,7 +13,7 @@ use super::wire::review::ReviewBody;
 use crate::App;
 use crate::extract::{QueryIsRead, bad_query, split_query};
 use crate::problem::Problem;
-use crate::response::JsonResponse;
+use crate::response::large_json;
 
 #[derive(Debug, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
@@ -72,6 +72,6 @@ impl Target<'_> {
             return Ok(own.into_response());
         };
         let review = dry_run.review().await?;
-        Ok(JsonResponse::ok(review, |review| ReviewBody::show(&review)).into_response())
+        Ok(large_json(review, |review| ReviewBody::show(&review)).await?)
     }
 }
