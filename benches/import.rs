@@ -67,10 +67,16 @@ async fn upload(
     let request = cluster.http.request(method, url).bearer_auth(OPERATOR);
     let response = request.timeout(15 * MAX_IMPORT).body(file).send().await;
     let response = response.expect("the node answers");
+    let status = response.status().as_u16();
+    let bytes = response.bytes().await.unwrap_or_default();
+    let time = began.elapsed();
+
+    // This task also times the other bookings, which would seem to wait while a long review is parsed.
+    let parsed = tokio::task::spawn_blocking(move || serde_json::from_slice(&bytes));
     Measured {
-        status: response.status().as_u16(),
-        body: response.json().await.unwrap_or_default(),
-        time: began.elapsed(),
+        status,
+        body: parsed.await.expect("parsing does not panic").unwrap_or_default(),
+        time,
         memory_mib: status_kib(pid, "VmHWM:").saturating_sub(before_kib) / 1_024,
     }
 }
