@@ -104,7 +104,7 @@ pub struct ImportReportBody {
     pub problems: Vec<ImportProblemBody>,
     /// The first 10 rows that are not refused, as they are stored.
     pub preview: Vec<ImportRowBody>,
-    /// What the import would do to statements, bookings and desks. Only a dry run of up to 10,000 members or desks has it.
+    /// The effects of the import on statements, bookings and desks. Only a dry run of up to 10,000 members or desks has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub review: Option<ReviewBody>,

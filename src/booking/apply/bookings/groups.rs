@@ -149,10 +149,13 @@ impl Applier<'_> {
 
     pub(in crate::apply) fn cancel_group(&mut self, id: GroupId) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
+        if self.is_by_former_member() {
+            return Err(Refusal::NotFound(RecordKind::Group));
+        }
+
         let group = keys::GROUP
             .get(self.store, id)
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
-            .filter(|_| !self.is_by_former_member())
             .ok_or(Refusal::NotFound(RecordKind::Group))?;
 
         // A seat that has moved to another time stays. Older formats cancel it too.

@@ -84,7 +84,8 @@ impl Change<'_> {
         let mut events = Vec::new();
         for (first, span) in new.days.changes_since(&old.days) {
             let period = span.period();
-            if let (Status::Has(()), Some(until)) = (span.status, period.until) {
+            let is_pause = span.status == Status::Has(());
+            if is_pause && let Some(until) = period.until {
                 let from = period.from.unwrap_or(first);
                 events.push(AccountEvent::MembershipPaused { since: Since, user, from, until });
             } else if !self.has_ended_by(first) {

@@ -239,7 +239,7 @@ pub enum AccountEvent {
         since: Since<10>,
         user: UserId,
         from: LocalDate,
-        /// What the user has from that date on. Each period that changes has an event of its own.
+        /// The user's plan, team or desk from that date on. Each period that changes has an event of its own.
         term: Added<11, NewTerm>,
     },
     /// A membership was given its last day.

@@ -49,7 +49,7 @@ impl NewDates {
             ClosedMonths::get(view.store)
         };
 
-        let stored = user.and_then(|user| user.dates.as_deref()).filter(|_| has_timelines);
+        let stored = if has_timelines { user.and_then(|user| user.dates.as_deref()) } else { None };
         let of_plan = dates.plan.map(|change| {
             let same = stored.and_then(|stored| with_same_start(&stored.plans, &change));
             let period = same.or_else(|| user?.plan_period());

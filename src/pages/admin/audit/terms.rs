@@ -8,7 +8,7 @@ use mesto_service::use_cases::reports::audit::ShownRecord;
 
 use crate::shared::locale::Locale;
 
-/// What a dated change has set, without the name of its member or team. `None` for other events.
+/// Describes a dated change, without the name of its member or team. `None` for other events.
 pub(super) fn in_words(locale: &Locale, shown: &ShownRecord) -> Option<String> {
     let EventKind::Identity(event) = shown.record.event.kind else {
         return None;

@@ -319,7 +319,9 @@ pub(crate) async fn submit(
         Err(failure) => (Err(failure), Stage::Previewed),
     };
 
-    if let (Ok(outcome), Stage::Saved(undo)) = (&result, &stage) {
+    if let Stage::Saved(undo) = &stage
+        && let Ok(outcome) = &result
+    {
         let main = report::result(ctx, &target, outcome, undo.as_ref());
         return target.page(&admin_ctx, &main, StatusCode::OK).await;
     }

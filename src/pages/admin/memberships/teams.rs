@@ -207,7 +207,8 @@ async fn save_with_last_day(
     request: &TeamRequest,
     version: Option<u32>,
 ) -> Result<Indexed<Team>, Failure> {
-    let (Some(team), Some(Some(until))) = (team, request.change.until.get()) else {
+    let last_day = request.change.until.flatten();
+    let Some((team, until)) = team.zip(last_day) else {
         return service.save_team(admin, write, team, request, version).await;
     };
 

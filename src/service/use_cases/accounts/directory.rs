@@ -443,7 +443,7 @@ impl Service {
 
 /// The name under which other members may pick a user for a booking.
 fn offered_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
-    shown_name(view, user).filter(|_| !user.is_former_member())
+    if user.is_former_member() { None } else { shown_name(view, user) }
 }
 
 /// The name that other members see at a user's bookings.
