@@ -3,6 +3,7 @@
 
 use super::{Applier, apply};
 use crate::query::changed::{self, Changed};
+use crate::store::read_cache::ReadCache;
 use crate::store::scratch_store::{ScratchStore, Writes};
 use crate::store::{Store, StoreMut, keys};
 use crate::values::stamp::Stamp;
@@ -51,6 +52,20 @@ impl Overlay {
         read: impl FnOnce(&dyn Store, &dyn Store) -> T,
     ) -> T {
         let before = ScratchStore::resume(snapshot, &self.caught_up);
+        let after = ScratchStore::resume(&before, &self.written);
+        read(&before, &after)
+    }
+
+    /// As [`Self::read`], for a reader that asks both states for the same few records again and
+    /// again. Each is read from the snapshot once.
+    pub fn read_cached<T>(
+        &self,
+        snapshot: &dyn Store,
+        read: impl FnOnce(&dyn Store, &dyn Store) -> T,
+    ) -> T {
+        let cache = ReadCache::default();
+        let caught_up = ScratchStore::resume(snapshot, &self.caught_up);
+        let before = cache.reader(&caught_up);
         let after = ScratchStore::resume(&before, &self.written);
         read(&before, &after)
     }

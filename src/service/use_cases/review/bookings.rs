@@ -1,6 +1,6 @@
 //! The bookings and series that a change cancels, restores, or leaves without cover.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::record::Series;
@@ -8,47 +8,74 @@ use mesto_booking::model::statements::line::Payer;
 use mesto_booking::query::changed::Changed;
 use mesto_booking::query::cover::{bookings_of_desk, bookings_of_member, is_covered};
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::ids::{BookingId, UserId};
 use mesto_booking::{Actor, query};
 
 use super::compare::Comparison;
 use super::{AffectedBooking, AffectedSeries, BookingEffect, PayerChange};
 use crate::shared::ReadView;
 
-impl Comparison<'_> {
-    pub(super) fn bookings(
-        &self,
-        changed: &Changed,
-        payers: &[PayerChange],
-        reader: Actor,
-    ) -> Vec<AffectedBooking> {
-        let after = self.after.judged();
-        let with_new_dates = payers.iter().filter(|change| change.timeline.is_some());
-        let with_new_dates: BTreeSet<_> = with_new_dates.map(|change| change.payer).collect();
+/// The affected bookings that have been found so far.
+pub(super) struct AffectedBookings {
+    reader: Actor,
+    /// The members whose plans, teams, desks, pauses or end differ.
+    with_new_dates: BTreeSet<UserId>,
+    found: BTreeMap<BookingId, AffectedBooking>,
+}
 
-        let mut ids = changed.bookings.clone();
-        for payer in &changed.payers {
-            if let Payer::Member(user) = payer {
-                // Only a member's own dates can take the cover from a booking that is over.
-                let first =
-                    if with_new_dates.contains(payer) { self.first } else { self.current() };
-                ids.extend(bookings_of_member(after, *user, first));
-            }
+impl AffectedBookings {
+    pub(super) fn new(reader: Actor) -> Self {
+        Self { reader, with_new_dates: BTreeSet::new(), found: BTreeMap::new() }
+    }
+
+    pub(super) fn by_start(self) -> Vec<AffectedBooking> {
+        let mut all: Vec<_> = self.found.into_values().collect();
+        all.sort_by_key(|booking| booking.shown.details.booking.interval);
+        all
+    }
+}
+
+impl Comparison<'_> {
+    pub(super) fn add_bookings_of(
+        &self,
+        payer: Payer,
+        change: Option<&PayerChange>,
+        affected: &mut AffectedBookings,
+    ) {
+        let Payer::Member(user) = payer else {
+            return;
+        };
+
+        // Only a member's own dates can take the cover from a booking that is over.
+        let mut first = self.current();
+        if change.is_some_and(|change| change.timeline.is_some()) {
+            affected.with_new_dates.insert(user);
+            first = self.first;
         }
+        self.add_bookings(bookings_of_member(self.after.judged(), user, first), affected);
+    }
+
+    /// Adds the bookings that were written, and those of changed desks. It comes after all payers.
+    pub(super) fn add_changed_bookings(&self, changed: &Changed, affected: &mut AffectedBookings) {
+        let after = self.after.judged();
+        let mut ids = changed.bookings.clone();
         for desk in changed.desks.iter().filter_map(|id| query::desk(after.store, *id)) {
             ids.extend(bookings_of_desk(after, &desk));
         }
 
-        let mut affected = Vec::new();
-        for booking in ids.into_iter().filter_map(|id| query::booking(after.store, id)) {
-            let has_new_dates = with_new_dates.contains(&Payer::Member(booking.user));
+        ids.retain(|id| !affected.found.contains_key(id));
+        self.add_bookings(ids, affected);
+    }
+
+    fn add_bookings(&self, ids: BTreeSet<BookingId>, affected: &mut AffectedBookings) {
+        for booking in ids.into_iter().filter_map(|id| query::booking(self.after.store, id)) {
+            let has_new_dates = affected.with_new_dates.contains(&booking.user);
             if let Some(effect) = self.effect(&booking, has_new_dates) {
-                let shown = self.after.show(&booking, reader);
-                affected.push(AffectedBooking { shown, member: self.name(booking.user), effect });
+                let shown = self.after.show(&booking, affected.reader);
+                let member = self.name(booking.user);
+                affected.found.insert(booking.id, AffectedBooking { shown, member, effect });
             }
         }
-        affected.sort_by_key(|booking| booking.shown.details.booking.interval);
-        affected
     }
 
     fn effect(&self, booking: &Booking, has_new_dates: bool) -> Option<BookingEffect> {

@@ -17,6 +17,7 @@ use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::values::month::Month;
 use mesto_booking::{Actor, Overlay, Stamp, Store, query};
 
+use super::bookings::AffectedBookings;
 use super::{PayerChange, Review, TimelineChange, Warning};
 use crate::shared::ReadView;
 use crate::use_cases::memberships::local_dates;
@@ -42,9 +43,20 @@ pub(super) fn review(overlay: &Overlay, snapshot: &dyn Store, reader: Actor) -> 
             changed.payers.extend(comparison.all_payers());
         }
 
-        let payers: Vec<_> =
-            changed.payers.iter().filter_map(|payer| comparison.payer(*payer)).collect();
-        let bookings = comparison.bookings(&changed, &payers, reader);
+        // A payer's months read mostly the same records, before and after, and few of another's.
+        let mut payers = Vec::new();
+        let mut bookings = AffectedBookings::new(reader);
+        for &payer in &changed.payers {
+            overlay.read_cached(snapshot, |before, after| {
+                let own = comparison.on(before, after);
+                let change = own.payer(payer);
+                own.add_bookings_of(payer, change.as_ref(), &mut bookings);
+                payers.extend(change);
+            });
+        }
+
+        comparison.add_changed_bookings(&changed, &mut bookings);
+        let bookings = bookings.by_start();
         let series = comparison.series(&changed, &bookings);
         Review { payers, bookings, series }
     })
@@ -74,6 +86,18 @@ impl<'a> Comparison<'a> {
 
         let has_plans = !query::membership_plans(after.store).is_empty();
         Self { before, after, first, today, has_plans }
+    }
+
+    /// The same comparison, through other readers of the same states.
+    fn on<'b>(&self, before: &'b dyn Store, after: &'b dyn Store) -> Comparison<'b>
+    where
+        'a: 'b,
+    {
+        Comparison {
+            before: ReadView { store: before, ..self.before },
+            after: ReadView { store: after, ..self.after },
+            ..*self
+        }
     }
 
     pub(super) fn current(&self) -> Month {
