@@ -318,3 +318,20 @@ pub const IMPORTS_WHOLE_TIMELINES: Gate = Gate(11);
 pub const REPEATS_UNSENT_INVITATIONS: Gate = Gate(11);
 /// Whether the terms that an end cuts off outlast other changes of the member.
 pub const KEEPS_CUT_OFF_TERMS: Gate = Gate(11);
+/// Whether an [obstacle](crate::model::bookings::series::obstacles) only refuses the dates of a
+/// rolling series, and costs need a consent for later dates.
+pub const RETRIES_REFUSED_DATES: Gate = Gate(11);
+/// Whether the rolling series that has wanted a place first gets it.
+pub const RANKS_RIVAL_SERIES: Gate = Gate(11);
+/// Whether a series stays approved when it is shortened.
+pub const KEEPS_APPROVAL_OF_SHORTER_SERIES: Gate = Gate(11);
+/// Whether a date that ends early, or has an agenda of its own, stays in its recurring event.
+pub const KEEPS_DATES_IN_THEIR_EVENT: Gate = Gate(11);
+/// Whether the waitlist judges each room by its own rules, when one entry frees several.
+pub const PROMOTES_BY_RULES_OF_ROOMS: Gate = Gate(11);
+/// Whether the later dates of a rolling series leave their user one open booking.
+pub const LEAVES_AN_OPEN_BOOKING: Gate = Gate(11);
+/// Whether an attendee who comes late can take a released room back.
+pub const CHECKS_ATTENDEES_IN_LATE: Gate = Gate(11);
+/// Whether a user who waits is told of a desk that is free for most of their time.
+pub const TELLS_OF_MOSTLY_FREE_DESKS: Gate = Gate(11);
