@@ -85,7 +85,7 @@ fn table() -> Vec<Operation> {
 
         // Groups and series.
         bookings::groups { suggest, create, show, cancel }
-        bookings::series { create, show, change, cancel, restore }
+        bookings::series { create, list, show, change, cancel, restore }
 
         // Meetings.
         meetings::approval { approve, decline, approve_series, decline_series }

@@ -70,6 +70,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .get("/series/{id}", series::show)
         .post("/series/{id}/change", change::change)
         .post("/series/{id}/cancel", series::cancel)
+        .post("/series/{id}/hand-over", series::handover::submit)
         .post("/series/{id}/restore", rolling::restore)
         .get("/spaces/{space}/wait", bookings::waitlist::join_form)
         .get("/waitlist", bookings::waitlist::list)

@@ -80,7 +80,7 @@ pub use memberships::{
 pub use people::{Presence, people};
 pub use presence::is_present_beside;
 pub use public::PublicStore;
-pub use series::{due_rolls, series_attendees, series_record, series_text};
+pub use series::{due_rolls, next_to_retry, series_attendees, series_record, series_text};
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, former_layouts,
@@ -99,7 +99,7 @@ pub(crate) use sso_lifetime::session_limit;
 pub(crate) use stored_keys::stored_key;
 pub use stored_keys::stored_keys;
 pub use waitlist::{
-    WaitlistPosition, outdated_lists, outdated_waits, wait, waiting, waits_of_user,
+    WaitlistPosition, outdated_lists, outdated_waits, wait, waiting, waits_of_space, waits_of_user,
 };
 pub use webhooks::{webhook, webhooks, webhooks_page};
 

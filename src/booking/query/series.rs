@@ -4,6 +4,7 @@ use crate::model::bookings::series::record::Series;
 use crate::model::bookings::series::{PartText, SeriesAttendee};
 use crate::store::Store;
 use crate::store::keys::{self, series_details};
+use crate::values::calendar::LocalDate;
 use crate::values::ids::SeriesId;
 use crate::values::instant::Instant;
 
@@ -23,6 +24,16 @@ pub fn due_rolls(store: &dyn Store, now: Instant) -> impl Iterator<Item = Series
             (roll.revision != space.schedule_revision || roll.at <= now).then_some(series)
         })
     })
+}
+
+/// The series with refused dates that follows this key. A key begins with the last day on which a
+/// date can return.
+#[must_use]
+pub fn next_to_retry(
+    store: &dyn Store,
+    after: (LocalDate, SeriesId),
+) -> Option<(LocalDate, SeriesId)> {
+    keys::SERIES_TO_RETRY.list(store, Some(after), 1).pop()
 }
 
 /// The texts of a part. The result must be shown only to the series' user and to staff.

@@ -7,6 +7,7 @@ use crate::rules::authorization::authority;
 use crate::store::keys::wait_of_space::ListedWait;
 use crate::store::{Store, keys};
 use crate::values::ids::{DeskId, SpaceId, UserId, WaitId};
+use crate::values::instant::Interval;
 use crate::values::text::TimeZoneName;
 
 /// An entry of a waitlist, and how many come before it.
@@ -26,6 +27,15 @@ pub struct WaitlistPosition {
 pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<WaitlistPosition> {
     let ids = keys::WAIT_OF_USER.all_entries_of(store, user).into_iter();
     ids.filter_map(|(id, _)| wait(store, id, Actor::Member(user))).collect()
+}
+
+/// The entries of a space with their times, in the order of its list.
+pub fn waits_of_space(
+    store: &dyn Store,
+    space: SpaceId,
+) -> impl Iterator<Item = (WaitId, Interval)> {
+    let list = keys::wait_of_space::after(store, space, None, MAX_WAITS_PER_SPACE);
+    list.into_iter().map(|(id, listed)| (id, listed.interval))
 }
 
 #[must_use]

@@ -1,10 +1,13 @@
 //! The "My bookings" page: upcoming bookings, and the history by date.
 
+use std::collections::BTreeSet;
+
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::Instant;
 use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_booking::model::bookings::series::record::Series;
 use mesto_booking::query::{MAX_PAGE_ITEMS, StartCursor};
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::ids::SeriesId;
@@ -12,9 +15,10 @@ use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
 use mesto_service::use_cases::bookings::booking_list::{ListOrder, Next};
 use mesto_service::use_cases::bookings::history::Listing;
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::{Caller, Failure, Indexed};
+use mesto_service::{Caller, Consistency, Failure, Indexed};
 
 use super::groups::page;
+use super::series::rolling;
 use super::waitlist::held_until;
 use super::{actions, running, status_label};
 use crate::{
@@ -195,6 +199,8 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let (shown, folded) = fold_series(&placed, is_upcoming);
     let own_desk = crate::memberships::own_desk(&ctx).await?;
     let invitations = crate::meetings::attendees::invitations(&ctx).await?;
+    let unbooked =
+        if is_upcoming { unbooked_series(&ctx, &caller, &placed).await? } else { Vec::new() };
 
     let main = html! {
         div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
@@ -203,7 +209,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         (membership)
         @if !is_upcoming { (params.period_form(&ctx)) }
 
-        @if placed.is_empty() {
+        @if placed.is_empty() && unbooked.is_empty() {
             section.empty {
                 p.lead {
                     @if !is_upcoming {
@@ -235,7 +241,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             }
         }
 
-        @if is_upcoming { (groups) (invitations) }
+        @if is_upcoming { (rolling::unbooked_list(&ctx, &unbooked)) (groups) (invitations) }
         @if let Some(next) = next {
             p {
                 a.button href=(params.link(next)) {
@@ -247,6 +253,19 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
 
     let page = Page::new(locale.t("nav-bookings"), NavItem::Bookings, main);
     Ok(page.at_index(index, stale).show(&ctx))
+}
+
+/// The series that are to book later dates, and have none among the `upcoming` bookings.
+async fn unbooked_series(
+    ctx: &PageContext,
+    caller: &Caller,
+    upcoming: &[BookingWithPlace],
+) -> Result<Vec<(Series, String)>, Failure> {
+    let mut all = ctx.service().unfinished_series(caller, Consistency::LOCAL).await?.value;
+    let booked: BTreeSet<_> =
+        upcoming.iter().filter_map(|placed| placed.shown.details.booking.series).collect();
+    all.retain(|(series, _)| !booked.contains(&series.id));
+    Ok(all)
 }
 
 /// The tabs of "My bookings". `current` names the one that is shown.

@@ -4,6 +4,7 @@
 
 pub mod mail;
 pub(crate) mod series;
+mod series_retries;
 pub mod timers;
 mod waitlists;
 pub mod webhooks;

@@ -17,14 +17,16 @@ const TASK: &str = "series";
 const STEP_DATES: usize = 8;
 
 impl Service {
-    /// Books the dates that the booking window has reached, for some series. The leader calls this
-    /// a few times a second. Returns whether more are due.
+    /// Books the dates that the booking window has reached, and retries refused ones, for some
+    /// series. The leader calls this a few times a second. Returns whether more are due.
     #[boxed]
     pub async fn roll_series(&self) -> bool {
         if !self.is_enabled(gate::STORES_SERIES_INTENT) {
             return false;
         }
 
+        // A series whose dates return is due to roll on.
+        let has_retries = self.retry_series().await;
         self.take_steps(TASK, STEPS_IN_A_ROW, |view| {
             let mut due = query::due_rolls(view.store, view.now);
             due.find_map(|id| self.step(Item::Series(id), || next_step(view, id)))
@@ -37,7 +39,7 @@ impl Service {
                     .any(|id| !self.is_set_aside(Item::Series(id)))
             })
         });
-        is_due.is_ok_and(|is_due| is_due.value == Some(true))
+        has_retries || is_due.is_ok_and(|is_due| is_due.value == Some(true))
     }
 }
 
@@ -46,11 +48,11 @@ fn next_step(view: &ReadView<'_>, id: SeriesId) -> Option<Command> {
     Some(SeriesCommand::Roll(step_of(view, id, &intent)).into())
 }
 
-/// The step for one series. It names no next roll if a date cannot be placed, which stops the
-/// series.
+/// The step for one series. It names no next roll at an interruption, or if a date cannot be
+/// placed.
 fn step_of(view: &ReadView<'_>, series: SeriesId, intent: &Intent) -> RollStep {
     let mut step = RollStep { series, version: intent.version, dates: Vec::new(), next: None };
-    for date in intent.undecided_dates() {
+    for date in intent.undecided_dates().take_while(|date| !intent.is_interrupted_on(*date)) {
         let Ok(new) = place_date(view, intent, date) else {
             break;
         };

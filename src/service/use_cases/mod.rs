@@ -52,6 +52,7 @@ use crate::shared::network::IpNetwork;
 use crate::shared::rate_limiter::RateLimiter;
 use crate::shared::replica::Replica;
 use crate::shared::turns::Turns;
+use crate::use_cases::bookings::series::retries::RetryPass;
 use accounts::passwords::{PasswordCost, Passwords};
 use accounts::sso::ProviderClient;
 use accounts::tokens::TokenCache;
@@ -119,6 +120,7 @@ pub struct Service {
     dry_run_turns: Arc<tokio::sync::Semaphore>,
     imports: Imports,
     failed_items: FailedItems,
+    pub(crate) retry_pass: Mutex<RetryPass>,
     turns: Turns,
     budget: Arc<WriteBudget>,
 }
@@ -177,6 +179,7 @@ impl Service {
             dry_run_turns: Arc::new(tokio::sync::Semaphore::new(review::MAX_DRY_RUNS)),
             imports: Imports::default(),
             failed_items: FailedItems::default(),
+            retry_pass: Mutex::new(RetryPass::DUE),
             turns: Turns::new(&limits),
             budget: Arc::new(WriteBudget::new(limits.writes_per_account, RATE_LIMITER_ENTRIES)),
             replica,

@@ -115,6 +115,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/bookings/groups/{id}", "-xxxx-x--"),
     ("POST", "/api/v1/bookings/groups/{id}/cancel", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/series", "-xxxx--x-"),
+    ("GET", "/api/v1/bookings/series", "-xxxx-x--"),
     ("GET", "/api/v1/bookings/series/{id}", "-xxxx-x--"),
     ("PATCH", "/api/v1/bookings/series/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/series/{id}/cancel", "-xxxx--x-"),

@@ -39,6 +39,7 @@ pub(crate) mod review;
 mod rooms;
 mod running;
 mod series;
+mod series_page;
 mod sessions;
 pub(crate) mod setup;
 mod setup_choices;

@@ -262,10 +262,11 @@ impl Client {
     }
 
     /// A weekly meeting rolls on when the booking window grows, and skips a closed date. Its move and
-    /// its cancellation are undone.
+    /// its cancellation are undone, and the date returns when the space opens after all. Then it is
+    /// handed to a teammate.
     async fn roll_series_on(&mut self) -> Option<()> {
         let Annex { slug, desks, .. } = self.rooms(json!({"days_ahead": 7})).await?;
-        let (_, token) = self.somebody("weekly").await?;
+        let (organiser, token) = self.somebody("weekly").await?;
         let weeks = [0, 7, 14, 21].map(|days| SLOT + days * 24);
         let attendees = json!([{"email": "client@example.org"}]);
         let series = json!({
@@ -287,7 +288,10 @@ impl Client {
             .await?;
         self.body_of(post(&first, json!({})).token(&token)).await?;
         self.body_of(post(&format!("{path}/cancel"), json!({})).token(&token)).await?;
-        let back = self.body_of(post(&format!("{path}/restore"), json!({})).token(&token)).await?;
+        self.body_of(post(&format!("{path}/restore"), json!({})).token(&token)).await?;
+
+        // The closed date is undecided again, until the leader has tried it.
+        let back = self.poll(call("GET", &path).token(&token), is_whole).await?;
 
         let dates = back["bookings"].as_array()?.iter().filter_map(view);
         let expected = [weeks[0], weeks[1], weeks[3]].map(|slot| (slot, true));
@@ -295,6 +299,31 @@ impl Client {
             || back["skipped"][0]["date"] != *closed
         {
             self.clients.shared.fail(CHECK, format!("a rolling series has become {back}"));
+        }
+
+        let open = json!({"closures": []});
+        self.order(call("PATCH", &format!("admin/spaces/{slug}")).body(open)).await?;
+        let has_returned = |series: &Value| series["skipped"] == json!([]);
+        let whole = self.poll(call("GET", &path).token(&token), has_returned).await?;
+
+        let dates = whole["bookings"].as_array()?.iter().filter_map(view);
+        if !dates.map(|date| (date.slots[0], date.active)).eq(weeks.map(|slot| (slot, true))) {
+            self.clients.shared.fail(CHECK, format!("a retried series has become {whole}"));
+        }
+
+        let (successor, own_token) = self.somebody("successor").await?;
+        let team = post("admin/teams", json!({"name": &*self.key()}));
+        let team = json!({"team": self.order(team).await?.body["id"]});
+        for member in [&organiser, &successor] {
+            self.order(call("PATCH", &format!("admin/users/{member}")).body(team.clone())).await?;
+        }
+
+        self.body_of(call("PATCH", &path).body(json!({"user": successor})).token(&token)).await?;
+        let handed = self.body_of(call("GET", &path).token(&own_token)).await?;
+
+        let dates = handed["bookings"].as_array()?.iter().filter_map(view);
+        if !dates.map(|date| (date.slots[0], date.active)).eq(weeks.map(|slot| (slot, true))) {
+            self.clients.shared.fail(CHECK, format!("a series was handed over as {handed}"));
         }
         Some(())
     }

@@ -5,15 +5,19 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_booking::values::ids::SeriesId;
 use mesto_service::Consistency;
 use mesto_service::use_cases::bookings::channel::Channel;
 
 use super::wire::booking::take_address;
 use crate::{
     App,
-    extract::{Json, JsonOrNothing, NoParameters, PathText, Query, SignedIn, id_in_path},
+    extract::{
+        Json, JsonOrNothing, NoParameters, PageOf, Paging, PathText, Query, SignedIn, id_in_path,
+    },
     problem::Problem,
     response::JsonResponse,
+    wire::ListBody,
 };
 use wire::{
     SeriesBody, SeriesCancelRequest, SeriesChangeRequest, SeriesRequest, SeriesRestoreRequest,
@@ -53,6 +57,22 @@ pub(crate) async fn create(
         .at(|body| format!("/api/v1/bookings/series/{}", body.id)))
 }
 
+/// My series
+///
+/// Those that have dates to come, booked or not; oldest first. A page has at most 20.
+#[utoipa::path(get, path = "/api/v1/bookings/series", tag = "bookings", operation_id = "list_series",
+    params(Paging),
+    responses((status = 200, description = "A page of series", body = ListBody<SeriesBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<PageOf<SeriesId>>,
+) -> Result<JsonResponse<ListBody<SeriesBody>>, Problem> {
+    let PageOf { cursor, limit } = query.value;
+    let result = app.service.series_list(&caller, query.consistency, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |(items, next)| ListBody::new(&items, next, SeriesBody::show)))
+}
+
 /// A series
 #[utoipa::path(get, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "show_series",
     params(("id" = String, Path, description = "Its id")),
@@ -70,8 +90,9 @@ pub(crate) async fn show(
 
 /// Change a series
 ///
-/// Gives its upcoming bookings, or those from a date on, another desk, local time, weekdays, end or details: all of them, or none. Each is judged as a
+/// Gives its upcoming bookings, or those from a date on, another desk, local time, weekdays, rhythm, end or details: all of them, or none. Each is judged as a
 /// move is, and a refusal lists `conflicts` as for a new series; `occurrence` counts the bookings that were to change, and then the added ones.
+/// With `user` alone, it hands the series to that member.
 #[utoipa::path(patch, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "change_series", request_body = SeriesChangeRequest,
     params(("id" = String, Path, description = "Its id")),
     responses(
@@ -84,8 +105,13 @@ pub(crate) async fn change(
     PathText(id): PathText,
     Json { value, write }: Json<SeriesChangeRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
-    let (id, edit) = (id_in_path(&id, "series")?, value.parse()?);
-    let result = app.service.change_series(&caller, &write, Channel::Api, id, &edit).await?;
+    let service = &app.service;
+    let id = id_in_path(&id, "series")?;
+
+    let result = match value.successor()? {
+        Some(user) => service.hand_over_series(&caller, &write, Channel::Api, id, user).await?,
+        None => service.change_series(&caller, &write, Channel::Api, id, &value.parse()?).await?,
+    };
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
 

@@ -2,7 +2,7 @@
 
 use mesto_service::Failure;
 use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::use_cases::bookings::series::change::{Bound, SeriesEdit};
+use mesto_service::use_cases::bookings::series::change::{Bound, Rhythm, SeriesEdit};
 use mesto_service::use_cases::bookings::series::recurrence::{
     AS_FIRST_DATE, Ends, MAX_INTERVAL, Pattern, RuleError,
 };
@@ -10,9 +10,9 @@ use mesto_service::use_cases::bookings::series::{Adoption, NewSeries, ShownSerie
 use std::collections::BTreeSet;
 
 use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::series::Gap;
 use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
 use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay, Weekdays};
+use mesto_booking::model::bookings::series::{Gap, Intent};
 use mesto_booking::model::meetings::Decision;
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::calendar::LocalDate;
@@ -89,9 +89,12 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Vec<AttendeeRequest>,
-    /// Whether dates beyond the booking window are booked as the window reaches them. A date that is refused then is skipped.
+    /// Whether dates beyond the booking window are booked as the window reaches them. A date that is refused then is skipped, and booked once that is possible.
     #[serde(default)]
     pub rolling: bool,
+    /// Whether the dates that it books later may cost overage and use passes. Otherwise such a date is skipped.
+    #[serde(default)]
+    pub allow_overage: bool,
     /// Whether an occurrence that is refused now is listed in `skipped`, instead of refusing all.
     #[serde(default)]
     pub skip_conflicts: bool,
@@ -140,9 +143,13 @@ pub struct SeriesCancelRequest {
 }
 
 /// A change of a series' upcoming bookings. Each keeps its date, and the values that are omitted.
-#[derive(Debug, Default, Deserialize, ToSchema)]
+#[derive(Debug, Default, PartialEq, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesChangeRequest {
+    /// Hands the series and its upcoming bookings to this user, by id or email address. It comes without other fields.
+    #[serde(default)]
+    #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
+    pub user: Option<String>,
     /// Only bookings that start at this time or later, or on this local date or later; all if omitted.
     #[serde(default)]
     #[schema(example = "2026-04-01", min_length = 10, max_length = 35)]
@@ -183,9 +190,20 @@ pub struct SeriesChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, example = "2026-06-30", format = Date)]
     pub until: Option<Option<String>>,
-    /// `true` makes it roll on: until `until`, or without an end if it did not roll before. `false` ends it with its booked dates, or books all until `until`.
+    /// `true` continues it, or makes it roll on: until `until`, or without an end if it did not roll before. `false` ends it with its booked dates, or books all until `until`.
     #[serde(default)]
     pub rolling: Option<bool>,
+    /// Whether the dates that it books later may cost overage and use passes.
+    #[serde(default)]
+    pub allow_overage: Option<bool>,
+    /// A new rhythm, as for a new series. It counts from the first date that changes.
+    #[serde(default)]
+    #[schema(example = "week", pattern = "^(day|week|month)$")]
+    pub every: Option<String>,
+    /// How many days, weeks or months from one to the next, 1 to 52. With a new `every`, 1 if left out.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 52)]
+    pub interval: Option<u8>,
     /// Local dates to leave out. A booking on one of them is cancelled.
     #[serde(default)]
     #[schema(max_items = 106)]
@@ -217,7 +235,7 @@ pub struct SeriesBody {
     /// When it was made.
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// The title of its next booking, or else of its last.
+    /// The title of its next date, booked or not, or else of its last.
     pub title: Option<String>,
     /// Likewise.
     pub description: Option<String>,
@@ -234,8 +252,12 @@ pub struct SeriesBody {
     pub skipped: Vec<SkippedDateBody>,
     /// The upcoming and recent dates that were left out on request.
     pub except: Vec<String>,
-    /// Why it has stopped rolling: `suspended`, `not_in_plan`, `no_shows` or `desk_removed`.
+    /// Why it books no further date now: `suspended`, `not_in_plan`, `no_shows`, `desk_removed`, or `refused` for any other lasting obstacle.
     pub stopped: Option<String>,
+    /// The first day of a lasting obstacle, and its code. The series goes on when that has gone.
+    pub interrupted: Option<SkippedDateBody>,
+    /// Whether the dates that it books later may cost overage and use passes.
+    pub allow_overage: bool,
 }
 
 /// A date of a series that was refused.
@@ -244,7 +266,7 @@ pub struct SkippedDateBody {
     /// The local date.
     #[schema(format = Date)]
     pub date: String,
-    /// The code of the refusal. `quota_exceeded` also stands for overage that was not agreed to.
+    /// The code of the refusal. `quota_exceeded` also stands for overage or a pass that was not agreed to.
     #[schema(example = "closed")]
     pub code: String,
 }
@@ -310,6 +332,7 @@ impl SeriesRequest {
                 is_rolling: self.rolling,
                 skips_conflicts: self.skip_conflicts,
                 adopts,
+                accepts_costs: self.allow_overage,
             })
         };
         fields.finish(series())
@@ -339,24 +362,7 @@ impl SeriesRequest {
 
     fn spelled_out(&self, fields: &mut Fields) -> Option<Pattern> {
         let frequency = match self.every.as_deref() {
-            Some("day") => Some(Frequency::Daily),
-            Some("week") => Some(Frequency::Weekly),
-            Some("month") => match self.weekdays.as_deref() {
-                None => Some(Frequency::Monthly(Since, MonthDay::Date(AS_FIRST_DATE))),
-                Some([_]) => Some(Frequency::Monthly(Since, MonthDay::Weekday(AS_FIRST_DATE))),
-                Some(_) => {
-                    fields.refuse(
-                        "/weekdays",
-                        "mismatch",
-                        "a monthly series has one weekday, or none",
-                    );
-                    None
-                }
-            },
-            Some(_) => {
-                fields.refuse("/every", "malformed", "it is day, week or month");
-                None
-            }
+            Some(every) => frequency(fields, every, self.weekdays.as_deref()),
             None => {
                 fields.refuse("/every", "missing", "say every day, week or month, or a rule");
                 None
@@ -380,6 +386,24 @@ impl SeriesRequest {
         }
         let (frequency, (weekdays, ends)) = frequency.zip(weekdays.zip(ends))?;
         Pattern::new(frequency, interval, weekdays, ends).ok()
+    }
+}
+
+/// Parses `every`. A month repeats the date, or with one weekday its week.
+fn frequency(fields: &mut Fields, every: &str, weekdays: Option<&[String]>) -> Option<Frequency> {
+    match (every, weekdays) {
+        ("day", _) => Some(Frequency::Daily),
+        ("week", _) => Some(Frequency::Weekly),
+        ("month", None) => Some(Frequency::Monthly(Since, MonthDay::Date(AS_FIRST_DATE))),
+        ("month", Some([_])) => Some(Frequency::Monthly(Since, MonthDay::Weekday(AS_FIRST_DATE))),
+        ("month", Some(_)) => {
+            fields.refuse("/weekdays", "mismatch", "a monthly series has one weekday, or none");
+            None
+        }
+        _ => {
+            fields.refuse("/every", "malformed", "it is day, week or month");
+            None
+        }
     }
 }
 
@@ -444,11 +468,22 @@ impl SeriesCancelRequest {
 }
 
 impl SeriesChangeRequest {
+    /// The user to whom the request hands the series, if it does.
+    pub fn successor(&self) -> Result<Option<&str>, Failure> {
+        if self.user.is_some() && *self != (Self { user: self.user.clone(), ..Self::default() }) {
+            return Err(Failure::field("/user", "mismatch", "a handover changes nothing else"));
+        }
+        Ok(self.user.as_deref())
+    }
+
     pub fn parse(&self) -> Result<SeriesEdit, Failure> {
         let mut fields = Fields::new();
         if [&self.desk, &self.start_time, &self.end_time] == [&None; 3]
             && self.until.is_none()
             && self.rolling.is_none()
+            && self.allow_overage.is_none()
+            && self.every.is_none()
+            && self.interval.is_none()
             && self.except.is_empty()
             && self.include.is_empty()
             && self.description.is_none()
@@ -481,6 +516,8 @@ impl SeriesChangeRequest {
                 None => Some(LocalDate::LAST),
             }),
             rolling: self.rolling,
+            accepts_costs: self.allow_overage,
+            rhythm: self.rhythm(&mut fields),
             except: dates(&mut fields, "/except", &self.except).unwrap_or_default(),
             include: dates(&mut fields, "/include", &self.include).unwrap_or_default(),
             skips_conflicts: self.skip_conflicts,
@@ -497,12 +534,24 @@ impl SeriesChangeRequest {
         };
         fields.finish(Some(edit))
     }
+
+    fn rhythm(&self, fields: &mut Fields) -> Option<Rhythm> {
+        if self.interval.is_some_and(|interval| !(1..=MAX_INTERVAL).contains(&interval)) {
+            fields.refuse("/interval", "out_of_range", RuleError::Interval);
+        }
+
+        let weekdays = self.weekdays.as_deref();
+        let frequency = self.every.as_ref().and_then(|every| frequency(fields, every, weekdays));
+        let is_given = frequency.is_some() || self.interval.is_some();
+        is_given.then_some(Rhythm { frequency, interval: self.interval })
+    }
 }
 
 impl SeriesBody {
     #[must_use]
     pub fn show(shown: &ShownSeries) -> Self {
-        let (series, next) = (&shown.series, shown.next().map(|it| &it.details));
+        let series = &shown.series;
+        let next = shown.details();
         let attendees = next.iter().flat_map(|it| &it.attendees);
         let intent = series.intent.as_deref();
         let gaps = intent.map_or(&[][..], |intent| &intent.gaps);
@@ -521,9 +570,11 @@ impl SeriesBody {
                 .to_string(),
             skipped: gaps.iter().filter_map(skipped).collect(),
             except: left_out.map(|gap| gap.date.to_string()).collect(),
-            stopped: intent
-                .and_then(|intent| intent.stopped)
-                .map(|reason| reason.name().to_owned()),
+            stopped: intent.and_then(Intent::stop_reason).map(|reason| reason.name().to_owned()),
+            interrupted: intent.and_then(|intent| intent.interruption.get()).map(|own| {
+                SkippedDateBody { date: own.from.to_string(), code: own.reason.code().to_owned() }
+            }),
+            allow_overage: intent.is_some_and(|intent| intent.accepts_costs.is_some()),
             title: next.and_then(|it| it.title.clone()).map(String::from),
             description: next.and_then(|it| it.description.clone()).map(String::from),
             attendees: attendees.map(|it| AttendeeBody::show(it, &shown.time_zone)).collect(),

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use crate::wire::{Fields, show_instant};
 
 /// A person who is invited to a room: by address, by name, or by both.
-#[derive(Debug, Clone, Default, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct AttendeeRequest {
     /// The address for their calendar invitation.

@@ -128,7 +128,9 @@ impl Applier<'_> {
         let has_new_text = self.set_title_and_description(&mut booking, patch.title, description);
         if has_new_text && !has_moved {
             self.email_new_text(&booking);
-            self.email_own_text(&booking);
+            if !self.is_own_agenda(&old, &booking) {
+                self.email_own_text(&booking);
+            }
         }
 
         if let Some(Details { answers, attendees, .. }) = patch.details {
@@ -151,6 +153,21 @@ impl Applier<'_> {
         }
 
         Ok(self.stored_booking(id))
+    }
+
+    /// Whether a user gives a date in a recurring event an agenda, which changes no calendar.
+    fn is_own_agenda(&self, old: &Booking, new: &Booking) -> bool {
+        let Some(series) = old.recurring_event() else {
+            return false;
+        };
+
+        // A new title has raised the version.
+        let is_agenda = new.version == old.version && self.actor == Actor::Member(old.user);
+        let is_in_event = || {
+            let intent = self.stored_series(series).intent.into_inner();
+            intent.is_some_and(|own| own.date_of(old.id).is_some_and(|date| !date.has_own_event))
+        };
+        is_agenda && self.is_enabled(gate::KEEPS_DATES_IN_THEIR_EVENT) && is_in_event()
     }
 
     /// Sends a booking's user its new title or description, for their own calendar.

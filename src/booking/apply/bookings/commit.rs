@@ -2,7 +2,9 @@
 //! and emails follow every change.
 
 use crate::apply::Applier;
+use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;
+use crate::model::bookings::info::BookingInfo;
 use crate::model::bookings::timetable::Taken;
 use crate::model::ledger::EventKind;
 use crate::model::mail::Topic;
@@ -187,8 +189,9 @@ impl Applier<'_> {
         self.update_statements(&booking);
     }
 
-    /// Takes a past booking off its timetables, so that its correction can be judged as a new
-    /// visit. [`Self::commit_correction`] or [`Self::commit_withdrawal`] must follow.
+    /// Takes a booking off its timetables, so that it can be judged as a new one.
+    /// [`Self::commit_correction`], [`Self::commit_withdrawal`] or [`Self::commit_handover`] must
+    /// follow.
     pub(in crate::apply) fn lift(&mut self, booking: &Booking) {
         self.vacate(booking);
     }
@@ -216,6 +219,36 @@ impl Applier<'_> {
             Transition::Moves => self.record_move(old, new),
             _ => self.record_details_changed(new),
         }
+    }
+
+    /// Stores an upcoming booking for another user. It must be lifted or cancelled.
+    pub(in crate::apply) fn commit_handover(&mut self, old: &Booking, new: &mut Booking) {
+        // A waiver and the reasons of staff were meant for the former user. The texts are stored by
+        // user, but the long ones by booking alone, so the old ones must go first.
+        new.waived_minutes = Added(None);
+        let info = keys::booking_info::get(self.store, old);
+        keys::booking_info::put(self.store, old, &BookingInfo::default());
+        let kept = BookingInfo { reason: None, waiver_reason: None, ..info };
+        keys::booking_info::put(self.store, new, &kept);
+
+        if new.is_active() {
+            self.occupy(new);
+            self.mark_unsettled(old, SettlementCause::Other);
+            self.mark_unsettled(new, SettlementCause::Booked(self.stamp.index));
+        }
+        keys::BOOKING_OF_USER.remove(self.store, (old.user, old.id));
+        keys::BOOKING_OF_USER.insert(self.store, (new.user, new.id));
+
+        self.update_history(Some(old), Some(new));
+        self.recount(old, new);
+        self.update_statements(old);
+        self.update_statements(new);
+
+        new.version += 1;
+        new.index = self.stamp.index;
+        keys::BOOKING.save(self.store, new);
+        self.forget_move(new.id);
+        self.record_details_changed(new);
     }
 
     /// Cancels a lifted booking that never took place for its user.
@@ -271,6 +304,9 @@ impl Applier<'_> {
             Transition::Stays => return,
             Transition::Moves => {
                 self.record_move(old, new);
+                if self.ends_date_early(old, new) {
+                    return;
+                }
                 Topic::Changed
             }
             Transition::IsCancelled => {
@@ -305,6 +341,17 @@ impl Applier<'_> {
         if topic != Topic::NoShow || self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {
             self.notify_invitees(new, topic);
         }
+    }
+
+    /// Whether the people of a series' running date end it early. They know that, and it is of no
+    /// use in a calendar.
+    fn ends_date_early(&self, old: &Booking, new: &Booking) -> bool {
+        old.recurring_event().is_some()
+            && self.is_enabled(gate::KEEPS_DATES_IN_THEIR_EVENT)
+            && [Actor::Member(old.user), Actor::System].contains(&self.actor)
+            && old.is_running(self.now())
+            && old.desk == new.desk
+            && old.interval.covers(new.interval)
     }
 
     fn record_move(&mut self, old: &Booking, new: &Booking) {

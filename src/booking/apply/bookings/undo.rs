@@ -11,7 +11,7 @@ use crate::model::command::UNDO_WITHIN_MS;
 use crate::model::ledger::EventKind;
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::reply::Outcome;
-use crate::rules::authorization::{host_booked_for, own_booking, user_booked_for};
+use crate::rules::authorization::{Authority, host_booked_for, own_booking, user_booked_for};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::judge::guests::check_room_for;
@@ -106,28 +106,42 @@ impl Applier<'_> {
         }
 
         // The caller must still be allowed to book for this user or host.
-        let mut info = keys::booking_info::get(self.store, &old);
         if old.is_guest() {
             host_booked_for(self.view(), self.actor, Some(old.user), old.desk)?;
             // A guest who has been erased cannot be expected.
-            info.guest.as_ref().ok_or(Refusal::NotFound(RecordKind::Booking))?;
+            let info = keys::booking_info::get(self.store, &old);
+            info.guest.ok_or(Refusal::NotFound(RecordKind::Booking))?;
         } else {
             user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }
 
+        self.restore_by(self.authority()?, &old, placement).map(Outcome::Booking)
+    }
+
+    /// Gives a cancelled booking its place back, with these rights.
+    pub(in crate::apply) fn restore_by(
+        &mut self,
+        authority: Authority,
+        old: &Booking,
+        placement: &Placement,
+    ) -> Result<Booking, Refusal> {
+        if old.cancelled_at.is_none() || placement.interval != old.charged() {
+            return Err(Refusal::BadCommand);
+        }
+
         // The place must pass the rules again, since others may have taken it meanwhile.
-        let mut admission = Admission::by(self.view(), self.authority()?, old.user);
+        let mut admission = Admission::by(self.view(), authority, old.user);
         if old.interval.starts() > self.now() && self.has_undone(old.index) {
             admission = admission.with_origin(Origin::UndoOfTerms);
         }
         let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
-        check_room_for(self.view(), old.desk, &old)?;
+        check_room_for(self.view(), old.desk, old)?;
 
         let mut booking = Booking {
             cancelled_at: None,
             never_stood: Added(None),
-            approval: Added(self.restored_approval(&old, admitted.needs_approval)?),
-            ..admitted.place(&old)
+            approval: Added(self.restored_approval(authority, old, admitted.needs_approval)),
+            ..admitted.place(old)
         };
         if booking.is_pending() {
             booking.checked_in_at = None;
@@ -136,6 +150,7 @@ impl Applier<'_> {
 
         self.reset_invitations(&booking);
         if booking.info.is_some() {
+            let mut info = keys::booking_info::get(self.store, old);
             info.reason = None;
             // Admitted again, so that the email counts towards the host's limit.
             if let Some(guest) = info.guest.take() {
@@ -148,6 +163,6 @@ impl Applier<'_> {
 
         self.commit(&mut booking);
         self.restore_charges(&booking);
-        Ok(Outcome::Booking(booking))
+        Ok(booking)
     }
 }

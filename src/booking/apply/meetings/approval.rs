@@ -11,7 +11,7 @@ use crate::model::meetings::{Dates, Decision};
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::reply::Outcome;
 use crate::query;
-use crate::rules::authorization::own_booking;
+use crate::rules::authorization::{Authority, own_booking};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::calendar::LocalDate;
@@ -188,23 +188,24 @@ impl Applier<'_> {
     /// request that can still be decided.
     pub(in crate::apply) fn restored_approval(
         &self,
+        authority: Authority,
         old: &Booking,
         needs_approval: bool,
-    ) -> Result<Option<Approval>, Refusal> {
+    ) -> Option<Approval> {
         if old.approval.get() == Some(Approval::Approved)
             && self.is_enabled(gate::REMEMBERS_APPROVALS)
         {
-            return Ok(old.approval.get());
+            return old.approval.get();
         }
 
-        if !self.authority()?.manages(old.space) {
-            return Ok(needs_approval.then_some(Approval::Pending));
+        if !authority.manages(old.space) {
+            return needs_approval.then_some(Approval::Pending);
         }
 
-        Ok(old.approval.map(|approval| {
+        old.approval.map(|approval| {
             let is_open = approval != Approval::Approved && old.interval.starts() > self.now();
             if is_open { Approval::Pending } else { Approval::Approved }
-        }))
+        })
     }
 
     /// Indexes a pending booking and sets the timer at which it expires.

@@ -164,7 +164,14 @@ impl Applier<'_> {
             let first = starts.clone().fold(day.at, Instant::min);
             let last = end.map(|_| starts.fold(first, Instant::max));
             // A series with nothing left to give up stays as it is.
-            self.cancel_series(series.id, Some(first), last, Some((day.date, last_day))).ok();
+            let days = (day.date, last_day);
+            let is_rolling = series.intent.as_ref().is_some_and(|intent| intent.is_rolling);
+            if is_rolling && self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+                let starts = first..=last.unwrap_or(Instant::MAX);
+                self.atomically(|applier| applier.cancel_for_absence(series, &starts, days)).ok();
+            } else {
+                self.cancel_series(series.id, Some(first), last, Some(days)).ok();
+            }
         }
 
         for booking in leaving {

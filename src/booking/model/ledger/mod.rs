@@ -371,6 +371,8 @@ pub enum EventKind {
         topic: Topic,
         /// Without one, the email has the whole series as one event with exceptions.
         event: Added<10, CalendarEvent>,
+        /// Set if it goes to the user from whom the series was taken, to remove the event.
+        former_user: Added<11, UserId>,
     },
     /// An attendee has declined this booking, and perhaps other dates of its series.
     AttendeeDeclined {
@@ -399,6 +401,8 @@ pub enum WaitNews {
     DeskIsFree { desk: DeskId, fallback: BookingId },
     /// Every desk that it waits for is blocked.
     Blocked { block: BlockId },
+    /// A desk is free for more than half of the time.
+    MostlyFree { since: Since<11>, desk: DeskId, free: Interval },
 }
 
 named! { EventKind:

@@ -34,6 +34,8 @@ pub enum Addressee {
     Attendee(u16),
     /// The booking's user, about the reply of the attendee with this number.
     HostOf(u16),
+    /// The user from whom the booking's series was taken.
+    FormerUser(UserId),
 }
 
 /// Emails of one thread say the same about the same thing to the same person. Each describes the
@@ -55,12 +57,13 @@ impl Thread {
         let (topic, mut subject) = subject(kind)?;
         let part = part_of(kind).map(|(part, _)| part);
         let addressee = match *kind {
-            EventKind::SeriesEmailDue { series, number, event, .. } => {
+            EventKind::SeriesEmailDue { series, number, event, former_user, .. } => {
                 // No booking has the number of a series, so that stands for all its dates.
                 if event.get() != Some(CalendarEvent::Date) {
                     subject = Subject::Booking(BookingId::from_number(series.number()));
                 }
-                number.map_or(Addressee::User, Addressee::Attendee)
+                let user = former_user.map_or(Addressee::User, Addressee::FormerUser);
+                number.map_or(user, Addressee::Attendee)
             }
             EventKind::AttendeeDeclined { number, .. } => Addressee::HostOf(number),
             EventKind::GuestEmailDue { .. } => Addressee::Guest,
@@ -119,9 +122,12 @@ pub fn notification_of_any_age(
         Subject::Wait(_) => recipient_about_wait(store, event, topic)?,
         Subject::Booking(id) => {
             let booking = keys::BOOKING.get(store, id)?;
+            let is_of_former_user = matches!(addressee, Addressee::FormerUser(_));
             match part_of(&event.kind) {
-                Some(part) => recipient_about_part(store, topic, addressee, &booking, part)?,
-                None => recipient_about_booking(store, event, topic, addressee, &booking, now)?,
+                Some(part) if !is_of_former_user => {
+                    recipient_about_part(store, topic, addressee, &booking, part)?
+                }
+                _ => recipient_about_booking(store, event, topic, addressee, &booking, now)?,
             }
         }
     };
@@ -201,6 +207,12 @@ fn recipient_about_booking(
             Some(Recipient::member(booking.user, address_for(store, account, topic)?))
         }
         Addressee::User | Addressee::HostOf(_) => None,
+        Addressee::FormerUser(user) => {
+            // The series may be theirs again.
+            keys::SERIES.get(store, booking.series?).filter(|series| series.user != user)?;
+            let account = account_to_tell(store, user, topic)?;
+            Some(Recipient::member(user, address_for(store, account, topic)?))
+        }
         Addressee::Guest => guest_recipient(store, booking, topic),
         Addressee::Attendee(number) => {
             let meeting =
@@ -521,7 +533,7 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
         EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
         EventKind::WaitEmailDue { wait, news, .. } => {
             let topic = match news {
-                WaitNews::DeskIsFree { .. } => Topic::Promoted,
+                WaitNews::DeskIsFree { .. } | WaitNews::MostlyFree { .. } => Topic::Promoted,
                 WaitNews::Blocked { .. } => Topic::WaitEnded,
             };
             Some((topic, Subject::Wait(*wait)))

@@ -270,6 +270,11 @@ pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
 pub(crate) const SERIES_OF_USER: Index<(UserId, SeriesId)> = Index::new(0x3b);
 /// The series that have undecided dates. One from before format 11 is listed with its next write.
 pub(crate) const ROLLING_OF_USER: Index<(UserId, SeriesId)> = Index::new(0x29);
+/// The series that have undecided dates, under the desk of each part.
+pub(crate) const ROLLING_AT_DESK: Index<(DeskId, SeriesId)> = Index::new(0x2a);
+/// The series that have refused dates, by the last day on which one can return.
+pub(crate) const SERIES_TO_RETRY: Table<(LocalDate, SeriesId), (LocalDate, SeriesId)> =
+    Table::new(0x2b);
 /// The rolling series of a space, by the schedule revision that they have seen, and then by time.
 pub(crate) const NEXT_ROLL: Table<(SpaceId, ByRevisionAndTime), (SeriesId, NextRoll)> =
     Table::new(0x3c);

@@ -1,43 +1,61 @@
-//! `POST /series/{id}/change`: the buttons of a series' page that put a date back or continue it, and
-//! the form that this page had before the booking sheet changed series.
+//! `POST /series/{id}/change`: the form and the buttons of a series' page.
 
 use axum::extract::Path;
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_api::meetings::wire::attendee::parse_attendees;
+use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay};
+use mesto_booking::values::format::Since;
+use mesto_service::Failure;
+use mesto_service::use_cases::bookings::series::change::Rhythm;
+use mesto_service::use_cases::bookings::series::recurrence::AS_FIRST_DATE;
 
 use super::{done, refusal_page, series_id};
 use crate::{
     PageResult,
+    bookings::sheet::{
+        later_dates::SKIP_CONFLICTS,
+        repeat::{ALLOW_OVERAGE, FREQUENCIES},
+    },
     meetings::{pasted_people, people_list::PeopleList},
     shared::{calls::with_retries, context::PageContext, form::Form},
 };
 
-/// Changes the upcoming bookings from a date on. A blank field changes nothing.
+/// Changes the upcoming bookings from a date on. Only a field that differs from its
+/// hidden twin changes anything.
 pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let (caller, id, write) = (ctx.member()?.caller, series_id(&id)?, form.write());
     let is_edited = |name: &str| {
         !form.text(name).trim().lines().eq(form.text(&format!("was_{name}")).trim().lines())
     };
+    let edited = |name: &str| if is_edited(name) { form.optional(name) } else { None };
     let weekdays = form.all("weekday").to_vec();
+    let until = is_edited("until").then(|| form.optional("until"));
     let request = SeriesChangeRequest {
         from: form.optional("from"),
-        desk: form.optional("desk"),
-        start_time: form.optional("start_time"),
+        desk: edited("desk"),
+        start_time: edited("start_time"),
         // A time input cannot say 24:00.
-        end_time: form.optional("end_time").map(|it| it.replace("00:00", "24:00")),
-        until: form.optional("until").map(Some),
-        rolling: form.has("rolling").then_some(true),
+        end_time: edited("end_time").map(|it| it.replace("00:00", "24:00")),
+        // As in the sheet, a new end may be beyond the booking window.
+        rolling: (form.has("rolling") || until.is_some() && form.has("was_until")).then_some(true),
+        until,
+        allow_overage: form.optional(ALLOW_OVERAGE).map(|answer| answer == "yes"),
+        skip_conflicts: form.has(SKIP_CONFLICTS),
         include: form.all("include").to_vec(),
         weekdays: Some(weekdays)
             .filter(|it| !it.is_empty() && it.join(" ") != form.text("was_weekdays")),
         description: is_edited("description").then(|| form.optional("description")),
         attendees: (is_edited("attendees") || form.optional("colleague").is_some()).then(Vec::new),
-        title: form.optional("title").map(Some),
+        title: is_edited("title").then(|| form.optional("title")),
         answers: crate::meetings::questions::changed(&form),
         ..SeriesChangeRequest::default()
     };
+    let rhythm = edited("every").and_then(|option| rhythm_of(&option));
+
     let changed = async {
-        let mut edit = request.parse()?;
+        let interval = rhythm.and_then(|rhythm| rhythm.interval);
+        let mut edit = SeriesChangeRequest { interval, ..request }.parse()?;
+        edit.rhythm = rhythm;
         edit.replaces_answers = false;
         // Single dates may have other people than the form has shown.
         if edit.attendees.is_some() {
@@ -55,6 +73,22 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             let is_pending = dates.any(|date| date.details.booking.is_pending());
             Ok(done(&ctx, id, "changed", is_pending))
         }
+        // The form was saved as it was shown.
+        Err(Failure::Fields(errors)) if form.has("every") && errors[0].code == "empty" => {
+            Ok(done(&ctx, id, "changed", false))
+        }
         Err(failure) => refusal_page(&ctx, id, &form, failure).await,
     }
+}
+
+/// The rhythm of a repeat option.
+fn rhythm_of(option: &str) -> Option<Rhythm> {
+    let (_, unit, interval) = FREQUENCIES.into_iter().find(|(name, ..)| *name == option)?;
+    let frequency = match unit {
+        "day" => Frequency::Daily,
+        "week" => Frequency::Weekly,
+        _ if option == "month" => Frequency::Monthly(Since, MonthDay::Date(AS_FIRST_DATE)),
+        _ => Frequency::Monthly(Since, MonthDay::Weekday(AS_FIRST_DATE)),
+    };
+    Some(Rhythm { frequency: Some(frequency), interval: Some(interval) })
 }

@@ -1,6 +1,8 @@
 //! The page of a series: its bookings and people, and cancelling some or all.
 
 pub(crate) mod change;
+mod edit;
+pub(crate) mod handover;
 pub(crate) mod rolling;
 
 use axum::{extract::Path, response::Response};
@@ -12,6 +14,7 @@ use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::record::Series;
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::gate;
 use mesto_booking::values::ids::SeriesId;
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 use mesto_service::use_cases::bookings::series::ShownSeries;
@@ -91,8 +94,9 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let found = read(|consistency| service.series(&caller, consistency, id)).await?;
-    let ShownSeries { series, bookings, time_zone } = found.indexed.value;
-    let placed = service.with_places(bookings).await?;
+    let shown = &found.indexed.value;
+    let ShownSeries { series, time_zone, .. } = shown;
+    let placed = service.with_places(shown.bookings.clone()).await?;
 
     let now = Instant::from_ms(service.now_ms());
     let open = Vec::from_iter(placed.iter().filter(|placed| is_open(placed, now)));
@@ -100,7 +104,9 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
     let cancellable = open.iter().filter(is_cancellable).count();
 
     let locale = &ctx.locale;
-    let next = open.first().map(|placed| &placed.shown.details);
+    let next = open.first().map(|placed| &placed.shown.details).or(shown.next_unbooked.as_ref());
+    let sent = refused.map(|refused| (refused.form, &refused.problem));
+    let edit_form = edit::form(ctx, shown, !open.is_empty(), sent).await;
     let all = Vec::from_iter(placed.iter().map(|placed| &placed.shown.details.booking));
     let is_over = |placed: &&BookingWithPlace| placed.shown.details.booking.interval.ends() <= now;
     let (mut earlier, mut listed): (Vec<_>, Vec<_>) = placed.iter().partition(is_over);
@@ -114,17 +120,21 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
         }
         @if let Some(refused) = refused { (refusal(ctx, refused)) }
 
-        (rolling::state(ctx, &series))
+        (rolling::state(ctx, series))
 
         @if next.is_some() || series.goes_on() {
             div.series-edit {
-                @if let Some(link) = change_link(&series, &open) {
+                @if let Some(link) = change_link(series, &open) {
                     a.button href=(link) { (locale.t("series-change")) }
                 }
+                (edit_form)
                 (holiday_form(ctx, id, refused))
+                @if service.is_enabled(gate::RETRIES_REFUSED_DATES) {
+                    (handover::form(ctx, id, sent))
+                }
             }
         }
-        (rolling::gaps(ctx, &series, &all, dates::local_date(now, &time_zone)))
+        (rolling::gaps(ctx, series, &all, dates::local_date(now, time_zone)))
 
         @if !earlier.is_empty() {
             details.card {
@@ -135,8 +145,8 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
         ol.bookings { @for placed in listed { (row(ctx, placed, now)) } }
 
         div.actions {
-            (rolling::restore_button(ctx, &series, &all))
-            @if series.goes_on() {
+            (rolling::restore_button(ctx, series, &all))
+            @if shown.next_unbooked.is_some() || series.goes_on() {
                 (cancel_form(ctx, id, None, &locale.t("series-end")))
             } @else if cancellable > 0 {
                 @let label = locale.t_with("series-cancel", &[("count", cancellable.into())]);

@@ -8,14 +8,17 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::bookings::series::{Gap, SkipReason};
+use mesto_booking::model::bookings::series::{Gap, Intent, Interruption, SkipReason, StopReason};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::format::Since;
+use mesto_booking::values::gate;
 use mesto_booking::values::ids::SeriesId;
 use mesto_service::Failure;
 
-use super::{done, refusal_page, series_id};
+use super::{describe_rule, done, refusal_page, series_id};
 use crate::{
     PageResult,
+    bookings::sheet::repeat::ALLOW_OVERAGE,
     shared::{calls::with_retries, context::PageContext, errors, form::Form, locale::Locale},
 };
 
@@ -36,10 +39,87 @@ pub(in crate::bookings) fn state(ctx: &PageContext, series: &Series) -> Markup {
                 p { (locale.t_with("series-stopped", &[("code", reason.name().into())])) }
                 (change_form(ctx, series.id, ("rolling", "yes"), &locale.t("series-continue"), None))
             }
+        } @else if let Some(interruption) = intent.interruption.get() {
+            (interrupted(ctx, series.id, interruption))
         } @else if intent.has_undecided_days() {
             @let date = [("date", locale.short_date(intent.booked_until).into())];
             p #series-rolls { (locale.t_with("series-rolls-on", &date)) }
         }
+        (costs(ctx, series.id, intent))
+    }
+}
+
+fn interrupted(ctx: &PageContext, series: SeriesId, interruption: Interruption) -> Markup {
+    let locale = &ctx.locale;
+    let why = match interruption.reason {
+        StopReason::Refused(_, refusal) => format!("{}.", reason(locale, Some(refusal))),
+        other => locale.t_with("series-obstacle", &[("code", other.name().into())]),
+    };
+    let from = [("date", locale.short_date(interruption.from).into())];
+
+    html! {
+        div.banner.moving #series-stopped {
+            p {
+                (locale.t_with("series-interrupted", &from)) " " (why)
+                @if interruption.is_retried() { " " (locale.t("series-retried")) }
+            }
+            @if !interruption.is_retried() {
+                (change_form(ctx, series, ("rolling", "yes"), &locale.t("series-go-on"), None))
+            }
+        }
+    }
+}
+
+/// The consent to the costs of later dates, once a date has needed it.
+fn costs(ctx: &PageContext, series: SeriesId, intent: &Intent) -> Markup {
+    let over = SkipReason::OVERAGE;
+    let is_needed = intent.gaps_to_retry().any(|gap| gap.reason == Some(over))
+        || intent.stop_reason() == Some(StopReason::Refused(Since, over));
+    let (text, answer, button) = match intent.accepts_costs.get() {
+        Some(()) => ("series-costs-allowed", "no", "series-refuse-costs"),
+        None if is_needed => ("series-costs-skipped", "yes", "series-allow-costs"),
+        None => return html! {},
+    };
+
+    html! {
+        @if ctx.service().is_enabled(gate::RETRIES_REFUSED_DATES) {
+            div #series-costs {
+                p { (ctx.locale.t(text)) }
+                (change_form(ctx, series, (ALLOW_OVERAGE, answer), &ctx.locale.t(button), None))
+            }
+        }
+    }
+}
+
+/// Lists a member's series that have no upcoming booking to be listed by.
+pub(in crate::bookings) fn unbooked_list(ctx: &PageContext, all: &[(Series, String)]) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        @if !all.is_empty() {
+            section #unbooked-series {
+                h2 { (locale.t("series-unbooked")) }
+                ul.meetings {
+                    @for (series, desk) in all {
+                        li {
+                            div {
+                                a href={ "/series/" (series.id) } {
+                                    (describe_rule(locale, &series.rule))
+                                }
+                                div.fine { (desk) " · " (next_date(locale, series)) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn next_date(locale: &Locale, series: &Series) -> String {
+    let intent = series.intent.as_deref().filter(|intent| intent.stop_reason().is_none());
+    match intent.and_then(|intent| intent.undecided_dates().next()) {
+        Some(date) => locale.t_with("series-next", &[("date", locale.short_date(date).into())]),
+        None => locale.t("series-cannot-book"),
     }
 }
 

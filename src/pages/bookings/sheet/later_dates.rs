@@ -42,7 +42,7 @@ use crate::spaces::TimeRange;
 
 const SCOPE: &str = "scope";
 /// The box by which a change leaves out the dates that are refused.
-pub(super) const SKIP_CONFLICTS: &str = "skip_conflicts";
+pub(crate) const SKIP_CONFLICTS: &str = "skip_conflicts";
 
 /// The field of a sheet that was opened to take the other dates along with one that has moved.
 pub(super) const FOLLOW: &str = "follow";

@@ -15,7 +15,7 @@ mod place;
 mod place_fields;
 mod preview;
 mod refusal;
-mod repeat;
+pub(crate) mod repeat;
 mod stored;
 mod submit;
 mod time;

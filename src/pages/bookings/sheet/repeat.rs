@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use mesto_api::bookings::series::wire::SeriesRequest;
 use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::memberships::charges::Cover;
+use mesto_booking::model::memberships::charges::{AllowanceSource, Cover};
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
 use mesto_booking::values::text::TimeZoneName;
@@ -16,13 +16,16 @@ use mesto_service::use_cases::spaces::day::Day;
 use super::{OpenedFrom, Sheet, view::Shown, whom::Whom};
 use crate::shared::{context::PageContext, dates, field::Field, links};
 
-pub(super) const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+pub(crate) const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 /// The field with the dates that the sheet has shown as skipped.
 pub(super) const SKIPPED: &str = "skipped";
 
+/// The box by which later dates may cost overage and use passes.
+pub(crate) const ALLOW_OVERAGE: &str = "allow_overage";
+
 const ONCE: &str = "once";
 /// The repeat options: the name in forms and messages, the frequency and the interval.
-const FREQUENCIES: [(&str, &str, u8); 5] = [
+pub(crate) const FREQUENCIES: [(&str, &str, u8); 5] = [
     ("week", "week", 1),
     ("fortnight", "week", 2),
     ("day", "day", 1),
@@ -122,7 +125,14 @@ impl Sheet<'_> {
     /// Says that a series has more dates than are booked now.
     pub(super) fn rolling_note(&self, shown: &Shown) -> Markup {
         let locale = &self.ctx.locale;
-        let has_overage = shown.preview.uses.iter().any(|used| used.cover != Cover::Included);
+        let uses = &shown.preview.uses;
+        let has_overage = uses.iter().any(|used| used.cover != Cover::Included);
+        let has_pass =
+            uses.iter().any(|used| matches!(used.after.source, AllowanceSource::Pass(_)));
+
+        let asks = self.ctx.service().is_enabled(gate::RETRIES_REFUSED_DATES);
+        let is_ticked = self.form.has(ALLOW_OVERAGE);
+        let consent = Field::checkbox(ALLOW_OVERAGE, locale.t("series-allow-costs"), is_ticked);
         let note = match self.last_day(shown.place.day().date) {
             Some(LocalDate::LAST) | None => locale.t("sheet-rolls-on"),
             Some(last) => {
@@ -134,8 +144,9 @@ impl Sheet<'_> {
             @if shown.preview.rolls_on && !shown.preview.dates.is_empty() {
                 p.exact.fine #sheet-rolls {
                     (note)
-                    @if has_overage { " " (locale.t("sheet-rolls-overage")) }
+                    @if has_overage && !asks { " " (locale.t("sheet-rolls-overage")) }
                 }
+                @if asks && (has_overage || has_pass) { (consent.show(self.ctx, None)) }
             } @else if self.can_roll() && self.every().is_some() {
                 p.exact.fine #sheet-rolls { (locale.t("sheet-no-end-hint")) }
             }
@@ -181,6 +192,7 @@ impl Sheet<'_> {
             until: self.typed_until(date),
             // A shorter form that lacks the field has not asked for a series without an end.
             rolling: self.can_roll() && (self.is_whole_sheet() || self.typed_until(date).is_some()),
+            allow_overage: self.form.has(ALLOW_OVERAGE),
             ..SeriesRequest::default()
         };
         let mut series = NewSeries { user: first.user, ..request.parse()? };
@@ -274,7 +286,7 @@ pub(super) fn weekday_of(date: LocalDate) -> &'static str {
     WEEKDAYS[usize::from(date.weekday())]
 }
 
-pub(super) fn weekday_chips(ctx: &PageContext, ticked: &[String]) -> Markup {
+pub(crate) fn weekday_chips(ctx: &PageContext, ticked: &[String]) -> Markup {
     html! {
         fieldset.chips.weekdays {
             legend.vh { (ctx.locale.t("series-weekdays")) }

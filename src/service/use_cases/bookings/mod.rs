@@ -17,7 +17,7 @@ pub mod history;
 pub mod ical;
 mod ical_time_zone;
 pub mod import;
-mod late_check_in;
+pub(crate) mod late_check_in;
 mod local;
 pub mod my_bookings;
 pub mod outside_hours;

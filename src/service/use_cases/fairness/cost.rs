@@ -6,8 +6,8 @@
 use std::iter;
 
 use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::series::SeriesCommand;
 use mesto_booking::model::bookings::series::record::SeriesChange;
+use mesto_booking::model::bookings::series::{Handover, SeriesCommand};
 use mesto_booking::model::meetings::MeetingCommand;
 use mesto_booking::model::meetings::attendee::{Person, Response};
 use mesto_booking::model::meetings::invitation::{LinkAction, Meeting};
@@ -123,9 +123,12 @@ fn units_by_date(view: &ReadView<'_>, command: &Command) -> Vec<usize> {
             vec![units(size(&(answers, details)), attendees); occurrences.len()]
         }
         Command::ChangeSeries { change, .. } => changed_series(view, change),
-        Command::Series { command: SeriesCommand::Restore { dates, .. }, .. } => {
-            dates.iter().map(|(id, _)| changed_booking(view, *id, 0, None)).collect()
-        }
+        Command::Series {
+            command:
+                SeriesCommand::Restore { dates, .. }
+                | SeriesCommand::HandOver(_, Handover { dates, .. }),
+            ..
+        } => dates.iter().map(|(id, _)| changed_booking(view, *id, 0, None)).collect(),
         Command::CreateGroup { seats, answers } => vec![units(size(answers), 0); seats.len()],
         Command::CreateBookingWithInfo { info, .. }
         | Command::Statement { command: StatementCommand::Book { info: Some(info), .. }, .. } => {

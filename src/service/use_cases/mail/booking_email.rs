@@ -4,7 +4,9 @@
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::review::Unavailable;
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
-use mesto_booking::model::bookings::series::{PartNews, SkipReason, StopReason};
+use mesto_booking::model::bookings::series::{
+    Intent, Interruption, PartNews, SkipReason, StopReason,
+};
 use mesto_booking::model::ledger::{EndOfWait, Event, EventKind, WaitNews};
 use mesto_booking::model::mail::Topic;
 use mesto_booking::model::meetings::approval::Approval;
@@ -74,14 +76,24 @@ pub(super) enum ChangeReason {
     NotApproved,
     /// The recurring event of a series has changed as a whole, or dates have left it.
     SeriesUpdated,
-    DateSkipped,
+    DateSkipped(LocalDate),
     SeriesStopped,
+    SeriesInterrupted,
+    DatesReturned,
+    HandedOver,
 }
 
 impl ChangeReason {
     /// Whether its email is about the series, and not about the date that stands for it.
     pub(super) fn names_no_date(self) -> bool {
-        matches!(self, Self::DateSkipped | Self::SeriesStopped)
+        matches!(
+            self,
+            Self::DateSkipped(_)
+                | Self::SeriesStopped
+                | Self::SeriesInterrupted
+                | Self::DatesReturned
+                | Self::HandedOver
+        )
     }
 }
 
@@ -97,6 +109,8 @@ pub(super) enum Wording {
     Displaced,
     /// A waitlist entry's desk is free, but its user has another booking.
     DeskIsFree,
+    /// A waitlist entry's desk is free for most of its time.
+    MostlyFree,
     /// The desks of a waitlist entry are blocked.
     Blocked,
 }
@@ -171,6 +185,7 @@ impl BookingEmail {
                     _ => None,
                 };
                 let link = match part_of(&event.kind).zip(booking.series) {
+                    _ if matches!(notification.addressee, Addressee::FormerUser(_)) => None,
                     Some(((_, news), series)) if news != PartNews::Dates && attendee.is_none() => {
                         Some(format!("{}/series/{series}", origin.public_url.trim_end_matches('/')))
                     }
@@ -315,7 +330,7 @@ fn about_booking(
     let wording = match notification.addressee {
         Addressee::User if date.details.booking.is_guest() => Wording::ToHost,
         Addressee::User if event.actor != Actor::Member(notification.user) => Wording::ByAnother,
-        Addressee::User | Addressee::HostOf(_) => Wording::Own,
+        Addressee::User | Addressee::HostOf(_) | Addressee::FormerUser(_) => Wording::Own,
         Addressee::Guest => Wording::ToGuest,
         Addressee::Attendee(_) => Wording::ToAttendee,
     };
@@ -335,7 +350,7 @@ fn about_booking(
     let dates = if series.is_some() { viewer.dates_beside(&date) } else { Vec::new() };
     let mut series_rows = Vec::new();
 
-    let events = match (&series, part_of(&event.kind)) {
+    let mut events = match (&series, part_of(&event.kind)) {
         (Some(series), Some((number, news))) => {
             let intent = series.intent.as_deref()?;
             let part = viewer.part_event(series, number, &date)?;
@@ -347,11 +362,11 @@ fn about_booking(
             if news == PartNews::Dates {
                 series_rows.push(affected(&entry_events, &dates));
             } else {
-                cause = series_reason(news, topic);
+                cause = series_reason(intent, news, topic);
                 date = part.example.unwrap_or(date);
             }
             if news == PartNews::Stopped && wording != Wording::ToAttendee {
-                series_rows.extend(intent.stopped.map(EmailDetail::Stopped));
+                series_rows.extend(intent.stop_reason().map(EmailDetail::Stopped));
             }
 
             series_rows.extend(part.repeats);
@@ -369,6 +384,14 @@ fn about_booking(
 
     let mut rows = rows(viewer, event, topic, cause, &date);
     rows.append(&mut series_rows);
+    if matches!(notification.addressee, Addressee::FormerUser(_)) {
+        // The series goes on, but no longer for this reader.
+        cause = Some(ChangeReason::HandedOver);
+        rows = vec![EmailDetail::Desk, EmailDetail::Hall];
+        for event in &mut events {
+            event.status = ical::EventStatus::Cancelled;
+        }
+    }
     if wording == Wording::ToAttendee
         && !topic.is_removal()
         && gate::HAS_ATTENDEE_REPLIES.is_enabled(view.format)
@@ -390,12 +413,21 @@ fn about_booking(
     })
 }
 
-fn series_reason(news: PartNews, topic: Topic) -> Option<ChangeReason> {
+/// The news of a part, as far as they are still true.
+fn series_reason(intent: &Intent, news: PartNews, topic: Topic) -> Option<ChangeReason> {
+    let is_retried = intent.interruption.is_some_and(Interruption::is_retried);
+    let mut refused = intent.gaps.iter().filter(|gap| gap.reason.is_some());
+    let newest_skipped = refused.rfind(|gap| gap.date <= intent.booked_until);
+
     match news {
-        PartNews::Stopped => Some(ChangeReason::SeriesStopped),
-        PartNews::Skipped => Some(ChangeReason::DateSkipped),
-        PartNews::Updated if topic == Topic::Changed => Some(ChangeReason::SeriesUpdated),
-        PartNews::Updated | PartNews::Dates => None,
+        PartNews::Stopped if is_retried => Some(ChangeReason::SeriesInterrupted),
+        PartNews::Stopped if intent.stop_reason().is_some() => Some(ChangeReason::SeriesStopped),
+        PartNews::Skipped if newest_skipped.is_some() => {
+            newest_skipped.map(|gap| ChangeReason::DateSkipped(gap.date))
+        }
+        PartNews::Returned(_) if topic == Topic::Changed => Some(ChangeReason::DatesReturned),
+        PartNews::Dates => None,
+        _ => (topic == Topic::Changed).then_some(ChangeReason::SeriesUpdated),
     }
 }
 
@@ -448,9 +480,10 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId, topic: Topic) ->
         EventKind::WaitEmailDue { news, .. } => Some(news),
         _ => None,
     };
-    let desk = match news {
-        Some(WaitNews::DeskIsFree { desk, .. }) => Some(desk),
-        _ => wanted.desk,
+    let (desk, interval) = match news {
+        Some(WaitNews::DeskIsFree { desk, .. }) => (Some(desk), interval),
+        Some(WaitNews::MostlyFree { desk, free, .. }) => (Some(desk), free),
+        _ => (wanted.desk, interval),
     };
     let desk = desk.and_then(|id| query::desk(view.store, id));
     let name = match (desk, zone) {
@@ -463,6 +496,7 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId, topic: Topic) ->
     let mut rows = vec![EmailDetail::Desk, EmailDetail::Hall, EmailDetail::Time];
     let wording = match news {
         Some(WaitNews::DeskIsFree { .. }) => Wording::DeskIsFree,
+        Some(WaitNews::MostlyFree { .. }) => Wording::MostlyFree,
         Some(WaitNews::Blocked { block }) => {
             let reason = query::reason_of_block(view.store, hall.space, block);
             rows.extend(reason.map(|text| EmailDetail::Reason(Quoted::trusted(text))));

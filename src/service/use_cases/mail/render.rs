@@ -5,6 +5,7 @@
 
 use maud::html;
 use mesto_booking::model::bookings::review::Unavailable;
+use mesto_booking::model::bookings::series::StopReason;
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
 use mesto_booking::model::mail::Topic;
 use mesto_booking::model::meetings::approval::Approval;
@@ -113,6 +114,9 @@ impl BookingEmail {
             }
         }
 
+        if let Some(ChangeReason::DateSkipped(date)) = self.about.cause {
+            return format!("{title}: {meeting}{desk}, {}", texts.date(date));
+        }
         if self.about.cause.is_some_and(ChangeReason::names_no_date) {
             return format!("{title}: {meeting}{desk}");
         }
@@ -160,6 +164,9 @@ impl BookingEmail {
                 ("row-cancelled-date", format!("{} ({why})", texts.date(*date)))
             }
             EmailDetail::Repeats(rule, last) => ("row-repeats", texts.rule(rule, *last)),
+            EmailDetail::Stopped(StopReason::Refused(_, reason)) => {
+                ("row-reason", texts.format("skip-reason", [("code", reason.code().into())]))
+            }
             EmailDetail::Stopped(reason) => {
                 ("row-reason", texts.format("stop-reason", [("code", reason.name().into())]))
             }
@@ -207,20 +214,22 @@ impl BookingEmail {
             Wording::ByAnother => "-by-another",
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
             Wording::DeskIsFree => return ("wait-free", ""),
+            Wording::MostlyFree => return ("wait-mostly-free", ""),
             Wording::Blocked => return ("wait-blocked", ""),
         };
         let is_request = approval.is_some_and(|state| state != Approval::Approved);
         let is_unavailable =
             self.about.rows.iter().any(|row| matches!(row, EmailDetail::Unavailable(_)));
         let is_closed = is_unavailable && cause == Some(ChangeReason::Place);
+        let reader = if wording == Wording::ToAttendee { "-to-attendee" } else { "" };
         let has_begun = self.about.place.interval.starts() <= self.at;
 
         match self.about.topic {
             _ if cause == Some(ChangeReason::SeriesUpdated) => ("series-updated", ""),
-            _ if cause == Some(ChangeReason::DateSkipped) && wording == Wording::ToAttendee => {
-                ("series-skipped", "-to-attendee")
-            }
-            _ if cause == Some(ChangeReason::DateSkipped) => ("series-skipped", ""),
+            _ if matches!(cause, Some(ChangeReason::DateSkipped(_))) => ("series-skipped", reader),
+            _ if cause == Some(ChangeReason::SeriesInterrupted) => ("series-interrupted", reader),
+            _ if cause == Some(ChangeReason::HandedOver) => ("series-handed-over", ""),
+            _ if cause == Some(ChangeReason::DatesReturned) => ("series-returned", ""),
             _ if cause == Some(ChangeReason::SeriesStopped) => ("series-stopped", ""),
             Topic::Changed if is_closed && has_begun => ("unavailable", "-running"),
             Topic::Changed if is_closed => ("unavailable", ""),

@@ -41,7 +41,8 @@ impl EventRecipient<'_> {
                     let stored = query::recipient(view.store, booking.id, attendee.number);
                     stored.unwrap_or(Attendee { state: Attendance::Removed, ..attendee.clone() })
                 };
-                Some(self.date(&booking, attendee.map(listed)))
+                let own = self.date(&booking, attendee.map(listed));
+                Some(self.without_agenda(series, part, own))
             }
             Example::Undecided(booking) => {
                 let listed = |attendee: &Attendee| {
@@ -56,6 +57,24 @@ impl EventRecipient<'_> {
         let last_day = if dates.has_upcoming(view.now) { dates.last_day() } else { None };
         let repeats = last_day.map(|last| EmailDetail::Repeats(dates.template().rule, last));
         Some(PartEvent { event, example, repeats })
+    }
+
+    /// A date with the description of its part, since its own agenda is not that of the whole event.
+    /// Somebody who is invited only to single dates may not see that description.
+    fn without_agenda(&self, series: &Series, part: u16, date: Date) -> Date {
+        let store = self.view.store;
+        let booking = &date.details.booking;
+        let is_in_series = date.attendee.as_ref().is_none_or(|attendee| {
+            let listed = query::series_attendee(store, series.id, attendee.number);
+            listed.is_some_and(|listed| listed.covers(booking.local.date))
+        });
+
+        let has_agenda =
+            date.details.description != query::series_text(store, series.id, part).description;
+        if !has_agenda || !is_in_series {
+            return date;
+        }
+        self.date_of_part(booking.clone(), part, date.attendee.clone()).unwrap_or(date)
     }
 
     /// Whether the recipient has any upcoming date in a series. `dates` are the booked ones.

@@ -11,7 +11,7 @@ use mesto_booking::{Actor, Command, query};
 use crate::shared::{Admin, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::bookings::placement::place_on;
-use crate::use_cases::bookings::series::cancel::restore_command;
+use crate::use_cases::bookings::series::cancel::{is_left_to_retry, restore_command};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Restored {
@@ -93,7 +93,9 @@ pub(super) fn cancelled_by(view: &ReadView<'_>, indexes: &[u64]) -> Vec<Booking>
 
     let bookings = ids.into_iter().filter_map(|id| query::booking(view.store, id));
     let is_wanted = |booking: &Booking| {
-        indexes.contains(&booking.index) && booking.interval.starts() > view.now
+        indexes.contains(&booking.index)
+            && booking.interval.starts() > view.now
+            && !is_left_to_retry(view, booking)
     };
     bookings.filter(is_wanted).collect()
 }

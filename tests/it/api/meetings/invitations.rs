@@ -55,6 +55,8 @@ async fn rules_are_written_as_outlook_reads_them() {
             "03-31",
             "EXDATE;TZID=Europe/Berlin:20260430T090000",
         ),
+        ("FREQ=WEEKLY;INTERVAL=2;BYDAY=TU,SU;COUNT=4", "03-03", "BYDAY=TU,SU;WKST=MO"),
+        ("FREQ=MONTHLY;BYDAY=5FR;COUNT=2", "05-29", "EXDATE;TZID=Europe/Berlin:20260626T090000"),
     ] {
         let club = club().await;
         club.close_on(&[]).await;

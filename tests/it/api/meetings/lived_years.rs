@@ -334,6 +334,11 @@ impl Years {
             let mut by_api =
                 Vec::from_iter(active.iter().filter(lists).map(|own| (start(own), title(own))));
             by_api.sort();
+
+            // The last date keeps its booking when it moves to a later weekday.
+            let last_week_ends = self.window().end + (6 * 24).hours();
+            assert!(by_api.iter().all(|(starts, _)| *starts < last_week_ends));
+            by_api.retain(|(starts, _)| self.window().contains(starts));
             assert_eq!(by_api, expected, "the API for {name} in week {}", self.now);
 
             // An untrusted host's title does not reach an outsider.

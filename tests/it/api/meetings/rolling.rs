@@ -165,9 +165,10 @@ async fn a_rule_without_a_date_or_past_a_limit_changes_nothing() {
 }
 
 #[tokio::test]
-async fn later_dates_have_overage_only_if_the_first_had() {
+async fn in_format_10_later_dates_have_overage_if_the_first_had() {
     for (included, booked) in [(3, 3), (1, 5)] {
         let club = club_with_window().await;
+        club.app.replica.set_format(10);
         club.plan("anna", &[with_overage(hours(included, "room"))]).await;
         let series = club.rolling(json!({})).await;
         for date in ["03-03", "03-10", "03-17"] {
@@ -193,6 +194,20 @@ async fn a_date_waits_while_its_user_has_too_many_open_bookings() {
 }
 
 #[tokio::test]
+async fn a_series_leaves_its_user_one_open_booking() {
+    let club = club().await;
+    let rules = json!({"days_ahead": 30, "open_bookings_per_user": 3});
+    club.change("spaces/berlin", json!({"rules": rules})).await;
+    let series = club.rolling(json!({})).await;
+    assert_eq!(days(&series), ["03-03", "03-10"]);
+
+    club.roll_to("03-04").await;
+    let now = club.series_now(&series).await;
+    assert_eq!((days(&now).len(), &now["skipped"]), (3, &json!([])));
+    club.meeting("anna", ("03-05", 9, 10), json!({})).await;
+}
+
+#[tokio::test]
 async fn a_series_stops_with_its_users_account() {
     for is_erased in [false, true] {
         let club = club_with_window().await;
@@ -207,7 +222,8 @@ async fn a_series_stops_with_its_users_account() {
         } else {
             club.set("anna", json!({"status": "disabled"})).await;
         }
-        club.roll_to("03-03").await;
+        club.deliver(&mut inbox).await;
+        club.roll_to("03-07").await;
         club.deliver(&mut inbox).await;
 
         assert_eq!(club.series_now(&series).await["stopped"], "suspended");
@@ -233,7 +249,7 @@ async fn three_no_shows_stop_a_series_until_it_is_continued() {
     let stopped = club.series_now(&series).await;
     assert_eq!(
         (&stopped["stopped"], &stopped["rrule"]),
-        (&json!("no_shows"), &json!("FREQ=WEEKLY;BYDAY=TU;UNTIL=20260331"))
+        (&json!("no_shows"), &json!("FREQ=WEEKLY;BYDAY=TU"))
     );
     assert!(to(&club.emails().await, "anna")[0].text.contains("three times in a row"));
 

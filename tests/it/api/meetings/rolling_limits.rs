@@ -43,7 +43,7 @@ async fn a_third_series_cannot_be_made_moved_or_restored_onto_one_slot() {
     assert_full(&roll_at(&club, 9).await, "stacked_series");
 
     let later = succeeded(roll_at(&club, 10).await);
-    let to_nine = json!({"from": "2026-04-01", "start_time": "09:00"});
+    let to_nine = json!({"from": "2026-04-01", "start_time": "09:00", "skip_conflicts": true});
     assert_full(&club.change_series(&later, to_nine.clone()).await, "stacked_series");
 
     succeeded(club.call("anna", post(&series_path(&first, "/cancel"))).await);

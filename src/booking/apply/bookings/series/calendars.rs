@@ -15,6 +15,7 @@ use crate::model::ledger::EventKind;
 use crate::model::mail::Topic;
 use crate::store::keys::{self, series_details};
 use crate::values::format::{Added, Since};
+use crate::values::gate;
 use crate::values::ids::{BookingId, SeriesId};
 
 /// A calendar event of one series. Parts come first, so that a date leaves its recurring event
@@ -66,9 +67,16 @@ impl Applier<'_> {
                     EventKey::Part(part) => CalendarEvent::Part(part, news),
                     EventKey::Date(_) => CalendarEvent::Date,
                 }));
-                let since = Since;
-                let kind =
-                    EventKind::SeriesEmailDue { since, series, booking, number, topic, event };
+                let former_user = Added(None);
+                let kind = EventKind::SeriesEmailDue {
+                    since: Since,
+                    series,
+                    booking,
+                    number,
+                    topic,
+                    event,
+                    former_user,
+                };
                 self.record(space, kind);
             }
             self.save_intent(&mut series, intent);
@@ -162,7 +170,9 @@ impl Applier<'_> {
         let has_same_text = || {
             let own = keys::booking_info::get(self.store, booking);
             let text = series_details::text(self.store, series, part.number);
-            own.title == text.title && own.description == text.description
+            // An agenda is sent in the body of an email, which spares everybody a second one.
+            let ignores_agenda = self.is_enabled(gate::KEEPS_DATES_IN_THEIR_EVENT);
+            own.title == text.title && (ignores_agenda || own.description == text.description)
         };
         part.template.describes(date.date, booking) && has_same_text()
     }

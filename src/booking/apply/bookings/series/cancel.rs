@@ -12,6 +12,8 @@ use crate::model::memberships::saved::SavedAction;
 use crate::model::refusal::Refusal;
 use crate::model::reply::Outcome;
 use crate::values::calendar::LocalDate;
+use crate::values::format::Added;
+use crate::values::gate;
 use crate::values::ids::{BookingId, SeriesId};
 use crate::values::instant::Instant;
 use std::ops::RangeInclusive;
@@ -26,13 +28,7 @@ impl Applier<'_> {
         days: Option<(LocalDate, LocalDate)>,
     ) -> Result<Outcome, Refusal> {
         let is_wanted = |booking: &Booking| starts.contains(&booking.interval.starts());
-        let now = self.now();
-        for id in series.bookings() {
-            let booking = self.stored_booking(id);
-            if booking.is_active() && booking.interval.starts() > now && is_wanted(&booking) {
-                self.save_for_undo(&booking, SavedAction::series_cancellation(series.id));
-            }
-        }
+        self.save_dates_for_undo(&series, is_wanted);
 
         let old = self.intent_of(&series);
         let mut intent = old.clone();
@@ -42,6 +38,9 @@ impl Applier<'_> {
             && self.may_change_part(&series, old.last_part())?
         {
             leave_out(&mut intent, days);
+            if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+                intent.leave_out_refused(days);
+            }
         }
         let has_left_out = intent != old;
         if has_left_out {
@@ -57,13 +56,17 @@ impl Applier<'_> {
 
         if has_cancelled || has_left_out {
             for gap in &mut intent.gaps {
-                gap.is_restorable = !old.has_gap(gap.date);
+                gap.is_restorable =
+                    !old.gaps.iter().any(|own| (own.date, own.reason) == (gap.date, gap.reason));
                 gap.is_by_staff |= gap.is_restorable && self.actor != Actor::Member(series.user);
             }
             intent.last_cancellation = Some(Cancellation {
                 index: self.stamp.index,
                 actor: self.actor,
                 former_until: old.until,
+                is_open_ended: Added(
+                    (is_open_ended && self.is_enabled(gate::RETRIES_REFUSED_DATES)).then_some(()),
+                ),
             });
         }
         if intent != old || series.intent.is_none() {
@@ -72,14 +75,36 @@ impl Applier<'_> {
         Ok(self.series_outcome(series))
     }
 
+    pub(super) fn save_dates_for_undo(
+        &mut self,
+        series: &Series,
+        is_wanted: impl Fn(&Booking) -> bool,
+    ) {
+        for id in series.bookings() {
+            let booking = self.stored_booking(id);
+            if booking.is_active() && booking.interval.starts() > self.now() && is_wanted(&booking)
+            {
+                self.save_for_undo(&booking, SavedAction::series_cancellation(series.id));
+            }
+        }
+    }
+
     /// Ends a rolling series with the dates that it has, because those were all taken back.
     pub(in crate::apply) fn end_rolling(&mut self, id: SeriesId) {
         let mut series = self.stored_series(id);
-        if let Some(mut intent) = series.intent.as_deref().cloned()
-            && intent.has_undecided_days()
-        {
+        let Some(old) = series.intent.as_deref().cloned() else {
+            return;
+        };
+
+        let mut intent = old.clone();
+        if intent.has_undecided_days() {
             self.tell_rolling_parts(&series, &intent, PartNews::Updated);
             intent.end_with_booked_dates();
+        }
+        if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+            intent.leave_out_refused((intent.parts[0].from, LocalDate::LAST));
+        }
+        if intent != old {
             self.save_intent(&mut series, intent);
         }
     }
@@ -120,7 +145,11 @@ impl Applier<'_> {
                 Ok(_) => self.settle_marked(),
                 Err(refusal) if refusal.is_transient() => return Err(refusal),
                 Err(refusal) => {
-                    intent.set_gap(date, Some(SkipReason::of(&refusal)));
+                    if intent.is_rolling && self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+                        intent.await_restore(date, SkipReason::of(&refusal));
+                    } else {
+                        intent.set_gap(date, Some(SkipReason::of(&refusal)));
+                    }
                     conflicts.push(Conflict { part, refusal });
                 }
             }
@@ -135,6 +164,9 @@ impl Applier<'_> {
             intent.booked_until = intent.booked_until.min(first.previous().unwrap_or(first));
         }
         intent.until = cancellation.former_until;
+        if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+            self.forget_past_absences(&series, &mut intent);
+        }
 
         self.tell_rolling_parts(&series, &intent, PartNews::Updated);
         self.save_changed_intent(&mut series, intent)?;

@@ -13,9 +13,13 @@ use crate::model::bookings::undo::{FormerReply, SeriesMove};
 use crate::model::meetings::question::check_answers;
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::rules::authorization::account_to_seat;
+use crate::rules::bookings::series::rivals::first_contested;
 use crate::rules::memberships::balance;
+use crate::store::Store;
 use crate::store::keys::{self, series_details};
 use crate::values::calendar::LocalDate;
+use crate::values::format::Added;
+use crate::values::gate;
 use crate::values::ids::BookingId;
 
 impl Applier<'_> {
@@ -35,11 +39,20 @@ impl Applier<'_> {
         check_answers(wanted.answers.as_deref())?;
 
         let mut intent = wanted.intent.clone();
+        self.leave_out_dates_of_format_10(series, &mut intent);
         if intent.until != old.until {
             intent.last_cancellation = None;
             if intent.stopped.take().is_some() {
                 intent.resumed_at = Some(self.now());
             }
+        }
+        if old.interruption.is_some() && intent.interruption.is_none() {
+            intent.resumed_at = Some(self.now());
+        }
+        if self.is_enabled(gate::RANKS_RIVAL_SERIES)
+            && loses_claim(self.store, series, &old, &intent)
+        {
+            intent.claimed_index = Added(Some(self.stamp.index));
         }
         self.check_rights_to_change(series, &old, &intent, wanted)?;
         let changed_parts = self.change_parts(series, &old, &mut intent, change, wanted)?;
@@ -155,7 +168,10 @@ impl Applier<'_> {
             // Staff have approved the part as it was, and only until the end that the series had.
             let desk = keys::DESK.get(self.store, part.template.desk);
             let is_by_staff = desk.is_some_and(|desk| authority.manages(desk.space));
-            part.template.approved_until = match (is_by_staff && is_for_another, has_moved) {
+            let is_shorter = before.template.covers(&part.template)
+                && self.is_enabled(gate::KEEPS_APPROVAL_OF_SHORTER_SERIES);
+            let needs_decision = has_moved && !is_shorter;
+            part.template.approved_until = match (is_by_staff && is_for_another, needs_decision) {
                 (true, _) if has_moved || before.template.approved_until.is_some() => {
                     Some(intent.until)
                 }
@@ -167,7 +183,8 @@ impl Applier<'_> {
             intent.parts[position] = part;
 
             let is_new = old.part(part.number).is_none();
-            let has_new_end = old.end_of(&before) != intent.end_of(&part);
+            let has_new_end = old.end_of(&before) != intent.end_of(&part)
+                || old.interruption != intent.interruption;
             let has_new_gaps = old.gaps != intent.gaps && intent.undecided_days(&part).is_some();
             let has_new_text =
                 text.title != old_text.title || text.description != old_text.description;
@@ -296,6 +313,14 @@ impl Applier<'_> {
         self.set_series_replies(series.id, |_| None);
         replies
     }
+}
+
+/// Whether a change puts a series behind its rivals: it wants another place, or a later end at
+/// which one of them was first.
+fn loses_claim(store: &dyn Store, series: &Series, old: &Intent, new: &Intent) -> bool {
+    let origin = |part: &Part| old.part(part.number).unwrap_or(old.part_on(part.from)).template;
+    let has_new_place = new.parts.iter().any(|part| !origin(part).covers(&part.template));
+    has_new_place || (new.until > old.until && first_contested(store, series, old, new).is_some())
 }
 
 /// Whether a part gives dates from the day of a change on.

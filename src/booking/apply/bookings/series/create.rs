@@ -107,7 +107,11 @@ impl Applier<'_> {
         let is_for_another = self.actor != Actor::Member(series.user);
         template.approved_until = (is_by_staff && is_for_another).then_some(new.until);
 
-        let mut intent = Intent { is_rolling: new.is_rolling, ..Intent::new(template, new.until) };
+        let mut intent = Intent {
+            is_rolling: new.is_rolling,
+            accepts_costs: new.accepts_costs,
+            ..Intent::new(template, new.until)
+        };
         for date in &new.left_out {
             intent.set_gap(*date, None);
         }

@@ -12,11 +12,17 @@ use crate::rules::authorization::Authority;
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::judge::guests::check_capacity;
+use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
 use crate::store::keys;
 use crate::values::calendar::LocalDate;
 use crate::values::format::Added;
+use crate::values::gate;
 use crate::values::ids::BookingId;
+use crate::values::instant::DAY_MS;
+
+/// A date that starts this soon may take its user's last open booking.
+const URGENT_MS: u64 = 2 * DAY_MS;
 
 /// The series that dates are added to, and by whose rights.
 #[derive(Clone, Copy)]
@@ -49,7 +55,15 @@ impl Applier<'_> {
         let desk = part.template.desk;
 
         let admission = Admission::by(self.view(), authority, series.user);
-        let admitted = admission.case(desk, &new.placement)?.admit()?;
+        let case = admission.case(desk, &new.placement)?;
+        if self.can_wait(intent, new)
+            && let Some(quota) = case.fills_open_bookings()
+            && self.has_upcoming_date(intent)
+        {
+            return Err(Refusal::QuotaExceeded(quota));
+        }
+
+        let admitted = case.admit()?;
         let listed = Vec::from_iter(attendees.iter().filter(|listed| listed.covers(new.date)));
         let coming = listed.iter().filter(|listed| listed.attendee.is_invited());
         check_capacity(self.view(), desk, series.user, coming.map(|one| &one.attendee.person))?;
@@ -73,6 +87,19 @@ impl Applier<'_> {
         Ok(self.create(&admitted, draft))
     }
 
+    /// Whether a date can be booked later, so that its user keeps an open booking for other things.
+    fn can_wait(&self, intent: &Intent, new: &NewDate) -> bool {
+        self.is_enabled(gate::LEAVES_AN_OPEN_BOOKING)
+            && intent.is_rolling
+            && new.placement.interval.starts() > self.now().plus_ms(URGENT_MS)
+    }
+
+    fn has_upcoming_date(&self, intent: &Intent) -> bool {
+        let ids = intent.dates.iter().rev().map(|date| date.booking);
+        let mut bookings = ids.filter_map(|id| keys::BOOKING.get(self.store, id));
+        bookings.any(|booking| booking.is_active() && booking.interval.starts() > self.now())
+    }
+
     /// Books dates for a caller, in order, and lists them in the intent. A date that is refused
     /// becomes a gap. It writes even if it fails, so it must run atomically.
     pub(super) fn book_dates(
@@ -83,7 +110,13 @@ impl Applier<'_> {
     ) -> Result<BookedDates, Refusal> {
         let mut booked = BookedDates::default();
         for (new, part) in dates.iter().zip(0u16..) {
-            match self.book_date(booker, intent, new) {
+            let result = if self.is_contested(booker.series, intent, new) {
+                Err(Refusal::SlotTaken { taken: new.placement.interval })
+            } else {
+                self.book_date(booker, intent, new)
+            };
+
+            match result {
                 Ok(booking) => {
                     intent.allows_overage |= balance::has_overage(self.store, &booking);
                     add_date(booker.series, intent, new, booking.id);
@@ -108,6 +141,12 @@ impl Applier<'_> {
             }
         }
         Ok(booked)
+    }
+
+    /// Whether a date is beyond the booking window, and another series will get its place.
+    fn is_contested(&self, series: &Series, intent: &Intent, new: &NewDate) -> bool {
+        new.placement.bookable_from > self.now()
+            && has_earlier_claim(self.store, series, intent, new.date)
     }
 }
 

@@ -37,6 +37,13 @@ impl Applier<'_> {
         let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
         let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
 
+        // An interruption must not keep the attendees for ever.
+        let expired = intent.interruption.filter(|own| is_before(own.last_day(), self.now()));
+        if let Some(interruption) = expired {
+            intent.end_with_booked_dates();
+            intent.stopped = Some(interruption.reason);
+        }
+
         let is_over = self.is_over_by(&intent, cutoff);
         let mut has_attendees = false;
         for listed in series_details::attendees(self.store, id) {
@@ -55,10 +62,10 @@ impl Applier<'_> {
             series_details::put_text(self.store, id, part.number, PartText::default());
         }
 
-        if has_attendees || intent.parts.len() > 1 {
+        if has_attendees || intent.parts.len() > 1 || intent.interruption.is_some() {
             self.watch_series_retention(id);
         }
-        if !ended.is_empty() {
+        if !ended.is_empty() || expired.is_some() {
             intent.version = intent.version.wrapping_add(1);
             self.save_intent(&mut series, intent);
         }
@@ -90,6 +97,9 @@ impl Applier<'_> {
             let mut intent = self.intent_of(&series);
             if intent.has_undecided_days() {
                 self.stop_rolling(&series, &mut intent, StopReason::Suspended);
+            }
+            if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+                intent.leave_out_refused((intent.parts[0].from, LocalDate::LAST));
             }
             self.save_intent(&mut series, intent);
             self.erase_series_texts(&series);

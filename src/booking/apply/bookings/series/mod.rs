@@ -3,6 +3,8 @@
 //! A handler changes the intent and the bookings. At the end of the entry, `calendars.rs` works out
 //! which calendar events have changed, and for whom.
 
+mod absence;
+mod attempt;
 mod attendees;
 mod calendars;
 mod cancel;
@@ -10,9 +12,12 @@ mod change;
 mod create;
 mod dates;
 mod erasure;
+mod handover;
 mod notes;
 mod occurrences;
+mod retry;
 mod roll;
+mod roll_in_format_10;
 mod rolling_limits;
 mod time_zone;
 mod without_intent;
@@ -30,7 +35,9 @@ use crate::model::reply::Outcome;
 use crate::query;
 use crate::rules::bookings::series::derived;
 use crate::store::keys;
+use crate::values::calendar::LocalDate;
 use crate::values::format::Added;
+use crate::values::gate;
 use crate::values::ids::{SeriesId, SpaceId};
 use crate::values::instant::Instant;
 
@@ -43,6 +50,10 @@ impl Applier<'_> {
             SeriesCommand::Roll(step) => self.atomically(|applier| applier.roll_series(&step)),
             SeriesCommand::Restore { series, dates, skips_conflicts } => {
                 self.atomically(|applier| applier.restore_series(series, &dates, skips_conflicts))
+            }
+            SeriesCommand::Retry(_, step) => self.atomically(|applier| applier.retry_series(&step)),
+            SeriesCommand::HandOver(_, handover) => {
+                self.atomically(|applier| applier.hand_over_series(&handover))
             }
         }
     }
@@ -114,8 +125,12 @@ impl Applier<'_> {
                 keys::NEXT_ROLL.put(self.store, roll_key(series.id, new), &(series.id, new));
             }
         }
+        self.leave_out_dates_of_format_10(series, &mut intent);
+        self.forget_past_obstacles(&mut intent);
         self.index_rolling(series, &intent);
-        if intent.parts.len() > 1 {
+        self.index_rivals(series, &intent);
+        self.index_retries(series, &intent);
+        if intent.parts.len() > 1 || intent.interruption.is_some() {
             self.watch_series_retention(series.id);
         }
 
@@ -126,6 +141,58 @@ impl Applier<'_> {
         series.former_weekdays = Added(None);
         series.intent = Added(Some(Box::new(intent)));
         keys::SERIES.save(self.store, series);
+    }
+
+    /// Format 10 has left refused dates as they were when their days were cancelled. Nothing says
+    /// which days those were, so a series with a cancellation retries none of that format's dates.
+    fn leave_out_dates_of_format_10(&self, series: &Series, intent: &mut Intent) {
+        let Some(old) = series.intent.as_deref().filter(|old| old.last_cancellation.is_some())
+        else {
+            return;
+        };
+        let is_indexed =
+            |until| keys::SERIES_TO_RETRY.get(self.store, (until, series.id)).is_some();
+        if self.is_enabled(gate::RETRIES_REFUSED_DATES)
+            && !old.retried_until().is_none_or(is_indexed)
+        {
+            for gap in old.gaps_to_retry() {
+                intent.leave_out_refused((gap.date, gap.date));
+            }
+        }
+    }
+
+    /// Forgets the obstacles of dates that a person has restored, or no longer wants.
+    fn forget_past_obstacles(&self, intent: &mut Intent) {
+        let awaited = intent.gaps.iter().filter(|gap| gap.awaits_restore);
+        let retried =
+            intent.gaps_to_retry().filter(|_| self.is_enabled(gate::RETRIES_REFUSED_DATES));
+        let is_back = |date: &LocalDate| {
+            let mut own = intent.dates.iter().filter(|own| own.date == *date);
+            own.any(|own| self.stored_booking(own.booking).cancelled_at.is_none())
+        };
+        let back: Vec<_> = awaited.chain(retried).map(|gap| gap.date).filter(is_back).collect();
+        intent.gaps.retain(|gap| !back.contains(&gap.date));
+
+        if !intent.has_undecided_days() {
+            intent.is_waiting = Added(None);
+        }
+        if !intent.has_undecided_days() || !intent.is_interrupted_on(intent.until) {
+            intent.interruption = Added(None);
+        }
+    }
+
+    fn index_retries(&mut self, series: &Series, intent: &Intent) {
+        if !self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+            return;
+        }
+
+        let old = series.intent.as_ref().and_then(|old| old.retried_until());
+        if let Some(until) = old {
+            keys::SERIES_TO_RETRY.delete(self.store, (until, series.id));
+        }
+        if let Some(until) = intent.retried_until() {
+            keys::SERIES_TO_RETRY.put(self.store, (until, series.id), &(until, series.id));
+        }
     }
 }
 

@@ -13,6 +13,7 @@ use crate::model::meetings::attendee::{Attendee, Person};
 use crate::model::meetings::recipients::RecipientKind;
 use crate::query;
 use crate::store::keys::{self, series_details};
+use crate::values::calendar::LocalDate;
 use crate::values::format::{Added, Since};
 use crate::values::gate;
 use crate::values::ids::{BookingId, SeriesId, SpaceId};
@@ -188,6 +189,19 @@ impl Applier<'_> {
         }
     }
 
+    /// As [`Self::tell_part`], for each part that has dates from a day on.
+    pub(super) fn tell_parts_from(
+        &mut self,
+        series: &Series,
+        intent: &Intent,
+        day: LocalDate,
+        news: PartNews,
+    ) {
+        for part in intent.parts.iter().filter(|part| intent.end_of(part) >= Some(day)) {
+            self.tell_part(series, intent, part.number, news);
+        }
+    }
+
     /// Sends one attendee the events of the parts whose undecided dates they are invited to.
     pub(super) fn tell_of_undecided_dates(
         &mut self,
@@ -320,8 +334,16 @@ impl Applier<'_> {
 
         for DateEmail { series, number, space, booking, topic } in merged {
             let event = Added(None);
-            let kind =
-                EventKind::SeriesEmailDue { since: Since, series, booking, number, topic, event };
+            let former_user = Added(None);
+            let kind = EventKind::SeriesEmailDue {
+                since: Since,
+                series,
+                booking,
+                number,
+                topic,
+                event,
+                former_user,
+            };
             self.record(space, kind);
         }
     }

@@ -1,38 +1,35 @@
 //! Rolling a series on: booking its dates as the booking window reaches them.
 //!
-//! A date is judged by its user's present rights. One that is refused is skipped, and everybody is
-//! told once. A date that is booked causes no email, since calendars have it already.
+//! A date that is booked causes no email, since calendars have it already. One that is refused
+//! meets an [obstacle](crate::model::bookings::series::obstacles), and `retry.rs` brings it back.
 
-use super::dates::{Booker, add_date, has_to_wait};
+use super::attempt::Obstacle;
+use super::dates::add_date;
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::{MAX_OCCURRENCES, MAX_SERIES_BOOKINGS, Series};
+use crate::model::bookings::series::record::Series;
 use crate::model::bookings::series::{
-    Intent, MAX_GAPS, NewDate, NextRoll, PartNews, RollStep, SkipReason, StopReason,
+    Intent, Interruption, NewDate, NextRoll, PartNews, RollStep, SkipReason, StopReason,
 };
-use crate::model::memberships::charges::{Cover, quantities};
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::reply::Outcome;
-use crate::rules::authorization::{Authority, account_booked_for};
-use crate::rules::memberships::balance;
-use crate::store::keys::{self, series_details};
-use crate::values::instant::{DAY_MS, HOUR_MS};
-use crate::values::month::Month;
+use crate::store::keys;
+use crate::values::calendar::LocalDate;
+use crate::values::format::{Added, Since};
+use crate::values::gate;
+use crate::values::instant::{DAY_MS, Instant};
 
 /// After this many no-shows in a row, a series stops.
 const NO_SHOWS_TO_STOP: usize = 3;
-/// How long a date waits before it is tried again, if a limit holds it back for now.
-const RETRY_MS: u64 = 6 * HOUR_MS;
+/// For how long nobody is told of an obstacle that refuses every date: a long weekend.
+const GRACE_MS: u64 = 3 * DAY_MS;
 
-/// Why a date was not booked.
-enum Setback {
-    Skip(SkipReason),
-    Wait,
-    Stop(StopReason),
-    /// The step must be proposed anew.
-    Refuse(Refusal),
+/// How a step goes on after a date.
+enum Progress {
+    Decided,
+    /// The date stays undecided until then, unless a retry books it.
+    Waits(Instant),
+    Interrupted(StopReason),
 }
 
 impl Applier<'_> {
@@ -49,22 +46,10 @@ impl Applier<'_> {
         }
 
         intent.next_roll = step.next;
-        match self.roll_dates(&series, &mut intent, &step.dates) {
-            Ok(()) if step.next.is_some() => {}
-            Ok(()) if intent.undecided_dates().next().is_none() => {
-                intent.booked_until = intent.until;
-            }
-            // The proposer could not place the next date.
-            Ok(()) => self.stop_rolling(&series, &mut intent, StopReason::DeskRemoved),
-            Err(Setback::Stop(reason)) => self.stop_rolling(&series, &mut intent, reason),
-            Err(Setback::Refuse(refusal)) => return Err(refusal),
-            Err(Setback::Wait | Setback::Skip(_)) => {
-                intent.next_roll = step.dates.first().map(|new| NextRoll {
-                    space: new.placement.space,
-                    revision: new.placement.schedule_revision,
-                    at: self.now().plus_ms(RETRY_MS),
-                });
-            }
+        if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+            self.roll_on(&series, &mut intent, &step.dates)?;
+        } else {
+            self.roll_or_stop(&series, &mut intent, step)?;
         }
 
         if !step.dates.is_empty() {
@@ -74,117 +59,113 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    fn roll_dates(
+    fn roll_on(
         &mut self,
         series: &Series,
         intent: &mut Intent,
         dates: &[NewDate],
-    ) -> Result<(), Setback> {
-        if dates.is_empty() {
-            return Ok(());
-        }
+    ) -> Result<(), Refusal> {
+        intent.is_waiting = Added(None);
+        let attendees =
+            if dates.is_empty() { Vec::new() } else { self.attendees_for_new_dates(series) };
 
-        let user = keys::USER.get(self.store, series.user).filter(User::is_active);
-        let user = user.ok_or(Setback::Stop(StopReason::Suspended))?;
-        if self.has_no_shows_in_a_row(intent) {
-            return Err(Setback::Stop(StopReason::NoShows));
-        }
-
-        // An account that has verified an attendee's address by now is stored with them.
-        let attendees = series_details::attendees(self.store, series.id);
-        for listed in attendees.iter().filter(|listed| listed.attendee.user.is_some()) {
-            series_details::put_attendee(self.store, series.id, listed);
-        }
-
-        let booker =
-            Booker { series, authority: Authority::of(&user), attendees: &attendees, before: None };
         for new in dates {
-            if !self.has_room_for_date(intent) {
-                return Err(Setback::Wait);
-            }
+            let progress = if self.has_no_shows_in_a_row(intent) {
+                Progress::Interrupted(StopReason::NoShows)
+            } else if self.has_room_for_date(intent) {
+                let attempt = self.attempt_date((series, &attendees), intent, new);
+                self.note_attempt(series, intent, new, attempt)?
+            } else {
+                Progress::Waits(self.now().plus_ms(DAY_MS))
+            };
 
-            match self.atomically(|applier| applier.roll_date(booker, intent, new)) {
-                Ok(booking) => add_date(series, intent, new, booking.id),
-                Err(Setback::Skip(reason)) => {
-                    let part = intent.part_on(new.date).number;
-                    self.tell_part(series, intent, part, PartNews::Skipped);
-                    intent.set_gap(new.date, Some(reason));
+            match progress {
+                Progress::Decided => intent.booked_until = new.date,
+                Progress::Waits(at) => {
+                    let space = new.placement.space;
+                    let revision = new.placement.schedule_revision;
+                    intent.next_roll = Some(NextRoll { space, revision, at });
+                    intent.is_waiting = Added(Some(()));
+                    return Ok(());
                 }
-                Err(setback) => return Err(setback),
+                Progress::Interrupted(reason) => {
+                    self.interrupt(series, intent, new.date, reason);
+                    return Ok(());
+                }
             }
-            intent.booked_until = new.date;
+        }
+
+        let next = intent.undecided_dates().next();
+        match next {
+            _ if intent.next_roll.is_some() => {}
+            None => intent.booked_until = intent.until,
+            Some(date) if intent.is_interrupted_on(date) => {}
+            // The proposer could not place this date.
+            Some(date) => self.interrupt(series, intent, date, StopReason::DeskRemoved),
         }
         Ok(())
     }
 
-    /// Whether one more date fits, once the oldest are forgotten.
-    fn has_room_for_date(&self, intent: &mut Intent) -> bool {
-        let today = self.now().day().number();
-        let ahead = intent.dates.iter().filter(|date| date.date.days_since_epoch() >= today);
-        ahead.count() < MAX_OCCURRENCES
-            && intent.prune_to(self.stamp, MAX_SERIES_BOOKINGS - 1).is_ok()
-            && intent.gaps.len() < MAX_GAPS
-    }
-
-    /// Books one date with its attendees. It writes even if it fails, so it must run atomically.
-    fn roll_date(
+    /// Lists a date as booked or skipped, unless its obstacle holds up the series.
+    fn note_attempt(
         &mut self,
-        booker: Booker<'_>,
-        intent: &Intent,
+        series: &Series,
+        intent: &mut Intent,
         new: &NewDate,
-    ) -> Result<Booking, Setback> {
-        let user = booker.series.user;
-        let desk = intent.part_on(new.date).template.desk;
-        if keys::DESK.get(self.store, desk).is_none_or(|desk| desk.is_archived()) {
-            return Err(Setback::Stop(StopReason::DeskRemoved));
-        }
+        attempt: Result<Booking, Obstacle>,
+    ) -> Result<Progress, Refusal> {
+        let starts = new.placement.interval.starts();
+        let day_before = starts.minus_ms(DAY_MS);
+        let end_of_grace = new.placement.bookable_from.plus_ms(GRACE_MS).min(day_before);
 
-        let is_near = new.placement.interval.starts() <= self.now().plus_ms(DAY_MS);
-        let is_paused = keys::USER.get(self.store, user).is_some_and(|account| {
-            let mut days = new.placement.local.days(new.placement.interval);
-            days.any(|(date, _)| account.is_paused_on(date))
-        });
-        let setback = |refusal: Refusal| match refusal {
-            _ if refusal.is_transient() || refusal == Refusal::BadCommand => {
-                Setback::Refuse(refusal)
+        Ok(match attempt {
+            Ok(booking) => {
+                add_date(series, intent, new, booking.id);
+                Progress::Decided
             }
-            Refusal::NotInPlan if is_paused => Setback::Skip(SkipReason::of(&refusal)),
-            Refusal::NotInPlan | Refusal::TeamsOnly => Setback::Stop(StopReason::NotInPlan),
-            _ if has_to_wait(&refusal) && !is_near => Setback::Wait,
-            _ => Setback::Skip(SkipReason::of(&refusal)),
-        };
-        account_booked_for(self.store, Actor::Member(user), None, desk).map_err(setback)?;
-
-        let overage_before = self.overage_around(booker.series, new);
-        let booking = self.without_series_emails(|applier| {
-            let booking = applier.book_date(booker, intent, new)?;
-            applier.invite_from_series(&booking, new.date, booker.attendees);
-            Ok(booking)
-        });
-        let booking = booking.map_err(setback)?;
-
-        if !intent.allows_overage && self.overage_around(booker.series, new) > overage_before {
-            return Err(Setback::Skip(SkipReason::OVERAGE));
-        }
-        Ok(booking)
+            Err(Obstacle::Stale(refusal)) => return Err(refusal),
+            // It has passed during an interruption or an outage, and is no news to anybody.
+            Err(_) if starts <= self.now() => Progress::Decided,
+            Err(Obstacle::Limit(_)) if self.now() < day_before => Progress::Waits(day_before),
+            Err(Obstacle::Lasting(_)) if self.now() < end_of_grace => Progress::Waits(end_of_grace),
+            Err(Obstacle::Lasting(reason)) => Progress::Interrupted(reason),
+            Err(Obstacle::OfDate(reason) | Obstacle::Limit(reason)) => {
+                self.skip(series, intent, new.date, reason)
+            }
+        })
     }
 
-    /// The overage of a series' user in the months that a date can touch, in days and minutes.
-    fn overage_around(&self, series: &Series, new: &NewDate) -> u64 {
-        let days = new.placement.local.days(new.placement.interval);
-        let mut months = Vec::from_iter(days.map(|(date, _)| Month::of(date)));
-        months.dedup();
-
-        let mut sum = 0;
-        for month in months {
-            let charged = quantities(&balance::charged_days(self.store, series.user, month));
-            let beyond = charged.iter().filter(|((_, cover), _)| *cover != Cover::Included);
-            sum += beyond.map(|(_, quantity)| u64::from(*quantity)).sum::<u64>();
+    fn skip(
+        &mut self,
+        series: &Series,
+        intent: &mut Intent,
+        date: LocalDate,
+        reason: SkipReason,
+    ) -> Progress {
+        // Otherwise everybody would get an email for every date.
+        if intent.is_third_refusal(date, reason) {
+            return Progress::Interrupted(StopReason::Refused(Since, reason));
         }
-        sum
+
+        self.tell_part(series, intent, intent.part_on(date).number, PartNews::Skipped);
+        intent.set_gap(date, Some(reason));
+        Progress::Decided
     }
 
-    fn has_no_shows_in_a_row(&self, intent: &Intent) -> bool {
+    fn interrupt(
+        &mut self,
+        series: &Series,
+        intent: &mut Intent,
+        from: LocalDate,
+        reason: StopReason,
+    ) {
+        // The recipients are those who have undecided dates, so they are noted first.
+        self.tell_rolling_parts(series, intent, PartNews::Stopped);
+        intent.interruption = Added(Some(Interruption { from, reason }));
+        intent.next_roll = None;
+    }
+
+    pub(super) fn has_no_shows_in_a_row(&self, intent: &Intent) -> bool {
         let today = self.now().day().number();
         let begun =
             intent.dates.iter().rev().filter(|date| date.date.days_since_epoch() <= today + 1);

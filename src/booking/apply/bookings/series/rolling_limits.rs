@@ -1,12 +1,13 @@
-//! The limits on an account's rolling series.
+//! The limits on an account's rolling series, and the indexes of those.
 //!
 //! An undecided date holds no desk, so the booking rules do not limit these series. Yet each makes
-//! work for ever, and one whose desk is taken emails its attendees about every date.
+//! work for ever.
 
 use crate::apply::Applier;
+use crate::model::bookings::series::Intent;
 use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Intent, Template};
 use crate::model::refusal::{Limited, Refusal};
+use crate::rules::bookings::series::rivals::{COMPARED_DAYS, wants};
 use crate::store::keys;
 use crate::values::calendar::LocalDate;
 use crate::values::gate;
@@ -15,8 +16,6 @@ const MAX_ROLLING_SERIES: usize = 100;
 /// The most that want one desk at one time. A second one may fill a break of the first, or meet it
 /// only now and then.
 const MAX_STACKED_SERIES: usize = 2;
-/// For how many days after its booked dates a series is compared with the others.
-const COMPARED_DAYS: u32 = 366;
 
 impl Applier<'_> {
     /// Checks what `new` adds to a stored series, so that one over a limit can still be shortened.
@@ -60,6 +59,24 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// Lists a series under its desks while it rolls.
+    pub(super) fn index_rivals(&mut self, series: &Series, intent: &Intent) {
+        if !self.is_enabled(gate::RANKS_RIVAL_SERIES) {
+            return;
+        }
+
+        let old_parts = series.intent.iter().flat_map(|old| &old.parts);
+        for desk in old_parts.chain(&intent.parts).map(|part| part.template.desk) {
+            let is_wanted = intent.has_undecided_days()
+                && intent.parts.iter().any(|part| part.template.desk == desk);
+            match (keys::ROLLING_AT_DESK.contains(self.store, (desk, series.id)), is_wanted) {
+                (false, true) => keys::ROLLING_AT_DESK.insert(self.store, (desk, series.id)),
+                (true, false) => keys::ROLLING_AT_DESK.remove(self.store, (desk, series.id)),
+                _ => {}
+            }
+        }
+    }
+
     /// Lists a series under its user while it rolls.
     pub(super) fn index_rolling(&mut self, series: &Series, intent: &Intent) {
         if !self.is_enabled(gate::LIMITS_ROLLING_SERIES) {
@@ -73,14 +90,4 @@ impl Applier<'_> {
             _ => {}
         }
     }
-}
-
-/// Whether the rules of a series give it the desk of `place` on a date, for some of that time.
-fn wants(intent: &Intent, date: LocalDate, place: &Template) -> bool {
-    let own = &intent.part_on(date).template;
-    own.desk == place.desk
-        && own.start_minute < place.start_minute.saturating_add(place.minutes)
-        && place.start_minute < own.start_minute.saturating_add(own.minutes)
-        && date <= intent.until
-        && own.falls_on(date)
 }

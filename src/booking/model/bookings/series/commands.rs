@@ -6,7 +6,8 @@ use super::{Intent, NextRoll, Template};
 use crate::model::bookings::placement::{MoveTo, Placement};
 use crate::model::meetings::question::Answer;
 use crate::values::calendar::LocalDate;
-use crate::values::ids::{BookingId, SeriesId};
+use crate::values::format::{AddedFlag, Since};
+use crate::values::ids::{BookingId, SeriesId, UserId};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +22,19 @@ pub enum SeriesCommand {
         /// Whether a date that is refused stays cancelled, instead of refusing all.
         skips_conflicts: bool,
     },
+    /// Books the refused dates whose obstacle has gone. System only.
+    Retry(Since<11>, RetryStep),
+    /// Gives a series another user. Its user, or staff.
+    HandOver(Since<11>, Handover),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Handover {
+    pub series: SeriesId,
+    pub user: UserId,
+    /// The upcoming bookings, each at its own desk and time. Refused as stale if those are others
+    /// by now.
+    pub dates: Vec<(BookingId, MoveTo)>,
 }
 
 /// A date of a rule that is to be booked.
@@ -41,6 +55,23 @@ pub struct RollStep {
     pub next: Option<NextRoll>,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RetryStep {
+    pub series: SeriesId,
+    /// Refused as stale if the intent has another.
+    pub version: u32,
+    /// Dates that were skipped, in order.
+    pub gaps: Vec<NewDate>,
+    /// The date that waits, or else the open dates of an interruption, in order.
+    pub undecided: Vec<NewDate>,
+}
+
+impl RetryStep {
+    pub fn dates(&self) -> impl Iterator<Item = &NewDate> {
+        self.gaps.iter().chain(&self.undecided)
+    }
+}
+
 /// The intent of a new series. Its rule's dates are those of the command's placements.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewIntent {
@@ -52,6 +83,8 @@ pub struct NewIntent {
     pub skips_conflicts: bool,
     /// A single booking that becomes the first date, and its place from now on.
     pub adopts: Option<(BookingId, MoveTo)>,
+    /// See [`Intent::accepts_costs`].
+    pub accepts_costs: AddedFlag<11>,
 }
 
 /// A change of an intent.

@@ -16,10 +16,14 @@
 //! stored reply holds them.
 
 pub(crate) mod commands;
+pub mod obstacles;
 pub mod record;
 pub mod recurrence;
 
-pub use commands::{IntentChange, NewDate, NewIntent, RollStep, SeriesCommand};
+pub use commands::{
+    Handover, IntentChange, NewDate, NewIntent, RetryStep, RollStep, SeriesCommand,
+};
+pub use obstacles::Interruption;
 
 use super::booking::Booking;
 use crate::model::actor::Actor;
@@ -27,6 +31,7 @@ use crate::model::meetings::attendee::Attendee;
 use crate::model::meetings::question::Answer;
 use crate::model::refusal::{Limited, Refusal};
 use crate::values::calendar::LocalDate;
+use crate::values::format::{Added, AddedFlag, Since};
 use crate::values::ids::{BookingId, DeskId, SpaceId};
 use crate::values::instant::{Instant, MINUTE_MS};
 use crate::values::named::named;
@@ -62,13 +67,20 @@ pub struct Intent {
     pub is_rolling: bool,
     /// Set while dates are undecided.
     pub next_roll: Option<NextRoll>,
-    /// Whether it was booked or changed with overage, so that later dates may have some too.
+    /// Whether it was booked or changed with overage. Format 10 took that as a consent for all dates.
     pub allows_overage: bool,
-    /// Why it has stopped rolling before the end that it was given.
+    /// Why it has ended for good, before the end that it was given.
     pub stopped: Option<StopReason>,
     /// When it was last continued after a stop. Earlier no-shows no longer count.
     pub resumed_at: Option<Instant>,
     pub last_cancellation: Option<Cancellation>,
+    pub interruption: Added<11, Interruption>,
+    /// Set while its first undecided date is refused, and nobody has been told yet.
+    pub is_waiting: AddedFlag<11>,
+    /// Set if the dates that it books by itself may cost overage and use passes.
+    pub accepts_costs: AddedFlag<11>,
+    /// The log index of the last change that has given it new places.
+    pub claimed_index: Added<11, u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -130,20 +142,23 @@ pub struct Gap {
     pub is_restorable: bool,
     /// Whether staff have left it out. Their approval of later dates then does not cover it.
     pub is_by_staff: bool,
+    /// Whether its booking is cancelled, and is restored when the obstacle goes.
+    pub awaits_restore: bool,
 }
 
-/// A [`Gap`] in few bytes, so that a series at its limits fits one value. Only a date that was left
-/// out has flags.
+/// A [`Gap`] in few bytes, so that a series at its limits fits one value.
 #[derive(Serialize, Deserialize)]
 enum StoredGap {
     Refused(LocalDate, SkipReason),
     LeftOut { date: LocalDate, is_by_staff: bool },
     Restorable { date: LocalDate, is_by_staff: bool },
+    Awaited(Since<11>, LocalDate, SkipReason),
 }
 
 impl From<Gap> for StoredGap {
-    fn from(Gap { date, reason, is_restorable, is_by_staff }: Gap) -> Self {
+    fn from(Gap { date, reason, is_restorable, is_by_staff, awaits_restore }: Gap) -> Self {
         match reason {
+            Some(reason) if awaits_restore => Self::Awaited(Since, date, reason),
             Some(reason) => Self::Refused(date, reason),
             None if is_restorable => Self::Restorable { date, is_by_staff },
             None => Self::LeftOut { date, is_by_staff },
@@ -153,16 +168,25 @@ impl From<Gap> for StoredGap {
 
 impl From<StoredGap> for Gap {
     fn from(stored: StoredGap) -> Self {
-        let is_restorable = matches!(stored, StoredGap::Restorable { .. });
         match stored {
-            StoredGap::Refused(date, reason) => {
-                Self { date, reason: Some(reason), is_restorable, is_by_staff: false }
+            StoredGap::Refused(date, reason) => Self::new(date, Some(reason)),
+            StoredGap::Awaited(_, date, reason) => {
+                Self { awaits_restore: true, ..Self::new(date, Some(reason)) }
             }
-            StoredGap::LeftOut { date, is_by_staff }
-            | StoredGap::Restorable { date, is_by_staff } => {
-                Self { date, reason: None, is_restorable, is_by_staff }
+            StoredGap::LeftOut { date, is_by_staff } => {
+                Self { is_by_staff, ..Self::new(date, None) }
+            }
+            StoredGap::Restorable { date, is_by_staff } => {
+                Self { is_restorable: true, is_by_staff, ..Self::new(date, None) }
             }
         }
+    }
+}
+
+impl Gap {
+    #[must_use]
+    pub fn new(date: LocalDate, reason: Option<SkipReason>) -> Self {
+        Self { date, reason, is_restorable: false, is_by_staff: false, awaits_restore: false }
     }
 }
 
@@ -200,8 +224,10 @@ const SKIP_CODES: [&str; 24] = [
 ];
 
 impl SkipReason {
-    /// The date would add overage that its user has not agreed to.
-    pub(crate) const OVERAGE: Self = Self(1);
+    /// The date would have a cost that its user has not agreed to.
+    pub const OVERAGE: Self = Self(1);
+    pub(crate) const NOT_IN_PLAN: Self = Self(12);
+    pub(crate) const TAKEN: Self = Self(16);
 
     pub(crate) fn of(refusal: &Refusal) -> Self {
         let found = SKIP_CODES.iter().zip(0..).find(|(code, _)| **code == refusal.code());
@@ -232,13 +258,29 @@ pub enum StopReason {
     /// Nobody came to three dates in a row.
     NoShows,
     DeskRemoved,
+    /// Its user has left, or has a long pause.
+    Away(Since<11>),
+    /// One date after another is refused for this reason.
+    Refused(Since<11>, SkipReason),
 }
 
 named! { StopReason:
     StopReason::Suspended => "suspended",
-    StopReason::NotInPlan => "not_in_plan",
+    StopReason::NotInPlan | StopReason::Away(_) => "not_in_plan",
     StopReason::NoShows => "no_shows",
     StopReason::DeskRemoved => "desk_removed",
+    StopReason::Refused(..) => "refused",
+}
+
+impl StopReason {
+    /// Its name, or the code of the refusal.
+    #[must_use]
+    pub fn code(self) -> &'static str {
+        match self {
+            Self::Refused(_, reason) => reason.code(),
+            _ => self.name(),
+        }
+    }
 }
 
 /// The last cancellation of several dates, for its Undo. Its bookings have its log index.
@@ -248,6 +290,8 @@ pub struct Cancellation {
     pub actor: Actor,
     /// The end of the series before it.
     pub former_until: LocalDate,
+    /// Set if it was of all dates from a day on.
+    pub is_open_ended: AddedFlag<11>,
 }
 
 /// The texts that the dates of a part are booked with.
@@ -304,6 +348,12 @@ pub enum PartNews {
     Updated,
     Skipped,
     Stopped,
+    /// Dates that were refused are booked after all.
+    Returned(Since<11>),
+}
+
+impl PartNews {
+    pub const RETURNED: Self = Self::Returned(Since);
 }
 
 impl Template {
@@ -321,6 +371,15 @@ impl Template {
             && booking.local.date == date
             && booking.local.minute == self.start_minute
             && booking.interval.length_ms() == u64::from(self.minutes) * MINUTE_MS
+    }
+
+    /// Whether the other gives the same dates and desk, and a time within this one's.
+    #[must_use]
+    pub fn covers(&self, other: &Template) -> bool {
+        let end = |own: &Template| own.start_minute.saturating_add(own.minutes);
+        (self.rule, self.first, self.desk) == (other.rule, other.first, other.desk)
+            && self.start_minute <= other.start_minute
+            && end(other) <= end(self)
     }
 
     /// Whether both give the same dates, times and desk.
@@ -350,6 +409,10 @@ impl Intent {
             stopped: None,
             resumed_at: None,
             last_cancellation: None,
+            interruption: Added(None),
+            is_waiting: Added(None),
+            accepts_costs: Added(None),
+            claimed_index: Added(None),
         }
     }
 
@@ -379,11 +442,15 @@ impl Intent {
         }
     }
 
-    /// The first and the last day of a part that are undecided, if it has any.
+    /// The first and the last day of a part that are undecided and before any interruption, if it
+    /// has some.
     #[must_use]
     pub fn undecided_days(&self, part: &Part) -> Option<(LocalDate, LocalDate)> {
         let first = self.booked_until.plus_days(1)?.max(part.from);
-        let last = self.end_of(part)?;
+        let mut last = self.end_of(part)?;
+        if let Some(interruption) = self.interruption.get() {
+            last = last.min(interruption.from.previous()?);
+        }
         (first <= last).then_some((first, last))
     }
 
@@ -447,7 +514,7 @@ impl Intent {
     pub fn set_gap(&mut self, date: LocalDate, reason: Option<SkipReason>) {
         self.gaps.retain(|gap| gap.date != date);
         let position = self.gaps.partition_point(|gap| gap.date < date);
-        self.gaps.insert(position, Gap { date, reason, is_restorable: false, is_by_staff: false });
+        self.gaps.insert(position, Gap::new(date, reason));
     }
 
     pub(crate) fn has_gap(&self, date: LocalDate) -> bool {
@@ -495,7 +562,6 @@ mod tests {
     use super::recurrence::*;
     use super::*;
     use crate::values::codec::{self, MAX_VALUE_BYTES};
-    use crate::values::format::{Added, Since};
     use crate::values::ids::{SeriesId, UserId};
     use proptest::prelude::*;
 
@@ -568,7 +634,7 @@ mod tests {
         let booking = BookingId::from_number(u64::MAX);
         let booked = SeriesDate { booking, date, part: Some(number), has_own_event: true };
         let reason = Some(SkipReason::OVERAGE);
-        let gap = Gap { date, reason, is_restorable: true, is_by_staff: true };
+        let gap = Gap::new(date, reason);
         let intent = Intent {
             parts: vec![part; MAX_PARTS],
             dates: vec![booked; MAX_SERIES_BOOKINGS],
@@ -578,7 +644,13 @@ mod tests {
                 index: u64::MAX,
                 actor: Actor::Member(user),
                 former_until: date,
+                is_open_ended: Added(Some(())),
             }),
+            interruption: Added(Some(Interruption {
+                from: date,
+                reason: StopReason::Refused(Since, SkipReason::OVERAGE),
+            })),
+            claimed_index: Added(Some(u64::MAX)),
             ..Intent::new(template, date)
         };
         let series = Series {

@@ -159,6 +159,8 @@ pub(crate) struct Case<'a> {
     membership: OnceCell<Option<Box<memberships::Membership>>>,
     /// See [`Case::occupied`].
     occupied: OnceCell<Interval>,
+    /// How many open bookings count towards the candidate's quota.
+    open_count: OnceCell<usize>,
     /// Set when the allowances were judged, and one is charged.
     is_charged: Cell<bool>,
 }
@@ -213,6 +215,7 @@ impl<'a> Case<'a> {
             context,
             membership: OnceCell::new(),
             occupied: OnceCell::new(),
+            open_count: OnceCell::new(),
             is_charged: Cell::new(false),
         }
     }

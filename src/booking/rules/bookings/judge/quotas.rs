@@ -3,7 +3,7 @@
 //! Each kind of desk is counted separately. So is each zone that sets the quota itself. All other
 //! desks of the space share the space's quota.
 
-use super::{Case, Verdict, require, time::WEEK_MS};
+use super::{Case, Rule, Verdict, require, time::WEEK_MS};
 use crate::model::bookings::booking::Booking;
 use crate::model::refusal::{Quota, Refusal};
 use crate::model::spaces::layout::{MAX_DAYS_AHEAD, ZoneRules};
@@ -33,6 +33,24 @@ impl Case<'_> {
             return Verdict::Satisfied;
         };
 
+        // A move within one quota adds no booking to it, so it passes even if the quota is full.
+        let fits = self.open_count() < usize::from(max)
+            || self.counted_already(sets_open_bookings).is_some();
+        require(fits, || Refusal::QuotaExceeded(Quota::OpenBookings { max }))
+    }
+
+    /// The quota that the candidate would fill, if it takes the user's last open booking.
+    pub(crate) fn fills_open_bookings(&self) -> Option<Quota> {
+        let applies = self.candidate.policy.rules.contains(&Rule::OpenBookings);
+        let max = self.limits.open_bookings_per_user.filter(|_| applies)?;
+        (self.open_count() + 1 == usize::from(max)).then_some(Quota::OpenBookings { max })
+    }
+
+    fn open_count(&self) -> usize {
+        *self.open_count.get_or_init(|| self.count_open_bookings())
+    }
+
+    fn count_open_bookings(&self) -> usize {
         let stays = self.stays_from(self.now.day(), MAX_OPEN_TIMETABLES);
         let mut open: Vec<BookingId> = self
             .counted_stays(&stays, sets_open_bookings)
@@ -43,11 +61,7 @@ impl Case<'_> {
         // A booking whose change waits has several stays, and counts once.
         open.sort_unstable();
         open.dedup();
-
-        // A move within one quota adds no booking to it, so it passes even if the quota is full.
-        let fits =
-            open.len() < usize::from(max) || self.counted_already(sets_open_bookings).is_some();
-        require(fits, || Refusal::QuotaExceeded(Quota::OpenBookings { max }))
+        open.len()
     }
 
     pub(super) fn hours_per_week(&self) -> Verdict {

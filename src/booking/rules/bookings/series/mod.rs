@@ -1,3 +1,4 @@
 //! The rules about series.
 
 pub mod derived;
+pub mod rivals;

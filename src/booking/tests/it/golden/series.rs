@@ -3,15 +3,16 @@
 use mesto_booking::model::bookings::placement::MoveTo;
 use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
 use mesto_booking::model::bookings::series::{
-    CalendarEvent, Cancellation, Intent, IntentChange, NewDate, NewIntent, NextRoll, PartNews,
-    RollStep, SeriesCommand, SeriesDate, StopReason, Template,
+    CalendarEvent, Cancellation, Gap, Handover, Intent, IntentChange, Interruption, NewDate,
+    NewIntent, NextRoll, PartNews, RetryStep, RollStep, SeriesCommand, SeriesDate, SkipReason,
+    StopReason, Template,
 };
-use mesto_booking::model::ledger::EventKind;
+use mesto_booking::model::ledger::{EventKind, WaitNews};
 use mesto_booking::model::mail::Topic;
 use mesto_booking::model::refusal::Refusal;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
+use mesto_booking::values::ids::{BookingId, DeskId, SeriesId, UserId};
 use mesto_booking::{Actor, Command};
 
 use super::{Golden, placement};
@@ -39,7 +40,12 @@ fn the_intent_and_its_commands_keep_their_bytes() {
     let to = (booking, MoveTo { desk: None, placement, placed_from: 3 });
     let next = Some(NextRoll { space: placement.space, revision: 2, at: placement.bookable_from });
 
-    let cancellation = Cancellation { index: 5, actor: Actor::Operator, former_until: date };
+    let cancellation = Cancellation {
+        index: 5,
+        actor: Actor::Operator,
+        former_until: date,
+        is_open_ended: Added(None),
+    };
     let mut intent = Intent {
         dates: vec![SeriesDate { booking, date, part: Some(0), has_own_event: true }],
         next_roll: next,
@@ -57,6 +63,7 @@ fn the_intent_and_its_commands_keep_their_bytes() {
         left_out: vec![date],
         skips_conflicts: false,
         adopts: Some(to),
+        accepts_costs: Added(None),
     };
     let change = IntentChange {
         intent,
@@ -78,8 +85,53 @@ fn the_intent_and_its_commands_keep_their_bytes() {
 
     let event = Added(Some(CalendarEvent::Part(1, PartNews::Skipped)));
     let topic = Topic::Changed;
-    let due =
-        EventKind::SeriesEmailDue { since: Since, series, booking, number: Some(2), topic, event };
+    let due = EventKind::SeriesEmailDue {
+        since: Since,
+        series,
+        booking,
+        number: Some(2),
+        topic,
+        event,
+        former_user: Added(None),
+    };
     golden.pin("series_email_due", due);
     golden.pin("user_email_due", EventKind::UserEmailDue { since: Since, booking });
+}
+
+#[test]
+fn obstacles_and_retries_keep_their_bytes() {
+    let mut golden = Golden::open("series_retries");
+    let placement = placement();
+    let date = placement.local.date;
+
+    let reason = StopReason::Refused(Since, SkipReason::OVERAGE);
+    let is_open_ended = Added(Some(()));
+    let cancellation =
+        Cancellation { index: 5, actor: Actor::Operator, former_until: date, is_open_ended };
+    let intent = Intent {
+        gaps: vec![Gap { awaits_restore: true, ..Gap::new(date, Some(SkipReason::OVERAGE)) }],
+        interruption: Added(Some(Interruption { from: date, reason })),
+        stopped: Some(StopReason::Away(Since)),
+        last_cancellation: Some(cancellation),
+        is_waiting: Added(Some(())),
+        accepts_costs: Added(Some(())),
+        claimed_index: Added(Some(6)),
+        ..Intent::new(template(), date)
+    };
+    golden.pin("interrupted_intent", intent);
+
+    let dates = vec![NewDate { date, placement }];
+    let series = SeriesId::from_number(13);
+    let step = RetryStep { series, version: 4, gaps: dates.clone(), undecided: dates };
+    golden.pin("retry", Command::from(SeriesCommand::Retry(Since, step)));
+    golden.pin("returned", PartNews::RETURNED);
+
+    let to = MoveTo { desk: None, placement, placed_from: 3 };
+    let dates = vec![(BookingId::from_number(9), to)];
+    let handover = Handover { series, user: UserId::from_number(2), dates };
+    golden.pin("hand_over", Command::from(SeriesCommand::HandOver(Since, handover)));
+
+    let desk = DeskId::from_number(3);
+    golden
+        .pin("mostly_free", WaitNews::MostlyFree { since: Since, desk, free: placement.interval });
 }

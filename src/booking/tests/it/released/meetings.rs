@@ -257,6 +257,7 @@ fn rolling_series(world: &mut World, user: UserId, desk: DeskId) {
         left_out: Vec::new(),
         skips_conflicts: false,
         adopts: None,
+        accepts_costs: Added(None),
     };
     let details = SeriesDetails {
         first: first.local.date,

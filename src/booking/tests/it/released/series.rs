@@ -1,10 +1,12 @@
-//! A history in which a rolling series changes its attendees, skips a date, is restored and stops.
+//! A history in which a rolling series changes its attendees, skips a date, is restored, gets that
+//! date back, is handed over and stops.
 
 use mesto_booking::model::bookings::placement::MoveTo;
 use mesto_booking::model::bookings::series::record::{SeriesChange, SeriesDetails};
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
 use mesto_booking::model::bookings::series::{
-    Intent, IntentChange, NewDate, NewIntent, RollStep, SeriesCommand, Template,
+    Handover, Intent, IntentChange, NewDate, NewIntent, RetryStep, RollStep, SeriesCommand,
+    Template,
 };
 use mesto_booking::model::meetings::attendee::Person;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
@@ -15,6 +17,7 @@ use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
 use mesto_booking::{Actor, Command, Outcome, query};
 
 use crate::{
+    commands,
     retention::pass_until,
     scenario::group_and_series::daily,
     world::{World, desk_draft, hour, local_of, moment},
@@ -38,7 +41,7 @@ pub(super) fn world() -> World {
     world.submit(organiser, create(&world, room, 1));
     world.submit(organiser, invite_from(&world, series, 60_000, attendees()));
 
-    world.book(boris, room, hour(4, 9));
+    let in_the_way = world.book(boris, room, hour(4, 9));
     roll(&mut world, series, 4);
     roll(&mut world, series, 5);
 
@@ -49,8 +52,25 @@ pub(super) fn world() -> World {
     world.submit(Actor::Member(boris), restore.clone().into()).result.unwrap_err();
     world.must(organiser, restore.into());
 
+    // A refused date that was cancelled and restored is judged again.
+    roll(&mut world, series, 4);
     roll(&mut world, series, 6);
-    world.must(Actor::Operator, Command::DeleteUser { user: anna });
+
+    world.must(Actor::Member(boris), commands::cancel(in_the_way));
+    let gaps = vec![NewDate { date: date(4), placement: world.place(room, hour(4, 9)) }];
+    let version = intent_of(&world, series).version;
+    let retry = RetryStep { series, version, gaps, undecided: Vec::new() };
+    world.must(Actor::System, SeriesCommand::Retry(Since, retry).into());
+
+    let carl = world.register("carl");
+    let mut dates = places(&world, series);
+    dates.sort_by_key(|(_, to)| to.placement.interval);
+    let handover = Handover { series, user: carl, dates };
+    world.must(Actor::Operator, SeriesCommand::HandOver(Since, handover).into());
+
+    for user in [anna, carl] {
+        world.must(Actor::Operator, Command::DeleteUser { user });
+    }
     pass_until(&mut world, moment(50, 0));
     world
 }
@@ -87,6 +107,7 @@ fn create(world: &World, desk: DeskId, first_day: u64) -> Command {
         left_out: Vec::new(),
         skips_conflicts: true,
         adopts: None,
+        accepts_costs: Added(None),
     };
     let details = SeriesDetails {
         first: template.first,

@@ -204,3 +204,33 @@ request-single-dates = Termine einzeln entscheiden ({ $count })
 undo-move-refused = Nicht zurückverschoben. { $why }.
 problem-too-late-to-undo = Das lässt sich nicht mehr rückgängig machen
 problem-too-late-to-undo-why = Sie können die Buchung auf ihrer Seite noch ändern oder stornieren.
+series-change-rhythm = Rhythmus ändern
+series-interrupted = Ab { $date } werden keine Termine gebucht.
+series-obstacle = { $code ->
+    [no_shows] Dreimal in Folge hat niemand eingecheckt.
+    [not_in_plan] Die Mitgliedschaft umfasst diesen Platz dann nicht.
+    [desk_removed] Ihr Platz wurde entfernt.
+   *[other] Das Konto ist gesperrt.
+}
+series-retried = Die Serie geht von selbst weiter, sobald sich das ändert.
+series-go-on = Serie fortsetzen
+series-allow-costs = Zusatzkosten und Pässe für spätere Termine erlauben
+series-costs-skipped = Ein Termin, der extra kosten oder einen Pass nutzen würde, fällt aus.
+series-costs-allowed = Spätere Termine dürfen extra kosten oder einen Pass nutzen.
+series-refuse-costs = Solche Termine auslassen
+series-unbooked = Serien ohne gebuchten Termin
+series-next = nächster Termin am { $date }
+series-cannot-book = derzeit nicht buchbar
+today-wait-add = Auf die Warteliste setzen
+today-wait-why = Sobald ein Platz frei ist, wird er für das Mitglied gebucht, das eine E-Mail erhält.
+today-wait-who = Mitglied
+today-wait-added = Auf die Warteliste gesetzt
+today-wait-remove = Entfernen
+today-wait-removed = Von der Warteliste entfernt
+series-hand-over = An jemand anderen übergeben
+series-hand-over-why = Die kommenden Termine gehen mit Angaben und Teilnehmenden an diese Person über und zählen zu deren Tarif.
+series-hand-over-confirm = Übergeben
+series-successor = Neue Leitung
+done-series-handed-over = Die Serie ist übergeben.
+field-user-no-successor = Wählen Sie ein Mitglied Ihres Teams oder jemanden, der allen Terminen zugesagt hat.
+unavailable-running-why = Das hat sich nach der Buchung geändert. Verschieben Sie sie, oder beenden Sie sie jetzt.

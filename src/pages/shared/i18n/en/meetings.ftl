@@ -208,3 +208,33 @@ request-single-dates = Decide dates one by one ({ $count })
 undo-move-refused = Not moved back. { $why }.
 problem-too-late-to-undo = This can no longer be undone
 problem-too-late-to-undo-why = You can still change or cancel the booking on its page.
+series-change-rhythm = Change how often it repeats
+series-interrupted = No dates are booked from { $date } on.
+series-obstacle = { $code ->
+    [no_shows] Nobody checked in three times in a row.
+    [not_in_plan] The membership does not include this place then.
+    [desk_removed] Its place was removed.
+   *[other] The account is suspended.
+}
+series-retried = The series goes on by itself as soon as that changes.
+series-go-on = Continue the series
+series-allow-costs = Allow extra charges and passes for later dates
+series-costs-skipped = A date that would cost extra or use a pass is skipped.
+series-costs-allowed = Later dates may cost extra or use a pass.
+series-refuse-costs = Skip such dates instead
+series-unbooked = Series without a booked date
+series-next = next on { $date }
+series-cannot-book = can’t be booked at present
+today-wait-add = Add to the waitlist
+today-wait-why = As soon as a place is free, it is booked for the member, who gets an email.
+today-wait-who = Member
+today-wait-added = Added to the waitlist
+today-wait-remove = Remove
+today-wait-removed = Removed from the waitlist
+series-hand-over = Hand over to a colleague
+series-hand-over-why = The upcoming dates become theirs, with their details and attendees, and count against their plan.
+series-hand-over-confirm = Hand over
+series-successor = New organiser
+done-series-handed-over = The series is handed over.
+field-user-no-successor = Choose a member of your team, or an attendee who has accepted all dates.
+unavailable-running-why = This changed after the booking was made. Move it, or end it now.

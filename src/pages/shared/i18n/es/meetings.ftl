@@ -204,3 +204,33 @@ request-single-dates = Decidir las fechas una a una ({ $count })
 undo-move-refused = No se ha devuelto a su sitio. { $why }.
 problem-too-late-to-undo = Esto ya no se puede deshacer
 problem-too-late-to-undo-why = Aún puede cambiar o cancelar la reserva en su página.
+series-change-rhythm = Cambiar la frecuencia
+series-interrupted = No se reservan fechas a partir del { $date }.
+series-obstacle = { $code ->
+    [no_shows] Nadie registró su llegada tres veces seguidas.
+    [not_in_plan] La membresía no incluye este lugar en esas fechas.
+    [desk_removed] Se retiró su lugar.
+   *[other] La cuenta está suspendida.
+}
+series-retried = La serie continuará por sí sola en cuanto eso cambie.
+series-go-on = Continuar la serie
+series-allow-costs = Permitir cargos extra y bonos en fechas posteriores
+series-costs-skipped = Se omite toda fecha que tenga un cargo extra o use un bono.
+series-costs-allowed = Las fechas posteriores pueden tener cargos extra o usar un bono.
+series-refuse-costs = Omitir esas fechas
+series-unbooked = Series sin fecha reservada
+series-next = próxima el { $date }
+series-cannot-book = no se puede reservar por ahora
+today-wait-add = Añadir a la lista de espera
+today-wait-why = En cuanto quede un lugar libre, se reserva para el miembro, que recibe un correo.
+today-wait-who = Miembro
+today-wait-added = Añadido a la lista de espera
+today-wait-remove = Quitar
+today-wait-removed = Quitado de la lista de espera
+series-hand-over = Traspasar a un compañero
+series-hand-over-why = Las próximas fechas pasan a esa persona, con sus detalles y asistentes, y cuentan en su plan.
+series-hand-over-confirm = Traspasar
+series-successor = Nuevo organizador
+done-series-handed-over = La serie se ha traspasado.
+field-user-no-successor = Elija a un miembro de su equipo o a un asistente que haya aceptado todas las fechas.
+unavailable-running-why = Esto cambió después de reservar. Mueva la reserva o termínela ahora.

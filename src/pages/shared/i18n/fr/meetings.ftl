@@ -205,3 +205,33 @@ request-single-dates = Décider date par date ({ $count })
 undo-move-refused = Le déplacement n’a pas été annulé. { $why }.
 problem-too-late-to-undo = Il n’est plus possible d’annuler cette action
 problem-too-late-to-undo-why = Vous pouvez encore modifier ou annuler la réservation sur sa page.
+series-change-rhythm = Changer la fréquence
+series-interrupted = Aucune date n’est réservée à partir du { $date }.
+series-obstacle = { $code ->
+    [no_shows] Personne n’a confirmé son arrivée trois fois de suite.
+    [not_in_plan] L’abonnement ne comprend pas cette place à ces dates.
+    [desk_removed] Sa place a été retirée.
+   *[other] Le compte est suspendu.
+}
+series-retried = La série reprend d’elle-même dès que cela change.
+series-go-on = Reprendre la série
+series-allow-costs = Autoriser suppléments et carnets pour les dates suivantes
+series-costs-skipped = Une date qui coûterait un supplément ou utiliserait un carnet est sautée.
+series-costs-allowed = Les dates suivantes peuvent coûter un supplément ou utiliser un carnet.
+series-refuse-costs = Sauter plutôt ces dates
+series-unbooked = Séries sans date réservée
+series-next = prochaine le { $date }
+series-cannot-book = non réservable pour l’instant
+today-wait-add = Ajouter à la liste d’attente
+today-wait-why = Dès qu’une place se libère, elle est réservée pour le membre, qui reçoit un e-mail.
+today-wait-who = Membre
+today-wait-added = Ajouté à la liste d’attente
+today-wait-remove = Retirer
+today-wait-removed = Retiré de la liste d’attente
+series-hand-over = Transmettre à un collègue
+series-hand-over-why = Les prochaines dates lui reviennent, avec leurs détails et leurs participants, et comptent dans sa formule.
+series-hand-over-confirm = Transmettre
+series-successor = Nouvel organisateur
+done-series-handed-over = La série est transmise.
+field-user-no-successor = Choisissez un membre de votre équipe, ou un participant qui a accepté toutes les dates.
+unavailable-running-why = Cela a changé après la réservation. Déplacez-la, ou terminez-la maintenant.

@@ -204,3 +204,33 @@ request-single-dates = Решить по каждой дате ({ $count })
 undo-move-refused = Перенос не отменён. { $why }.
 problem-too-late-to-undo = Это уже нельзя отменить
 problem-too-late-to-undo-why = Бронь по-прежнему можно изменить или отменить на её странице.
+series-change-rhythm = Изменить частоту
+series-interrupted = Начиная с { $date } даты не бронируются.
+series-obstacle = { $code ->
+    [no_shows] Три раза подряд никто не отметился.
+    [not_in_plan] На эти даты тариф не включает это место.
+    [desk_removed] Это место убрали.
+   *[other] Учётная запись заблокирована.
+}
+series-retried = Серия продолжится сама, как только это изменится.
+series-go-on = Продолжить серию
+series-allow-costs = Разрешить доплату и абонементы для следующих дат
+series-costs-skipped = Дата, за которую нужна доплата или абонемент, пропускается.
+series-costs-allowed = Следующие даты могут требовать доплаты или расходовать абонемент.
+series-refuse-costs = Пропускать такие даты
+series-unbooked = Серии без забронированных дат
+series-next = следующая дата: { $date }
+series-cannot-book = сейчас забронировать нельзя
+today-wait-add = Добавить в лист ожидания
+today-wait-why = Как только место освободится, оно будет забронировано для участника, и он получит письмо.
+today-wait-who = Участник
+today-wait-added = Добавлено в лист ожидания
+today-wait-remove = Убрать
+today-wait-removed = Убрано из листа ожидания
+series-hand-over = Передать коллеге
+series-hand-over-why = Будущие даты с описанием и участниками перейдут к коллеге и будут учитываться в его тарифе.
+series-hand-over-confirm = Передать
+series-successor = Новый организатор
+done-series-handed-over = Серия передана.
+field-user-no-successor = Выберите коллегу из своей команды или участника, который принял все даты.
+unavailable-running-why = Это изменилось после бронирования. Перенесите бронь или завершите её сейчас.

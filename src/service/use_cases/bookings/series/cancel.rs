@@ -120,8 +120,17 @@ fn cancelled_last_of(
             && Some(booking.index) == index
             && booking.interval.starts() > view.now
             && series.intent.as_ref().is_none_or(|intent| !intent.is_replaced(booking.id))
+            && !is_left_to_retry(view, booking)
     });
     bookings
+}
+
+/// Whether a cancelled booking has missed a change of its series, which books its date anew.
+pub(crate) fn is_left_to_retry(view: &ReadView<'_>, booking: &Booking) -> bool {
+    let series = booking.series.and_then(|id| query::series_record(view.store, id));
+    let intent = series.and_then(|mut series| series.intent.take());
+    gate::RETRIES_REFUSED_DATES.is_enabled(view.format)
+        && intent.is_some_and(|intent| intent.will_replace(booking.id))
 }
 
 /// Each booking with the placement of its desk and time, and the same for explaining conflicts.

@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::{NewDates, Series, SeriesChange};
-use mesto_booking::model::bookings::series::recurrence::{Recurrence, Weekdays};
+use mesto_booking::model::bookings::series::record::{
+    MAX_OCCURRENCES, NewDates, Series, SeriesChange,
+};
+use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
 use mesto_booking::model::bookings::series::{Intent, IntentChange, NewDate, PartText, Template};
 use mesto_booking::model::meetings::attendee::Person;
 use mesto_booking::model::meetings::question::Answer;
 use mesto_booking::query::{self, BookingDetails};
-use mesto_booking::rules::bookings::series::derived;
+use mesto_booking::rules::bookings::series::{derived, rivals};
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::gate;
@@ -22,6 +24,7 @@ use mesto_booking::{Command, Instant, Interval, Placement, UtcDay};
 use super::dates::{
     DatePlan, MAX_CHANGE_AHEAD_DAYS, MAX_OVERNIGHT_MINUTES, Planner, interval_on, is_far_ahead,
 };
+use super::may_see_date;
 use super::{ShownSeries, intent_of};
 use crate::shared::confirmation::GivenAnswers;
 use crate::shared::local_time::LocalTime;
@@ -29,7 +32,7 @@ use crate::shared::schedule::{Schedule, at_clock};
 use crate::shared::turns::WorkKind;
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
-use crate::use_cases::bookings::batch::{RequestedPart, may_see};
+use crate::use_cases::bookings::batch::RequestedPart;
 use crate::use_cases::bookings::channel::Channel;
 use crate::use_cases::bookings::placement::{
     beyond_the_calendar, for_move, interval, place_in, space_at,
@@ -98,6 +101,10 @@ pub struct SeriesEdit {
     /// ones are added.
     pub until: Option<LocalDate>,
     pub rolling: Option<bool>,
+    /// See [`Intent::accepts_costs`].
+    pub accepts_costs: Option<bool>,
+    /// How often it repeats from now on.
+    pub rhythm: Option<Rhythm>,
     /// Dates to leave out, whether they are booked or not.
     pub except: BTreeSet<LocalDate>,
     /// Dates to book after all, which were left out, skipped or cancelled.
@@ -108,10 +115,34 @@ pub struct SeriesEdit {
     pub edited_from: Option<(BookingId, LocalDate)>,
 }
 
+/// A new frequency, a new interval, or both. It counts from the first date of the change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Rhythm {
+    /// A monthly one takes its day from that date.
+    pub frequency: Option<Frequency>,
+    pub interval: Option<u8>,
+}
+
 impl SeriesEdit {
+    /// Whether it gives dates another place or other details.
+    fn changes_bookings(&self) -> bool {
+        let of_bookings = Self {
+            from: None,
+            until: None,
+            rolling: None,
+            accepts_costs: None,
+            except: BTreeSet::new(),
+            include: BTreeSet::new(),
+            skips_conflicts: false,
+            ..self.clone()
+        };
+        of_bookings != Self::default()
+    }
+
     /// Whether it may add dates.
     pub(crate) fn changes_dates(&self) -> bool {
         self.weekdays.is_some()
+            || self.rhythm.is_some()
             || self.until.is_some()
             || self.rolling.is_some()
             || !self.include.is_empty()
@@ -120,6 +151,8 @@ impl SeriesEdit {
     /// Whether only a series with an intent can take it.
     fn needs_intent(&self) -> bool {
         self.rolling.is_some()
+            || self.accepts_costs.is_some()
+            || self.rhythm.is_some()
             || self.until == Some(LocalDate::LAST)
             || self.skips_conflicts
             || !self.except.is_empty()
@@ -156,7 +189,8 @@ impl Service {
         let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
         let prepare = |view: &ReadView<'_>| {
-            let (change, parts) = prepare(view, caller, channel, series, edit)?;
+            let (mut change, mut parts) = prepare(view, caller, channel, series, edit)?;
+            add_contested_date(view, &mut change, &mut parts)?;
             Ok((Command::ChangeSeries { since: Since, change }, parts))
         };
         let proposed = self.propose_dates(caller, write, channel, prepare).await?;
@@ -216,7 +250,7 @@ pub(crate) fn own_series(
     let find = || {
         let (series, mut bookings) = query::series(view.store, id)?;
         let caller = view.caller.filter(|it| it.user == series.user || it.manages(series.space))?;
-        bookings.retain(|booking| may_see(&caller, series.user, booking));
+        bookings.retain(|booking| may_see_date(&caller, &series, booking));
         let zone = query::space(view.store, series.space)?.details.time_zone;
         Some((series, bookings, zone))
     };
@@ -264,9 +298,11 @@ fn prepare(
     edit: &SeriesEdit,
 ) -> Result<(SeriesChange, Vec<RequestedPart>), Failure> {
     let (series, mut reached, zone) = own_series(view, id)?;
-    let old = intent_of(view, &series);
+    let mut old = intent_of(view, &series);
     let from = edit.from.map_or(Instant::EPOCH, |bound| bound.first(&zone));
-    let any_date = reached.last().cloned().ok_or(Failure::NotFound("series"))?;
+    let last_of_former_user = || query::series(view.store, id)?.1.pop();
+    let any_date = reached.last().cloned().or_else(last_of_former_user);
+    let any_date = any_date.ok_or(Failure::NotFound("series"))?;
     reached.retain(|booking| SeriesChange::reaches(booking, from, view.now));
 
     let from_date = first_date_from(view, &old, &zone, from.max(view.now.plus_ms(1)));
@@ -275,7 +311,8 @@ fn prepare(
         return Err(Failure::field("/from", "out_of_range", why));
     }
 
-    let goes_on = old.has_undecided_days() && from_date <= old.until;
+    let goes_on = (old.has_undecided_days() || old.retried_until() >= Some(from_date))
+        && from_date <= old.until;
     let extends = edit.until.is_some() || edit.rolling.is_some() || !edit.include.is_empty();
     if reached.is_empty() && !goes_on && !extends {
         let why = "the series has no upcoming booking from then on";
@@ -304,6 +341,11 @@ fn prepare(
         || edit.description.as_ref().is_some_and(|description| *description != text.description);
 
     let bookings = query::series(view.store, id).map(|(_, all)| all).unwrap_or_default();
+    if edit.changes_bookings() {
+        old.replace_awaited_bookings(from_date);
+    }
+    reopen_cancelled_end(&mut old, &bookings, edit);
+
     let reached = &reached;
     let planner = Planner {
         view,
@@ -343,6 +385,65 @@ fn prepare(
     Ok((change, parts))
 }
 
+/// Lets a new end bring back the dates that were cancelled as the rest of the series.
+fn reopen_cancelled_end(intent: &mut Intent, bookings: &[Booking], edit: &SeriesEdit) {
+    let has_new_end =
+        edit.until.is_some_and(|until| until != intent.until) || edit.rolling == Some(true);
+    let Some(cancellation) = intent.last_cancellation else {
+        return;
+    };
+    if !has_new_end || cancellation.is_open_ended.is_none() {
+        return;
+    }
+
+    let cancelled = bookings.iter().filter(|booking| booking.cancelled_at.is_some());
+    for booking in cancelled.filter(|booking| booking.index == cancellation.index) {
+        for date in intent.dates.iter_mut().filter(|date| date.booking == booking.id) {
+            date.part = None;
+        }
+    }
+    intent.gaps.retain(|gap| !gap.is_restorable);
+    intent.until = cancellation.former_until;
+    intent.last_cancellation = None;
+}
+
+/// Adds the first later date whose new place another rolling series wants, so that the change
+/// reports it as a conflict now.
+fn add_contested_date(
+    view: &ReadView<'_>,
+    change: &mut SeriesChange,
+    parts: &mut Vec<RequestedPart>,
+) -> Result<(), Failure> {
+    let Some(wanted) = change.intent.as_deref_mut() else {
+        return Ok(());
+    };
+    let (series, ..) = own_series(view, change.series)?;
+    let old = intent_of(view, &series);
+    let Some(date) = rivals::first_contested(view.store, &series, &old, &wanted.intent) else {
+        return Ok(());
+    };
+
+    let new = place_date(view, &wanted.intent, date)?;
+    let desk = wanted.intent.part_on(date).template.desk;
+    if wanted.added.len() < MAX_OCCURRENCES && new.placement.bookable_from > view.now {
+        parts.push(requested_part(view, &series, desk, &new.placement, None)?);
+        wanted.added.push(new);
+    }
+    Ok(())
+}
+
+fn requested_part(
+    view: &ReadView<'_>,
+    series: &Series,
+    desk: DeskId,
+    placement: &Placement,
+    moving: Option<BookingId>,
+) -> Result<RequestedPart, Failure> {
+    let zone = space_at(view, desk)?.details.time_zone.clone();
+    let when = Some((placement.interval, zone));
+    Ok(RequestedPart { desk, when, for_user: Some(series.user), is_anothers: false, moving })
+}
+
 /// Places the bookings that a change reaches into `moves`. Returns the added dates, and all dates as
 /// the parts of a request.
 fn place_dates(
@@ -353,29 +454,26 @@ fn place_dates(
     edit: &SeriesEdit,
     moves: &mut Vec<(BookingId, MoveTo)>,
 ) -> Result<(Vec<NewDate>, Vec<RequestedPart>), Failure> {
-    let part = |desk: DeskId, placement: &Placement, moving| {
-        let zone = space_at(view, desk)?.details.time_zone.clone();
-        let when = Some((placement.interval, zone));
-        let for_user = Some(series.user);
-        Ok::<_, Failure>(RequestedPart { desk, when, for_user, is_anothers: false, moving })
-    };
-
     let mut parts = Vec::new();
     for booking in reached {
         let desk = edit.desk.unwrap_or(booking.desk);
         let to = destination(view, booking, edit, plan.moved.get(&booking.id).copied())?;
-        let placement = for_move(view, booking, desk, to)?;
+        let mut placement = for_move(view, booking, desk, to)?;
+        if plan.beyond_window.contains(&booking.id) {
+            placement.bookable_from = booking.created_at;
+        }
         moves.push((
             booking.id,
             MoveTo { desk: edit.desk, placement, placed_from: booking.version },
         ));
-        parts.push(part(desk, &to, Some(booking.id))?);
+        parts.push(requested_part(view, series, desk, &to, Some(booking.id))?);
     }
 
     let mut added = Vec::new();
     for date in &plan.added {
         let new = place_date(view, &plan.intent, *date)?;
-        parts.push(part(plan.intent.part_on(*date).template.desk, &new.placement, None)?);
+        let desk = plan.intent.part_on(*date).template.desk;
+        parts.push(requested_part(view, series, desk, &new.placement, None)?);
         added.push(new);
     }
     Ok((added, parts))

@@ -9,6 +9,7 @@
 //! A week that was cancelled or left out gets no new weekday either.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::discriminant;
 
 use mesto_booking::Interval;
 use mesto_booking::model::bookings::booking::Booking;
@@ -16,11 +17,12 @@ use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
 use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
 use mesto_booking::model::bookings::series::{Intent, NewDate, Part, SeriesDate, Template};
 use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
+use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::BookingId;
 use mesto_booking::values::instant::MINUTE_MS;
 
-use super::change::SeriesEdit;
-use super::recurrence::MAX_SPAN_DAYS;
+use super::change::{Rhythm, SeriesEdit};
+use super::recurrence::{Ends, MAX_SPAN_DAYS, Pattern};
 use super::too_many_dates;
 use crate::shared::schedule::Schedule;
 use crate::shared::{Failure, ReadView};
@@ -40,6 +42,9 @@ pub(crate) struct DatePlan {
     pub(crate) intent: Intent,
     pub(crate) dropped: Vec<BookingId>,
     pub(crate) moved: BTreeMap<BookingId, LocalDate>,
+    /// The moved bookings whose new weekday the booking window has not reached. They keep their
+    /// week all the same, because a new booking would lack their agenda and guests.
+    pub(crate) beyond_window: BTreeSet<BookingId>,
     pub(crate) added: Vec<LocalDate>,
 }
 
@@ -61,9 +66,16 @@ impl Planner<'_> {
     /// # Errors
     /// The edit leaves no date, or passes a limit.
     pub(crate) fn plan(&self) -> Result<DatePlan, Failure> {
-        let intent = self.old.clone();
-        let mut plan =
-            DatePlan { intent, dropped: Vec::new(), moved: BTreeMap::new(), added: Vec::new() };
+        let mut plan = DatePlan {
+            intent: self.old.clone(),
+            dropped: Vec::new(),
+            moved: BTreeMap::new(),
+            beyond_window: BTreeSet::new(),
+            added: Vec::new(),
+        };
+        if let Some(accepts) = self.edit.accepts_costs {
+            plan.intent.accepts_costs = Added(accepts.then_some(()));
+        }
         self.set_end(&mut plan.intent)?;
         self.edit_parts(&mut plan.intent)?;
 
@@ -74,7 +86,10 @@ impl Planner<'_> {
         if let Some((id, day)) = self.edit.edited_from
             && self.reached.iter().any(|booking| booking.id == id && booking.local.date != day)
         {
-            plan.moved.insert(id, day);
+            let former = plan.moved.insert(id, day);
+            if former != Some(day) {
+                plan.beyond_window.remove(&id);
+            }
         }
         self.drop_dates(&mut plan);
         self.leave_out_and_put_back(&mut plan)?;
@@ -103,6 +118,10 @@ impl Planner<'_> {
             (None, _) => intent.until,
         };
         intent.booked_until = intent.booked_until.min(intent.until);
+        // `rolling` alone means "continue".
+        if rolling.is_some() && until.is_none() {
+            intent.interruption = Added(None);
+        }
 
         let first = intent.parts[0].from;
         if until.is_some_and(|until| until < first) {
@@ -181,19 +200,53 @@ impl Planner<'_> {
         }
         template.start_minute = start;
 
+        if let Some(rhythm) = edit.rhythm {
+            return self.with_rhythm(template, rhythm);
+        }
         if let Some(weekdays) = edit.weekdays.filter(|days| *days != template.rule.weekdays) {
             template.rule.weekdays = weekdays;
             match template.rule.frequency {
-                Frequency::Monthly(..) => {
-                    let why = "a monthly series keeps its day of the month";
-                    return Err(Failure::field("/weekdays", "mismatch", why));
-                }
+                Frequency::Monthly(..) => return Err(monthly_keeps_its_day()),
                 // The first date may move to an earlier day of its week.
                 Frequency::Weekly => template.first = week_of(&template.rule, template.first)[0],
                 Frequency::Daily => {}
             }
         }
         Ok(template)
+    }
+
+    /// A template that repeats in a new rhythm, from the first date that the edit reaches.
+    fn with_rhythm(&self, template: Template, rhythm: Rhythm) -> Result<Template, Failure> {
+        let old = template.rule;
+        let new_unit = rhythm.frequency.filter(|new| !is_same_unit(*new, old.frequency));
+        let interval = rhythm.interval.unwrap_or(if new_unit.is_some() { 1 } else { old.interval });
+        let weekdays =
+            self.edit.weekdays.filter(|days| new_unit.is_some() || *days != old.weekdays);
+        if new_unit.is_none() && interval == old.interval && weekdays.is_none() {
+            return Ok(template);
+        }
+
+        let mut days = self.from.onwards().take(MAX_CHANGE_AHEAD_DAYS as usize);
+        let mut first = days.find(|day| template.falls_on(*day)).unwrap_or(self.from);
+        if let Some(weekdays) = weekdays {
+            // The rhythm begins in the same week, on a new weekday.
+            let mut days = week_of(&old, first)[0].max(self.from).onwards();
+            first = days.find(|day| weekdays.contains(day.weekday())).unwrap_or(first);
+        }
+
+        let rule = match new_unit {
+            Some(frequency) => {
+                let pattern = Pattern::new(frequency, interval, weekdays, Ends::Never);
+                let pattern =
+                    pattern.map_err(|error| out_of_range("/interval", &error.to_string()))?;
+                pattern.between(first, LocalDate::LAST)
+            }
+            None if weekdays.is_some() && matches!(old.frequency, Frequency::Monthly(..)) => {
+                return Err(monthly_keeps_its_day());
+            }
+            None => Recurrence { interval, weekdays: weekdays.unwrap_or(old.weekdays), ..old },
+        };
+        Ok(Template { rule, first, ..template })
     }
 
     fn booking(&self, id: BookingId) -> Option<&Booking> {
@@ -219,9 +272,8 @@ impl Planner<'_> {
             };
 
             if self.follower(&date).is_some() {
-                // A rolling series books a day beyond the window when that reaches it.
                 if plan.intent.is_rolling && !is_open(self.view, &template, new) {
-                    continue;
+                    plan.beyond_window.insert(date.booking);
                 }
                 plan.moved.insert(date.booking, new);
             }
@@ -339,6 +391,7 @@ impl Planner<'_> {
             if is_on_rule(intent, *day) && !intent.is_decided(*day) {
                 intent.set_gap(*day, None);
             }
+            intent.leave_out_refused((*day, *day));
         }
 
         for day in &self.edit.include {
@@ -387,7 +440,10 @@ impl Planner<'_> {
             }
 
             let is_full = taken.len() + plan.added.len() >= MAX_OCCURRENCES;
-            if intent.is_rolling && (is_full || !is_open(self.view, template, date)) {
+            let is_interrupted = date > intent.booked_until && intent.is_interrupted_on(date);
+            if intent.is_rolling
+                && (is_full || is_interrupted || !is_open(self.view, template, date))
+            {
                 booked_until = last_seen.min(date.previous().unwrap_or(date));
                 break;
             }
@@ -451,6 +507,20 @@ fn week_of(rule: &Recurrence, date: LocalDate) -> Vec<LocalDate> {
     let earliest = LocalDate::from_days(date.days_since_epoch().saturating_sub(6)).unwrap_or(date);
     let near = earliest.onwards().take(13);
     near.filter(|day| rule.week_of(*day) == rule.week_of(date)).collect()
+}
+
+/// Whether two frequencies differ at most in the day of the month.
+fn is_same_unit(one: Frequency, other: Frequency) -> bool {
+    match (one, other) {
+        (Frequency::Monthly(_, one), Frequency::Monthly(_, other)) => {
+            discriminant(&one) == discriminant(&other)
+        }
+        _ => one == other,
+    }
+}
+
+fn monthly_keeps_its_day() -> Failure {
+    Failure::field("/weekdays", "mismatch", "a monthly series keeps its day of the month")
 }
 
 fn out_of_range(pointer: &str, why: &str) -> Failure {

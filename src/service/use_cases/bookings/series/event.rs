@@ -29,6 +29,8 @@ use crate::use_cases::bookings::ical::{EventStatus, IcalEvent, Recurring};
 
 /// For how long an event without an end excludes the last days of short months.
 const SHORT_MONTHS_DAYS: u32 = 3 * 366;
+/// The day of a month on which its fifth week begins.
+const FIFTH_WEEK_BEGINS: u8 = 29;
 
 /// The dates of one part that one person has.
 pub(crate) struct PartDates<'a> {
@@ -119,34 +121,11 @@ impl<'a> PartDates<'a> {
             return Some(Example::Booked(next.clone()));
         }
         match self.first_undecided {
-            Some(date) => self.future_booking(view, date).map(Example::Undecided),
+            Some(date) => {
+                future_booking(view, self.series, &self.part.template, date).map(Example::Undecided)
+            }
             None => booked.next_back().cloned().map(Example::Booked),
         }
-    }
-
-    /// The booking that a date is to get. It borrows the id of another date.
-    fn future_booking(&self, view: &ReadView<'_>, date: LocalDate) -> Option<Booking> {
-        let template = &self.part.template;
-        let other = query::booking(view.store, self.intent.dates.last()?.booking)?;
-        let desk = query::desk(view.store, template.desk)?;
-
-        Some(Booking {
-            space: desk.space,
-            hall: desk.hall,
-            desk: desk.id,
-            kind: desk.kind,
-            user: self.series.user,
-            interval: interval_on(view, template, date).ok()?,
-            local: LocalStart::new(date, template.start_minute),
-            cancelled_at: None,
-            released_at: None,
-            check_in: None,
-            approval: Added(None),
-            approved_as: Added(None),
-            unavailable: Added(None),
-            whole_slots: Added(None),
-            ..other
-        })
     }
 
     /// The event, with the texts of `example`. Without any date it is cancelled.
@@ -237,11 +216,15 @@ impl<'a> PartDates<'a> {
             self.part.template.falls_on(date) && (booked.contains(&date) || self.is_undecided(date))
         };
 
-        // Outlook moves a day that a month lacks to that month's last day.
+        // Outlook takes a day or a fifth weekday that a month lacks to mean its last one.
+        let with_last =
+            |since, day| Recurrence { frequency: Frequency::Monthly(since, day), ..*rule };
         let month_end = match rule.frequency {
             Frequency::Monthly(since, MonthDay::Date(day @ 29..)) => {
-                let frequency = Frequency::Monthly(since, MonthDay::Date(MonthDay::LAST));
-                Some((Recurrence { frequency, ..*rule }, day.unsigned_abs()))
+                Some((with_last(since, MonthDay::Date(MonthDay::LAST)), day.unsigned_abs()))
+            }
+            Frequency::Monthly(since, MonthDay::Weekday(5)) => {
+                Some((with_last(since, MonthDay::Weekday(MonthDay::LAST)), FIFTH_WEEK_BEGINS))
             }
             _ => None,
         };
@@ -271,6 +254,35 @@ pub(crate) enum Example {
     Undecided(Booking),
 }
 
+/// The booking that a date is to get. It borrows the id of another date.
+pub(super) fn future_booking(
+    view: &ReadView<'_>,
+    series: &Series,
+    template: &Template,
+    date: LocalDate,
+) -> Option<Booking> {
+    let other = query::booking(view.store, series.intent.as_ref()?.dates.last()?.booking)?;
+    let desk = query::desk(view.store, template.desk)?;
+
+    Some(Booking {
+        space: desk.space,
+        hall: desk.hall,
+        desk: desk.id,
+        kind: desk.kind,
+        user: series.user,
+        interval: interval_on(view, template, date).ok()?,
+        local: LocalStart::new(date, template.start_minute),
+        cancelled_at: None,
+        released_at: None,
+        check_in: None,
+        approval: Added(None),
+        approved_as: Added(None),
+        unavailable: Added(None),
+        whole_slots: Added(None),
+        ..other
+    })
+}
+
 /// An attendee as their series lists them, unless they have declined all of it.
 fn invited_to_series(
     view: &ReadView<'_>,
@@ -290,6 +302,10 @@ pub(crate) fn for_outlook(rule: Recurrence) -> Recurrence {
             Recurrence { frequency: Frequency::Weekly, ..rule }
         }
         Frequency::Daily => Recurrence { weekdays: Weekdays::ALL, ..rule },
+        // Without `WKST`, its weeks begin on Sunday, and those of RFC 5545 on Monday.
+        Frequency::Weekly if rule.interval > 1 => {
+            Recurrence { week_start: Added(Some(rule.week_start.unwrap_or(0))), ..rule }
+        }
         Frequency::Weekly | Frequency::Monthly(..) => rule,
     }
 }

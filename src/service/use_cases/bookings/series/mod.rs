@@ -10,8 +10,11 @@ pub mod change;
 pub(crate) mod dates;
 pub(crate) mod event;
 pub(crate) mod event_without_intent;
+mod handover;
+mod list;
 mod new;
 pub mod recurrence;
+pub(crate) mod retries;
 
 use std::collections::BTreeSet;
 
@@ -19,12 +22,12 @@ use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
 use mesto_booking::model::bookings::info::NewInfo;
 use mesto_booking::model::bookings::series::Intent;
 use mesto_booking::model::bookings::series::record::{MAX_OCCURRENCES, Series};
-use mesto_booking::query::{self, DetailsReader};
+use mesto_booking::query::{self, BookingDetails, DetailsReader};
 use mesto_booking::rules::bookings::series::derived;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::ids::{BookingId, DeskId, SeriesId, UserId, index_of};
 use mesto_booking::values::text::TimeZoneName;
-use mesto_booking::{Command, Instant};
+use mesto_booking::{Actor, Command, Instant};
 
 use super::batch::{RequestedPart, may_see};
 use super::booking::forbidden_first;
@@ -40,6 +43,7 @@ use crate::shared::{
 use crate::use_cases::Service;
 use crate::use_cases::write::{Scheduled, outcome};
 use change::own_series;
+use event::future_booking;
 use new::prepare_series;
 use recurrence::Pattern;
 
@@ -67,6 +71,8 @@ pub struct NewSeries {
     /// Whether a date that is refused is skipped, instead of refusing all.
     pub skips_conflicts: bool,
     pub adopts: Option<Adoption>,
+    /// Whether the dates that it books later may cost overage and use passes.
+    pub accepts_costs: bool,
 }
 
 /// A single booking that becomes the first date of a new series.
@@ -86,6 +92,9 @@ pub struct ShownSeries {
     pub time_zone: TimeZoneName,
     /// Its bookings, in order of time as it was made. A long series has only the newest.
     pub bookings: Vec<ShownBooking>,
+    /// The next date that is still to be booked, with the details that it will have. It borrows the
+    /// id of another booking.
+    pub next_unbooked: Option<BookingDetails>,
 }
 
 impl ShownSeries {
@@ -94,6 +103,16 @@ impl ShownSeries {
     pub fn next(&self) -> Option<&ShownBooking> {
         let active = self.bookings.iter().filter(|it| it.status == BookingStatus::Active);
         active.min_by_key(|it| it.details.booking.interval).or(self.bookings.last())
+    }
+
+    /// The details that stand for the series: those of its next date, booked or not, or else of its
+    /// last.
+    #[must_use]
+    pub fn details(&self) -> Option<&BookingDetails> {
+        match self.next() {
+            Some(next) if next.status == BookingStatus::Active => Some(&next.details),
+            last => self.next_unbooked.as_ref().or(last.map(|last| &last.details)),
+        }
     }
 }
 
@@ -139,11 +158,7 @@ impl Service {
         consistency: Consistency,
         series: SeriesId,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
-            let (series, bookings, time_zone) = own_series(view, series).ok()?;
-            let bookings = Vec::from_iter(bookings.iter().map(|it| view.show(it, caller.actor())));
-            Some(ShownSeries { series, time_zone, bookings })
-        });
+        let indexed = self.read_own(caller, consistency, |view| shown(view, caller, series));
         indexed.await?.found_or(Failure::NotFound("series"))
     }
 
@@ -170,13 +185,13 @@ impl Service {
         caller: &Caller,
         proposed: Proposed,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let is_visible = |series: &Series, booking: &Booking| may_see(caller, series.user, booking);
+        let is_visible = |series: &Series, booking: &Booking| may_see_date(caller, series, booking);
         self.show_series_to(caller.actor(), proposed, is_visible).await
     }
 
     pub(crate) async fn show_series_to(
         &self,
-        actor: mesto_booking::Actor,
+        actor: Actor,
         proposed: Proposed,
         is_visible: impl Fn(&Series, &Booking) -> bool,
     ) -> Result<Indexed<ShownSeries>, Failure> {
@@ -190,9 +205,37 @@ impl Service {
         // A team's manager can make a series, but not read it later.
         let is_new = index_of(series.id.number()) == index;
         bookings.retain(|shown| is_new || is_visible(&series, &shown.details.booking));
-        let value = ShownSeries { series, time_zone, bookings };
+        let unbooked = self.read_local(|view| next_unbooked(view, &series, actor));
+        let next_unbooked = unbooked.map_err(Failure::after)?.value;
+        let value = ShownSeries { series, time_zone, bookings, next_unbooked };
         Ok(Indexed { value, index })
     }
+}
+
+/// Whether the caller may see a date of a series. Those from before a handover are the former
+/// user's.
+fn may_see_date(caller: &Caller, series: &Series, booking: &Booking) -> bool {
+    let is_of_former_user = ![series.user, UserId::NOBODY].contains(&booking.user);
+    let maker = if is_of_former_user { booking.user } else { series.user };
+    may_see(caller, maker, booking)
+}
+
+/// A series that the caller may see.
+fn shown(view: &ReadView<'_>, caller: &Caller, id: SeriesId) -> Option<ShownSeries> {
+    let (series, bookings, time_zone) = own_series(view, id).ok()?;
+    let bookings = bookings.iter().map(|booking| view.show(booking, caller.actor())).collect();
+    let next_unbooked = next_unbooked(view, &series, caller.actor());
+    Some(ShownSeries { series, time_zone, bookings, next_unbooked })
+}
+
+fn next_unbooked(view: &ReadView<'_>, series: &Series, reader: Actor) -> Option<BookingDetails> {
+    let intent = series.intent.as_deref()?;
+    let last_refused = intent.gaps_to_retry().last().map(|gap| gap.date);
+    let date = intent.undecided_dates().next().or(last_refused)?;
+
+    let part = intent.part_on(date);
+    let booking = future_booking(view, series, &part.template, date)?;
+    query::part_details(view.store, booking, part.number, reader.into())
 }
 
 /// The intent of a series. One from before format 10 has it derived.

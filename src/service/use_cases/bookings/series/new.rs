@@ -260,5 +260,6 @@ fn intent_of(
         left_out: left_out.copied().collect(),
         skips_conflicts: wanted.skips_conflicts,
         adopts,
+        accepts_costs: Added(wanted.accepts_costs.then_some(())),
     })
 }

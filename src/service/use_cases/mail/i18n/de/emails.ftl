@@ -204,3 +204,5 @@ open-move = Buchung verschieben
 wait-blocked-subject = Zu dieser Zeit geschlossen
 wait-blocked = Das Team hat den Platz, auf den Sie warten, für diese Zeit ganz oder teilweise gesperrt. Sie bleiben auf der Warteliste, falls er wieder öffnet.
 unavailable-running = Das Team hat diesen Platz während Ihrer Buchung gesperrt. Die Buchung ist nicht storniert. Sie können sie auf ihrer Seite beenden oder den Platz wechseln.
+wait-mostly-free-subject = Für den größten Teil Ihrer Zeit frei
+wait-mostly-free = Dieser Platz ist für den größten Teil der Zeit frei, auf die Sie warten. Buchen Sie ihn, wenn Ihnen das genügt; er ist nicht für Sie reserviert. Sie bleiben auf der Warteliste.

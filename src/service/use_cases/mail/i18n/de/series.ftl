@@ -40,8 +40,13 @@ reply-by-link = Bitte antworten Sie über den Link. Eine Antwort aus Ihrem Kalen
 series-updated-subject = Serie aktualisiert
 series-updated = Diese E-Mail aktualisiert den Serientermin in Ihrem Kalender. Abweichende Termine kommen in eigenen E-Mails.
 series-skipped-subject = Ein Termin fällt aus
-series-skipped = Ein Termin Ihrer Serie ließ sich nicht buchen. Die anderen bleiben, und auf der Seite der Serie können Sie es noch einmal versuchen.
+series-skipped = Ein Termin Ihrer Serie ließ sich nicht buchen. Die anderen bleiben. Sobald es möglich ist, bucht Mesto ihn und gibt Ihnen Bescheid.
 series-skipped-to-attendee = Ein Termin dieser Besprechung fällt aus. Die anderen bleiben.
+series-interrupted-subject = Die Serie ist unterbrochen
+series-interrupted = Die nächsten Termine Ihrer Serie lassen sich derzeit nicht buchen. Mesto versucht es weiter und gibt Ihnen Bescheid. Mehr steht auf der Seite der Serie.
+series-interrupted-to-attendee = Die nächsten Termine dieser Besprechung sind derzeit nicht gebucht. Sie erhalten eine E-Mail, wenn es weitergeht.
+series-returned-subject = Termine sind doch gebucht
+series-returned = Termine, die sich nicht buchen ließen, finden doch statt. Diese E-Mail trägt sie wieder in Ihren Kalender ein.
 series-stopped-subject = Die Serie endet
 series-stopped = Für diese Serie werden keine weiteren Termine gebucht.
 skip-reason = { $code ->
@@ -53,6 +58,8 @@ skip-reason = { $code ->
     [desk_inactive] außer Betrieb
     [user_already_booked] Sie haben eine andere Buchung
     [quota_exceeded] über Ihrem Limit oder Kontingent
+    [not_in_plan] Sie haben dann keinen Tarif
+    [space_closed] der Standort nimmt keine Buchungen an
     [over_capacity] der Raum ist zu klein
    *[other] die Regeln erlauben es nicht
 }
@@ -65,3 +72,5 @@ stop-reason = { $code ->
 staff-series-subject = Eine Serie wartet auf Ihre Entscheidung
 staff-series-action = Anfragen öffnen
 staff-series = Jemand hat { $place } als Serie angefragt, ab { $when }. Jeder Termin verfällt zu seinem Beginn, wenn Sie ihn nicht annehmen.
+series-handed-over-subject = Eine Serie wurde übergeben
+series-handed-over = Ein anderes Mitglied organisiert jetzt diese Serie. Diese E-Mail entfernt die kommenden Termine aus Ihrem Kalender.

@@ -204,3 +204,5 @@ open-move = Move my booking
 wait-blocked-subject = Closed at that time
 wait-blocked = Staff have closed the place that you are waiting for, for all or part of that time. You stay on the waitlist in case it opens again.
 unavailable-running = Staff have closed this place while your booking is running. The booking is not cancelled. You can end it on its page, or move to another place.
+wait-mostly-free-subject = Free for most of your time
+wait-mostly-free = This place is free for most of the time that you are waiting for. Book it if that is enough; it is not held for you. You stay on the waitlist.

@@ -44,8 +44,13 @@ reply-by-link = Please answer with the link. A reply from your calendar program 
 series-updated-subject = Series updated
 series-updated = This email updates the recurring event in your calendar. Dates that differ from it come in emails of their own.
 series-skipped-subject = A date is skipped
-series-skipped = A date of your series could not be booked. The others stay, and you can try that date again on the series’ page.
+series-skipped = A date of your series could not be booked. The others stay. If it becomes possible, Mesto books it and tells you.
 series-skipped-to-attendee = A date of this meeting does not take place. The others stay.
+series-interrupted-subject = The series is interrupted
+series-interrupted = The next dates of your series can’t be booked at present. Mesto keeps trying, and tells you when they are booked. The series’ page says more.
+series-interrupted-to-attendee = The next dates of this meeting are not booked at present. You get an email when it goes on.
+series-returned-subject = Dates are booked after all
+series-returned = Dates that could not be booked take place after all. This email puts them back into your calendar.
 series-stopped-subject = The series ends
 series-stopped = No further dates of this series are booked.
 skip-reason = { $code ->
@@ -57,6 +62,8 @@ skip-reason = { $code ->
     [desk_inactive] out of service
     [user_already_booked] you have another booking
     [quota_exceeded] over your limit or allowance
+    [not_in_plan] you have no plan then
+    [space_closed] the space takes no bookings
     [over_capacity] the room is too small
    *[other] the rules don’t allow it
 }
@@ -69,3 +76,5 @@ stop-reason = { $code ->
 staff-series-subject = A recurring booking awaits your decision
 staff-series-action = Open the requests
 staff-series = Somebody has asked for { $place } on repeating dates, from { $when }. Each date expires at its start unless you approve it.
+series-handed-over-subject = A series is handed over
+series-handed-over = Another member now organises this series. This email takes its upcoming dates out of your calendar.

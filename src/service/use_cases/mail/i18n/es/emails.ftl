@@ -204,3 +204,5 @@ open-move = Cambiar mi reserva
 wait-blocked-subject = Cerrado a esa hora
 wait-blocked = El personal ha cerrado el lugar que espera durante todo ese tiempo o una parte. Sigue en la lista de espera por si vuelve a abrir.
 unavailable-running = El personal ha cerrado este lugar durante su reserva. La reserva no está cancelada. Puede terminarla en su página o cambiar de lugar.
+wait-mostly-free-subject = Libre la mayor parte de su tiempo
+wait-mostly-free = Este lugar está libre la mayor parte del tiempo que espera. Resérvelo si le basta; no se le guarda. Sigue en la lista de espera.

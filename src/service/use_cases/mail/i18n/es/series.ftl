@@ -40,8 +40,13 @@ reply-by-link = Responda con el enlace. Una respuesta desde su calendario no lle
 series-updated-subject = Serie actualizada
 series-updated = Este correo actualiza el evento periódico de su calendario. Las fechas distintas llegan en correos aparte.
 series-skipped-subject = Se omite una fecha
-series-skipped = No se pudo reservar una fecha de su serie. Las demás se mantienen, y puede volver a intentarlo en la página de la serie.
+series-skipped = No se pudo reservar una fecha de su serie. Las demás se mantienen. Si llega a ser posible, Mesto la reservará y le avisará.
 series-skipped-to-attendee = Una fecha de esta reunión no se celebra. Las demás se mantienen.
+series-interrupted-subject = La serie está interrumpida
+series-interrupted = Por ahora no se pueden reservar las próximas fechas de su serie. Mesto sigue intentándolo y le avisará. Hay más detalles en la página de la serie.
+series-interrupted-to-attendee = Las próximas fechas de esta reunión no están reservadas por ahora. Recibirá un correo cuando continúe.
+series-returned-subject = Fechas reservadas finalmente
+series-returned = Las fechas que no se pudieron reservar se celebran finalmente. Este correo las devuelve a su calendario.
 series-stopped-subject = La serie termina
 series-stopped = No se reservarán más fechas de esta serie.
 skip-reason = { $code ->
@@ -53,6 +58,8 @@ skip-reason = { $code ->
     [desk_inactive] fuera de servicio
     [user_already_booked] tiene otra reserva
     [quota_exceeded] supera su límite o cupo
+    [not_in_plan] no tiene plan en esa fecha
+    [space_closed] el espacio no admite reservas
     [over_capacity] la sala es demasiado pequeña
    *[other] las normas no lo permiten
 }
@@ -65,3 +72,5 @@ stop-reason = { $code ->
 staff-series-subject = Una serie espera su decisión
 staff-series-action = Abrir las solicitudes
 staff-series = Alguien ha solicitado { $place } de forma periódica, desde { $when }. Cada fecha caduca a su inicio si no la aprueba.
+series-handed-over-subject = Se ha traspasado una serie
+series-handed-over = Otro miembro organiza ahora esta serie. Este correo quita sus próximas fechas de su calendario.

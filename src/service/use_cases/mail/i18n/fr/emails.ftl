@@ -207,3 +207,5 @@ open-move = Déplacer ma réservation
 wait-blocked-subject = Fermé à ce moment-là
 wait-blocked = L’équipe a fermé la place que vous attendez pour tout ou partie de cette période. Vous restez sur la liste d’attente au cas où elle rouvrirait.
 unavailable-running = L’équipe a fermé cette place pendant votre réservation. Celle-ci n’est pas annulée. Vous pouvez la terminer sur sa page ou changer de place.
+wait-mostly-free-subject = Libre pour l’essentiel de votre créneau
+wait-mostly-free = Cette place est libre pendant l’essentiel du créneau que vous attendez. Réservez-la si cela vous suffit ; elle ne vous est pas gardée. Vous restez sur la liste d’attente.

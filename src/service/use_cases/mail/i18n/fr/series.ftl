@@ -41,8 +41,13 @@ reply-by-link = Merci de répondre par le lien. Une réponse depuis votre agenda
 series-updated-subject = Série mise à jour
 series-updated = Cet e-mail met à jour l’événement récurrent de votre agenda. Les dates qui en diffèrent arrivent dans des e-mails séparés.
 series-skipped-subject = Une date est sautée
-series-skipped = Une date de votre série n’a pas pu être réservée. Les autres sont maintenues, et vous pouvez réessayer sur la page de la série.
+series-skipped = Une date de votre série n’a pas pu être réservée. Les autres sont maintenues. Si cela devient possible, Mesto la réserve et vous prévient.
 series-skipped-to-attendee = Une date de cette réunion n’aura pas lieu. Les autres sont maintenues.
+series-interrupted-subject = La série est interrompue
+series-interrupted = Les prochaines dates de votre série ne peuvent pas être réservées pour l’instant. Mesto continue d’essayer et vous préviendra. La page de la série en dit plus.
+series-interrupted-to-attendee = Les prochaines dates de cette réunion ne sont pas réservées pour l’instant. Vous recevrez un e-mail à la reprise.
+series-returned-subject = Des dates sont finalement réservées
+series-returned = Des dates qui n’avaient pas pu être réservées ont finalement lieu. Cet e-mail les remet dans votre agenda.
 series-stopped-subject = La série prend fin
 series-stopped = Aucune autre date de cette série ne sera réservée.
 skip-reason = { $code ->
@@ -54,6 +59,8 @@ skip-reason = { $code ->
     [desk_inactive] hors service
     [user_already_booked] vous avez une autre réservation
     [quota_exceeded] au-delà de votre limite ou quota
+    [not_in_plan] vous n’avez pas de formule à cette date
+    [space_closed] l’espace ne prend pas de réservations
     [over_capacity] la salle est trop petite
    *[other] les règles ne le permettent pas
 }
@@ -66,3 +73,5 @@ stop-reason = { $code ->
 staff-series-subject = Une série attend votre décision
 staff-series-action = Ouvrir les demandes
 staff-series = Quelqu’un a demandé { $place } de façon récurrente, à partir de { $when }. Sans votre approbation, chaque date expire à son début.
+series-handed-over-subject = Une série est transmise
+series-handed-over = Un autre membre organise désormais cette série. Cet e-mail retire ses prochaines dates de votre agenda.

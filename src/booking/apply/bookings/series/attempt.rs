@@ -1,0 +1,157 @@
+//! One attempt of the system to book a date of a rolling series, by its user's present rights.
+//! Rolling on and retrying share this.
+
+use super::dates::{Booker, has_to_wait};
+use crate::apply::Applier;
+use crate::model::accounts::account::User;
+use crate::model::actor::Actor;
+use crate::model::bookings::booking::Booking;
+use crate::model::bookings::series::record::{MAX_OCCURRENCES, MAX_SERIES_BOOKINGS, Series};
+use crate::model::bookings::series::{
+    Intent, MAX_GAPS, NewDate, SeriesAttendee, SkipReason, StopReason,
+};
+use crate::model::memberships::charges::{AllowanceSource, Cover, quantities};
+use crate::model::refusal::Refusal;
+use crate::rules::authorization::{Authority, account_booked_for};
+use crate::rules::bookings::series::rivals::has_earlier_claim;
+use crate::rules::memberships::balance;
+use crate::store::keys::{self, series_details};
+use crate::values::format::Since;
+use crate::values::month::Month;
+
+/// Why a date was not booked.
+pub(super) enum Obstacle {
+    /// It is about this date alone.
+    OfDate(SkipReason),
+    /// It passes by itself as the date comes nearer.
+    Limit(SkipReason),
+    /// It refuses every date while it lasts.
+    Lasting(StopReason),
+    /// The step must be proposed anew.
+    Stale(Refusal),
+}
+
+impl Obstacle {
+    fn of(refusal: Refusal, is_paused: bool) -> Self {
+        let reason = SkipReason::of(&refusal);
+        match refusal {
+            _ if refusal.is_transient() || refusal == Refusal::BadCommand => Self::Stale(refusal),
+            Refusal::NotInPlan if is_paused => Self::OfDate(reason),
+            Refusal::NotInPlan | Refusal::TeamsOnly => Self::Lasting(StopReason::NotInPlan),
+            Refusal::DeskInactive | Refusal::SpaceClosed | Refusal::EmailUnverified => {
+                Self::Lasting(StopReason::Refused(Since, reason))
+            }
+            _ if has_to_wait(&refusal) => Self::Limit(reason),
+            _ => Self::OfDate(reason),
+        }
+    }
+}
+
+impl Applier<'_> {
+    /// The attendees of a series. An account that has verified one's address by now is stored with
+    /// them.
+    pub(super) fn attendees_for_new_dates(&mut self, series: &Series) -> Vec<SeriesAttendee> {
+        let attendees = series_details::attendees(self.store, series.id);
+        for listed in attendees.iter().filter(|listed| listed.attendee.user.is_some()) {
+            series_details::put_attendee(self.store, series.id, listed);
+        }
+        attendees
+    }
+
+    /// Whether one more date fits, once the oldest are forgotten.
+    pub(super) fn has_room_for_date(&self, intent: &mut Intent) -> bool {
+        let today = self.now().day().number();
+        let ahead = intent.dates.iter().filter(|date| date.date.days_since_epoch() >= today);
+        ahead.count() < MAX_OCCURRENCES
+            && intent.prune_to(self.stamp, MAX_SERIES_BOOKINGS - 1).is_ok()
+            && intent.gaps.len() < MAX_GAPS
+    }
+
+    /// Books a date with its attendees, or restores the booking that it has. It emails nobody, and
+    /// writes nothing if it fails.
+    pub(super) fn attempt_date(
+        &mut self,
+        (series, attendees): (&Series, &[SeriesAttendee]),
+        intent: &Intent,
+        new: &NewDate,
+    ) -> Result<Booking, Obstacle> {
+        let user = keys::USER.get(self.store, series.user).filter(User::is_active);
+        let user = user.ok_or(Obstacle::Lasting(StopReason::Suspended))?;
+
+        let cancelled = intent.booking_on(new.date).map(|id| self.stored_booking(id));
+        let template = &intent.part_on(new.date).template;
+        let desk = cancelled.as_ref().map_or(template.desk, |booking| booking.desk);
+        if keys::DESK.get(self.store, desk).is_none_or(|desk| desk.is_archived()) {
+            return Err(Obstacle::Lasting(StopReason::DeskRemoved));
+        }
+
+        let mut days = new.placement.local.days(new.placement.interval);
+        let is_paused = days.any(|(date, _)| user.is_paused_on(date));
+        let obstacle = |refusal| Obstacle::of(refusal, is_paused);
+        account_booked_for(self.store, Actor::Member(user.id), None, desk).map_err(obstacle)?;
+
+        let authority = Authority::of(&user);
+        let booker = Booker { series, authority, attendees, before: None };
+        let attempt = |applier: &mut Applier<'_>, allowed_costs: u64| {
+            let booked = applier.without_series_emails(|applier| match &cancelled {
+                Some(old) => applier.restore_by(authority, old, &new.placement),
+                None => applier.book_with_attendees(booker, intent, new),
+            });
+            let booking = booked.map_err(obstacle)?;
+
+            // These are checked last, because most attempts have failed by now.
+            if has_earlier_claim(applier.store, series, intent, new.date) {
+                return Err(Obstacle::OfDate(SkipReason::TAKEN));
+            }
+            applier.settle_marked();
+            if intent.accepts_costs.is_none() && applier.costs_around(series, new) > allowed_costs {
+                return Err(Obstacle::OfDate(SkipReason::OVERAGE));
+            }
+            Ok(booking)
+        };
+
+        // Few months have any costs, so those from before are read only if there are some.
+        let result = self.atomically(|applier| attempt(applier, 0));
+        if let Err(Obstacle::OfDate(SkipReason::OVERAGE)) = result
+            && let costs_before @ 1.. = self.costs_around(series, new)
+        {
+            return self.atomically(|applier| attempt(applier, costs_before));
+        }
+        result
+    }
+
+    pub(super) fn book_with_attendees(
+        &mut self,
+        booker: Booker<'_>,
+        intent: &Intent,
+        new: &NewDate,
+    ) -> Result<Booking, Refusal> {
+        let booking = self.book_date(booker, intent, new)?;
+        self.invite_from_series(&booking, new.date, booker.attendees);
+        Ok(booking)
+    }
+
+    /// The days and minutes that a series' user has as overage or from passes, in the months that a
+    /// date can touch.
+    pub(super) fn costs_around(&self, series: &Series, new: &NewDate) -> u64 {
+        let mut sum = 0;
+        for month in months_of(new) {
+            let charged = quantities(&balance::charged_days(self.store, series.user, month));
+            for ((allowance, cover), quantity) in charged {
+                let is_from_pass = matches!(allowance.source, AllowanceSource::Pass(_));
+                if is_from_pass || cover != Cover::Included {
+                    sum += u64::from(quantity);
+                }
+            }
+        }
+        sum
+    }
+}
+
+/// The months that a date touches.
+pub(super) fn months_of(new: &NewDate) -> Vec<Month> {
+    let days = new.placement.local.days(new.placement.interval);
+    let mut months: Vec<_> = days.map(|(date, _)| Month::of(date)).collect();
+    months.dedup();
+    months
+}

@@ -1,0 +1,213 @@
+//! Handing a series to another member. Its upcoming bookings become theirs, and keep their ids,
+//! texts, attendees and approval. The past ones stay with the former user, who has paid for them.
+
+use crate::apply::Applier;
+use crate::apply::bookings::batch::refuse_all;
+use crate::model::accounts::account::User;
+use crate::model::bookings::batch::Conflict;
+use crate::model::bookings::booking::Booking;
+use crate::model::bookings::placement::Placement;
+use crate::model::bookings::series::record::{Series, SeriesChange};
+use crate::model::bookings::series::{CalendarEvent, Handover, Intent, NewDate, PartNews};
+use crate::model::ledger::EventKind;
+use crate::model::mail::Topic;
+use crate::model::refusal::{RecordKind, Refusal};
+use crate::model::reply::Outcome;
+use crate::rules::bookings::admission::Admission;
+use crate::rules::bookings::judge::check_coherent;
+use crate::rules::bookings::origin::Origin;
+use crate::rules::memberships::settlement::SettlementCause;
+use crate::store::keys::{self, series_details};
+use crate::store::lookups::is_stranger;
+use crate::values::format::{Added, Since};
+use crate::values::ids::{BookingId, UserId};
+use crate::values::instant::Instant;
+
+impl Applier<'_> {
+    /// Hands over all upcoming dates, or none. It writes even if it refuses, so it must run
+    /// atomically.
+    pub(super) fn hand_over_series(&mut self, handover: &Handover) -> Result<Outcome, Refusal> {
+        let mut series = self.own_series(handover.series)?;
+        if handover.user == series.user {
+            return Ok(self.series_outcome(series));
+        }
+        let mut intent = self.intent_of(&series);
+        for part in &intent.parts {
+            if !self.may_change_part(&series, part)? {
+                return Err(Refusal::Forbidden);
+            }
+        }
+        self.check_successor(&series, handover.user)?;
+
+        let mut upcoming: Vec<_> = series.bookings().map(|id| self.stored_booking(id)).collect();
+        series.sort(&mut upcoming);
+        upcoming.retain(|booking| booking.interval.starts() > self.now());
+        let active =
+            upcoming.iter().filter(|own| SeriesChange::reaches(own, Instant::EPOCH, self.now()));
+        let placed = handover.dates.iter().map(|(id, to)| (*id, to.placed_from));
+        if !active.map(|booking| (booking.id, booking.version)).eq(placed) {
+            return Err(self.stale_schedule(series.space));
+        }
+
+        self.tell_former_user(&series, &intent, &upcoming);
+        self.give_series_to(&mut series, &mut intent, handover.user)?;
+        self.hand_over_dates(&series, handover)?;
+
+        // A cancelled date that is restored must be the new user's too.
+        for cancelled in upcoming.iter().filter(|booking| !booking.is_active()) {
+            self.commit_handover(
+                cancelled,
+                &mut Booking { user: series.user, ..cancelled.clone() },
+            );
+        }
+
+        self.tell_of_handover(&series, &intent, &upcoming);
+        self.save_changed_intent(&mut series, intent)?;
+        Ok(self.series_outcome(series))
+    }
+
+    /// Checks that the caller may give a series to this member. Its texts go out in their name and
+    /// its dates use their allowance, so a member needs a sign of trust: one team, or an accepted
+    /// invitation.
+    fn check_successor(&self, series: &Series, id: UserId) -> Result<(), Refusal> {
+        let unknown = Refusal::NotFound(RecordKind::User);
+        let user = keys::USER.get(self.store, id).filter(User::is_active);
+        let user = user.filter(|user| !is_stranger(self.store, user)).ok_or(unknown.clone())?;
+        if self.authority()?.manages(series.space) {
+            return Ok(());
+        }
+
+        let own_team = keys::USER.get(self.store, series.user).and_then(|own| own.team());
+        let is_teammate = own_team.is_some() && own_team == user.team();
+        let mut attendees = series_details::attendees(self.store, series.id).into_iter();
+        let has_accepted = attendees
+            .any(|listed| listed.attendee.user == Some(id) && listed.attendee.accepted.is_some());
+
+        let is_willing = user.privacy().bookable_by_others && (is_teammate || has_accepted);
+        if is_willing { Ok(()) } else { Err(unknown) }
+    }
+
+    /// Moves the series' own record and its indexes.
+    fn give_series_to(
+        &mut self,
+        series: &mut Series,
+        intent: &mut Intent,
+        user: UserId,
+    ) -> Result<(), Refusal> {
+        keys::SERIES_OF_USER.remove(self.store, (series.user, series.id));
+        keys::ROLLING_OF_USER.remove(self.store, (series.user, series.id));
+        series.user = user;
+        keys::SERIES_OF_USER.insert(self.store, (user, series.id));
+
+        // The consent and the Undo were the former user's.
+        intent.accepts_costs = Added(None);
+        intent.last_cancellation = None;
+        intent.interruption = Added(None);
+        intent.resumed_at = Some(self.now());
+        self.forget_past_absences(series, intent);
+
+        // For the new user's limits, it is a new series.
+        self.check_rolling_limits(&Series { intent: Added(None), ..series.clone() }, intent)
+    }
+
+    fn hand_over_dates(&mut self, series: &Series, handover: &Handover) -> Result<(), Refusal> {
+        let mut conflicts = Vec::new();
+        for ((id, to), part) in handover.dates.iter().zip(0u16..) {
+            match self.atomically(|applier| applier.hand_over_date(series, *id, &to.placement)) {
+                Ok(()) => {}
+                Err(refusal) if refusal.is_transient() => return Err(refusal),
+                Err(refusal) => conflicts.push(Conflict { part, refusal }),
+            }
+        }
+        if conflicts.is_empty() { Ok(()) } else { Err(refuse_all(conflicts)) }
+    }
+
+    /// It writes even if it refuses, so it must run atomically.
+    fn hand_over_date(
+        &mut self,
+        series: &Series,
+        id: BookingId,
+        placement: &Placement,
+    ) -> Result<(), Refusal> {
+        check_coherent(placement)?;
+        let old = self.stored_booking(id);
+        if placement.interval != old.charged() {
+            return Err(Refusal::BadCommand);
+        }
+        if old.approved_as.is_some() {
+            return Err(Refusal::ApprovalPending);
+        }
+
+        // To give a date away is to give it up, so the cancellation deadline holds.
+        let authority = self.authority()?;
+        self.may_cancel(authority, &old)?;
+
+        let date = NewDate { date: old.local.date, placement: *placement };
+        let costs_before = self.costs_around(series, &date);
+
+        // A team that pays for both users must get the time back before it is asked for it again.
+        self.lift(&old);
+        self.mark_unsettled(&old, SettlementCause::Other);
+        self.charge_marked();
+
+        // The notice and the length were judged when it was booked.
+        let admission = Admission::new(self.view(), Origin::Undo, series.user);
+        let admitted = admission.admit(old.desk, placement)?;
+
+        let mut new = Booking { user: series.user, checked_in_at: None, ..admitted.place(&old) };
+        self.commit_handover(&old, &mut new);
+        self.settle_marked();
+
+        // Only staff can make a member pay extra.
+        if !authority.manages(old.space) && self.costs_around(series, &date) > costs_before {
+            return Err(Refusal::NotInPlan);
+        }
+        Ok(())
+    }
+
+    /// Takes the series' events out of the calendar of its present user.
+    fn tell_former_user(&mut self, series: &Series, intent: &Intent, upcoming: &[Booking]) {
+        let mut events = Vec::new();
+        for part in &intent.parts {
+            let own = self.recipients_of_part(series, intent, part.number).get(&None).copied();
+            let event = CalendarEvent::Part(part.number, PartNews::Updated);
+            events.extend(own.filter(|_| series.first.is_some()).map(|booking| (booking, event)));
+        }
+        events.extend(with_own_events(intent, upcoming).map(|own| (own.id, CalendarEvent::Date)));
+
+        for (booking, event) in events {
+            let due = EventKind::SeriesEmailDue {
+                since: Since,
+                series: series.id,
+                booking,
+                number: None,
+                topic: Topic::Cancelled,
+                event: Added(Some(event)),
+                former_user: Added(Some(series.user)),
+            };
+            self.record(series.space, due);
+        }
+    }
+
+    /// Sends the new user all events, and the attendees those with their new host.
+    fn tell_of_handover(&mut self, series: &Series, intent: &Intent, upcoming: &[Booking]) {
+        for part in &intent.parts {
+            for to in self.recipients_of_part(series, intent, part.number) {
+                let topic = if to.0.is_none() { Topic::Booked } else { Topic::Changed };
+                self.note_part_email(series, to, part.number, PartNews::Updated, topic);
+            }
+        }
+        for booking in with_own_events(intent, upcoming) {
+            self.email_user_of_series(booking, Topic::Booked);
+        }
+    }
+}
+
+/// The active dates that calendars have as events of their own.
+fn with_own_events<'a>(
+    intent: &'a Intent,
+    bookings: &'a [Booking],
+) -> impl Iterator<Item = &'a Booking> {
+    let has_own = |id| intent.date_of(id).is_some_and(|date| date.has_own_event);
+    bookings.iter().filter(move |booking| booking.is_active() && has_own(booking.id))
+}

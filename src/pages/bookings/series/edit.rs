@@ -1,0 +1,175 @@
+//! The form on a series' page that changes its rhythm. While no date is booked, there is no booking
+//! sheet to open, so it also has the place, the times and the texts.
+//!
+//! Each field has a hidden twin with its first value, so that only what was edited is changed.
+
+use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_booking::model::bookings::series::Template;
+use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay, Recurrence};
+use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
+use mesto_service::Consistency;
+use mesto_service::use_cases::bookings::series::ShownSeries;
+
+use crate::bookings::sheet::later_dates::SKIP_CONFLICTS;
+use crate::bookings::sheet::repeat::{FREQUENCIES, WEEKDAYS, weekday_chips};
+use crate::shared::{context::PageContext, field::Field, form::Form};
+
+/// The field by which a refused form is known to be this one.
+const RHYTHM: &str = "every";
+
+struct EditForm<'a> {
+    ctx: &'a PageContext,
+    sent: Option<(&'a Form, &'a Problem)>,
+}
+
+/// `sent` is a form of the page that was refused.
+pub(super) async fn form(
+    ctx: &PageContext,
+    shown: &ShownSeries,
+    has_booked_date: bool,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let Some(intent) = shown.series.intent.as_deref() else {
+        return html! {};
+    };
+    let template = &intent.last_part().template;
+    let form = EditForm { ctx, sent: sent.filter(|(form, _)| form.has(RHYTHM)) };
+
+    let others = if has_booked_date {
+        html! {}
+    } else {
+        form.sheet_fields(shown, template).await
+    };
+    let summary = if has_booked_date { "series-change-rhythm" } else { "series-change" };
+    let skip = Field::checkbox(SKIP_CONFLICTS, ctx.locale.t("series-skip-conflicts"), false);
+
+    html! {
+        details.card #series-form open[form.sent.is_some()] {
+            summary { (ctx.locale.t(summary)) }
+            form.stack method="post" action={ "/series/" (shown.series.id) "/change" } data-send {
+                (ctx.hidden_fields())
+                (form.rhythm(&template.rule))
+                (others)
+                @if form.sent.is_some() { (skip.show(ctx, None)) }
+                button.main { (ctx.locale.t("save")) }
+            }
+        }
+    }
+}
+
+impl EditForm<'_> {
+    /// The value that was typed, or else the series' own.
+    fn value(&self, name: &str, own: &str) -> String {
+        self.sent.map_or_else(|| own.to_owned(), |(form, _)| form.text(name))
+    }
+
+    /// A field with its hidden twin.
+    fn show(&self, field: Field, own: &str) -> Markup {
+        let twin = format!("was_{}", field.name());
+        html! {
+            input type="hidden" name=(twin) value=(self.value(&twin, own));
+            (field.show(self.ctx, self.sent.map(|(_, problem)| problem)))
+        }
+    }
+
+    fn input(&self, kind: &'static str, name: &str, label: &str, own: &str) -> Markup {
+        let field = Field::input(kind, name, self.ctx.locale.t(label)).value(self.value(name, own));
+        self.show(field, own)
+    }
+
+    fn rhythm(&self, rule: &Recurrence) -> Markup {
+        let locale = &self.ctx.locale;
+        let own = option_of(rule).unwrap_or_default();
+
+        let mut options = Vec::new();
+        if own.is_empty() {
+            options.push((String::new(), super::describe_rule(locale, rule)));
+        }
+        for (name, ..) in FREQUENCIES {
+            options.push((name.to_owned(), locale.t(&format!("series-every-{name}"))));
+        }
+        let chosen = self.value(RHYTHM, own);
+        let field = Field::select(RHYTHM, locale.t("series-every"), options, &chosen);
+        self.show(field.errors_at("/weekdays").errors_at("/interval"), own)
+    }
+
+    async fn sheet_fields(&self, shown: &ShownSeries, template: &Template) -> Markup {
+        let start = clock(template.start_minute);
+        let end = clock(template.start_minute.saturating_add(template.minutes));
+        let until = shown.series.rule.until;
+        let until = if until == LocalDate::LAST { String::new() } else { until.to_string() };
+
+        let details = shown.next_unbooked.as_ref();
+        let title = details.and_then(|own| own.title.as_ref()).map_or("", |text| text.as_str());
+        let agenda = details.and_then(|own| own.description.as_ref());
+        let agenda = agenda.map_or("", |text| text.as_str());
+        let description = Field::textarea("description", self.ctx.locale.t("description"), 3)
+            .value(self.value("description", agenda));
+
+        html! {
+            (self.weekdays(&template.rule))
+            div.side-by-side {
+                (self.input("time", "start_time", "from", &start))
+                (self.input("time", "end_time", "to", &end))
+            }
+            (self.input("date", "until", "sheet-until", &until))
+            (self.desk(shown, template).await)
+            (self.input("text", "title", "title", title))
+            (self.show(description, agenda))
+        }
+    }
+
+    fn weekdays(&self, rule: &Recurrence) -> Markup {
+        if matches!(rule.frequency, Frequency::Monthly(..)) {
+            return html! {};
+        }
+
+        let own: Vec<_> =
+            rule.weekdays.iter().map(|day| WEEKDAYS[usize::from(day)].to_owned()).collect();
+        let ticked = self.sent.map_or(&own[..], |(form, _)| form.all("weekday"));
+        html! {
+            input type="hidden" name="was_weekdays" value=(own.join(" "));
+            (weekday_chips(self.ctx, ticked))
+        }
+    }
+
+    /// The choice among the space's desks of the series' kind.
+    async fn desk(&self, shown: &ShownSeries, template: &Template) -> Markup {
+        let ctx = self.ctx;
+        let present = shown.next_unbooked.as_ref().or(shown.next().map(|last| &last.details));
+        let Some(booking) = present.map(|details| &details.booking) else {
+            return html! {};
+        };
+        let space = booking.space.to_string();
+        let Ok(whole) = ctx.service().space(ctx.viewer(), Consistency::LOCAL, &space).await else {
+            return html! {};
+        };
+
+        let desks = whole.value.sorted_by_name().halls.into_iter().flat_map(|(_, desks)| desks);
+        let of_kind = desks.filter(|desk| desk.kind() == booking.kind() && !desk.is_archived());
+        let options = of_kind.map(|desk| (desk.id.to_string(), desk.label.into()));
+        let own = template.desk.to_string();
+        let field =
+            Field::select("desk", ctx.locale.t("where"), options, &self.value("desk", &own));
+        self.show(field, &own)
+    }
+}
+
+/// The name of the repeat option that a rule has, if it has one of them.
+fn option_of(rule: &Recurrence) -> Option<&'static str> {
+    match (rule.frequency, rule.interval) {
+        (Frequency::Weekly, 1) => Some("week"),
+        (Frequency::Weekly, 2) => Some("fortnight"),
+        (Frequency::Daily, 1) => Some("day"),
+        (Frequency::Monthly(_, MonthDay::Date(_)), 1) => Some("month"),
+        (Frequency::Monthly(_, MonthDay::Weekday(_)), 1) => Some("month-weekday"),
+        _ => None,
+    }
+}
+
+/// The value of a time input.
+fn clock(minute: u16) -> String {
+    let minute = minute % DAY_MINUTES;
+    format!("{:02}:{:02}", minute / 60, minute % 60)
+}

@@ -1,0 +1,65 @@
+//! Handing a series to a colleague, on its page.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_booking::values::ids::SeriesId;
+
+use super::{refusal_page, series_id};
+use crate::{
+    PageResult,
+    shared::{
+        calls::with_retries,
+        context::PageContext,
+        form::Form,
+        notice::Notice,
+        picker::{self, Picker},
+    },
+};
+
+const SUCCESSOR: &str = "user";
+
+/// `sent` is a form of the page that was refused.
+pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
+    let sent = sent.filter(|(form, _)| form.has(SUCCESSOR));
+    let typed = sent.map(|(form, _)| form.text(SUCCESSOR)).unwrap_or_default();
+    let label = locale.t("series-successor");
+    let successor = Picker { name: SUCCESSOR, label, value: &typed, required: true };
+
+    html! {
+        details.card #series-handover open[sent.is_some()] {
+            summary { (locale.t("series-hand-over")) }
+            form.stack method="post" action={ "/series/" (id) "/hand-over" } data-send {
+                (ctx.hidden_fields())
+                p.fine { (locale.t("series-hand-over-why")) }
+                (successor.show(ctx, sent.map(|(_, problem)| problem)))
+                button { (locale.t("series-hand-over-confirm")) }
+            }
+        }
+    }
+}
+
+pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = series_id(&id)?;
+    let write = form.write();
+
+    let handed = async {
+        let successor = picker::resolve(&ctx, SUCCESSOR, &form.text(SUCCESSOR)).await?;
+        let service = ctx.service();
+        with_retries(|| service.hand_over_series(&caller, &write, form.channel(), id, &successor))
+            .await
+    };
+    match handed.await {
+        Ok(handed) => {
+            let series = handed.value.series;
+            let may_see = series.user == caller.user || caller.manages(series.space);
+            let page = if may_see { format!("/series/{id}") } else { "/bookings".to_owned() };
+            Ok(Notice::new(ctx.locale.t("done-series-handed-over")).at(&ctx, &page, ""))
+        }
+        Err(failure) => refusal_page(&ctx, id, &form, failure).await,
+    }
+}

@@ -1,0 +1,71 @@
+//! Handing a series to another member.
+
+use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::bookings::series::record::{Series, SeriesChange};
+use mesto_booking::model::bookings::series::{Handover, SeriesCommand};
+use mesto_booking::model::refusal::RecordKind;
+use mesto_booking::values::format::Since;
+use mesto_booking::values::ids::{SeriesId, UserId};
+use mesto_booking::{Instant, Refusal, query};
+
+use super::cancel::place_again;
+use super::change::own_series;
+use super::{ShownSeries, may_see_date};
+use crate::shared::turns::WorkKind;
+use crate::shared::{Caller, Failure, Indexed, ReadView, Write, boxed};
+use crate::use_cases::Service;
+use crate::use_cases::bookings::channel::Channel;
+
+impl Service {
+    /// Makes the member with this id or address the user of a series and its upcoming bookings.
+    ///
+    /// # Errors
+    /// Returns the conflicts of all dates. Fails in one way both if there is no such member, and if
+    /// the caller may not choose them.
+    #[boxed]
+    pub async fn hand_over_series(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        channel: Channel,
+        series: SeriesId,
+        successor: &str,
+    ) -> Result<Indexed<ShownSeries>, Failure> {
+        let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
+
+        let prepare = |view: &ReadView<'_>| {
+            let (_, mut bookings, _) = own_series(view, series)?;
+            bookings.retain(|booking| SeriesChange::reaches(booking, Instant::EPOCH, view.now));
+            let (dates, mut parts) = place_again(view, &bookings)?;
+
+            // An unknown member is refused by `apply`, like one who may not be chosen.
+            let user = user_named(view, successor).unwrap_or(UserId::NOBODY);
+            for part in &mut parts {
+                part.for_user = Some(user);
+                part.is_anothers = true;
+            }
+            let command = SeriesCommand::HandOver(Since, Handover { series, user, dates });
+            Ok((command.into(), parts))
+        };
+
+        let proposed = self.propose_dates(caller, write, channel, prepare).await;
+        let proposed = proposed.map_err(|failure| match failure.refusal() {
+            Some(Refusal::NotFound(RecordKind::User)) => {
+                let why = "name a member of your team, or an attendee who has accepted all dates";
+                Failure::field("/user", "no_successor", why)
+            }
+            _ => failure,
+        })?;
+
+        // The former user sees the result of their request, although the series is no longer theirs.
+        let is_visible = |series: &Series, booking: &Booking| {
+            booking.user == series.user || may_see_date(caller, series, booking)
+        };
+        self.show_series_to(caller.actor(), proposed, is_visible).await
+    }
+}
+
+fn user_named(view: &ReadView<'_>, name: &str) -> Option<UserId> {
+    let by_address = || query::user_by_email(view.store, &name.parse().ok()?).map(|user| user.id);
+    name.trim().parse().ok().or_else(by_address)
+}

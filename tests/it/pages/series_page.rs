@@ -1,0 +1,74 @@
+//! The page of a series while it has no booked date, or is interrupted.
+
+use serde_json::{Value, json};
+
+use super::browser::Browser;
+use crate::api::{
+    club::{Club, email, hours, local, succeeded, with_overage},
+    fixture::post,
+};
+
+async fn club_with(mut body: Value) -> (Club, Value, String) {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.two_weeks_ahead(json!({})).await;
+    club.plan("anna", &[with_overage(hours(1, "room"))]).await;
+
+    body["desk"] = club.room.clone().into();
+    body["starts_at"] = local("03-03", 9).into();
+    body["rolling"] = true.into();
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&body)).await);
+    let page = format!("/series/{}", series["id"].as_str().expect("an id"));
+    (club, series, page)
+}
+
+#[tokio::test]
+async fn a_series_without_a_booked_date_is_found_and_edited() {
+    let (club, series, page) = club_with(json!({"every": "month", "title": "Board"})).await;
+    club.roll_to("03-05").await;
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+
+    let list = anna.open("/bookings").await;
+    assert_eq!(list.links("/series/"), [page.as_str()]);
+    assert!(!list.text.contains("You have no upcoming bookings"));
+
+    let form = anna.open(&page).await.form_with(&format!("{page}/change"), "was_title");
+    assert_eq!((form.value("title"), form.value("start_time")), ("Board", "09:00"));
+    let unchanged = anna.submit(&form).await;
+    assert_eq!(unchanged.status, 303, "{}", unchanged.text);
+
+    let form = anna.open(&page).await.form_with(&format!("{page}/change"), "was_title");
+    let refused = anna.submit(&form.fill("title", "Council").fill("until", "2026-01-01")).await;
+    let form = refused.form_with(&format!("{page}/change"), "was_title");
+    assert_eq!(form.value("title"), "Council");
+
+    anna.submit(&form.fill("until", "").fill("every", "fortnight")).await;
+    let changed = club.series_now(&series).await;
+    assert_eq!(
+        (&changed["title"], &changed["rrule"]),
+        (&json!("Council"), &json!("FREQ=WEEKLY;INTERVAL=2;BYDAY=FR"))
+    );
+}
+
+#[tokio::test]
+async fn a_skipped_cost_is_allowed_with_one_button() {
+    let (club, series, page) = club_with(json!({"every": "week"})).await;
+    club.roll_to("03-03").await;
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+
+    let form = anna.open(&page).await.form_with(&format!("{page}/change"), "allow_overage");
+    anna.submit(&form).await;
+    while club.app.service.roll_series().await {}
+
+    let now = club.series_now(&series).await;
+    assert_eq!((&now["allow_overage"], &now["skipped"]), (&json!(true), &json!([])));
+}
+
+#[tokio::test]
+async fn an_interruption_is_explained() {
+    let (club, _, page) = club_with(json!({"every": "week", "allow_overage": true})).await;
+    club.change(&format!("desks/{}", club.room), json!({"active": false})).await;
+    club.roll_to("03-07").await;
+
+    let shown = Browser::signed_in_as(&club.app, &email("anna")).await.open(&page).await;
+    assert!(shown.text.contains("The series goes on by itself"), "{}", shown.text);
+}
