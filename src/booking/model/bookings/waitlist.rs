@@ -57,6 +57,8 @@ pub struct Wait {
     pub knows_of_free_desk: AddedFlag<10>,
     /// When its timer is next due, once its time has begun.
     pub retry_at: Added<10, Instant>,
+    /// Set once its user has been told of a desk that is free for most of the time.
+    pub knows_of_most_time: AddedFlag<11>,
 }
 
 /// The texts and people of the booking that an entry waits for.

@@ -24,6 +24,7 @@ mod series_rights;
 mod undo;
 mod waiting_changes;
 mod waitlist;
+mod waitlist_news;
 mod weekly;
 
 use std::{sync::Arc, time::Duration};

@@ -68,7 +68,7 @@ impl Applier<'_> {
 
     /// Whether an entry could have a desk, if its user had no other bookings.
     fn is_free_for(&self, wait: &Wait, desk: &Desk, layout: &mut PromotionCache) -> bool {
-        let context = layout.context(self.store, desk);
+        let context = layout.context(self.view(), desk);
         let placement = wait.placements.of(desk.zone).rest(self.now());
         let admission = self.seeker_of(wait, false, None).admission(self.view());
         let case = admission.case_at(desk, &context, &placement);

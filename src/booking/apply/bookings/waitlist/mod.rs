@@ -8,6 +8,7 @@
 
 mod details;
 mod fallback;
+mod most_of_time;
 pub(in crate::apply) mod promotion;
 mod timers;
 
@@ -88,6 +89,7 @@ impl Applier<'_> {
             has_details: Added(details.is_some().then_some(())),
             moves_booking: Added(moves_booking.then_some(())),
             knows_of_free_desk: Added(None),
+            knows_of_most_time: Added(None),
             retry_at: Added(None),
         };
 

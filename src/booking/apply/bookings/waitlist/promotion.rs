@@ -43,7 +43,7 @@ use crate::store::keys::pending_work::PendingWork;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
 use crate::store::read_cache::ReadCache;
-use crate::store::{Store, View, keys};
+use crate::store::{View, keys};
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{
@@ -79,6 +79,8 @@ pub(in crate::apply) struct Promotion {
     pub(in crate::apply) resolved: Vec<WaitId>,
     /// Entries that were passed over for a desk, which may still be free when all have been tried.
     pub(in crate::apply) free_for_others: Vec<(WaitId, DeskId)>,
+    /// Entries that could not get a freed desk, which may be free for most of their time.
+    refused: Vec<(WaitId, DeskId)>,
     /// The timer of the work that is being resumed. Any remainder keeps its place before all later
     /// work.
     resumed: Option<Timer>,
@@ -93,6 +95,7 @@ impl Default for Promotion {
             given_up: BTreeSet::new(),
             resolved: Vec::new(),
             free_for_others: Vec::new(),
+            refused: Vec::new(),
             resumed: None,
             checks_left: MAX_CHECKS_PER_ENTRY,
         }
@@ -103,6 +106,11 @@ impl Promotion {
     /// Whether a desk or an entry waits to be tried.
     fn has_offers(&self) -> bool {
         !self.freed.is_empty() || !self.given_up.is_empty() || !self.resolved.is_empty()
+    }
+
+    /// Whether some user may have to be told of a desk that they did not get.
+    fn has_news(&self) -> bool {
+        !self.free_for_others.is_empty() || !self.refused.is_empty()
     }
 
     pub(in crate::apply) fn is_exhausted(&self) -> bool {
@@ -120,20 +128,22 @@ impl Promotion {
 /// Spaces, zones and desks that were read. Promotion changes none of them, so each is read once.
 #[derive(Default)]
 pub(in crate::apply) struct PromotionCache {
-    contexts: BTreeMap<(SpaceId, Option<ZoneId>), Rc<ZoneContext>>,
+    /// A room may have rules of its own, so it shares no context.
+    contexts: BTreeMap<(SpaceId, Option<ZoneId>, Option<DeskId>), Rc<ZoneContext>>,
     halls: BTreeMap<HallId, Rc<[Desk]>>,
 }
 
 impl PromotionCache {
     /// The space and zone rules of a desk.
-    pub(in crate::apply) fn context(&mut self, store: &dyn Store, desk: &Desk) -> Rc<ZoneContext> {
-        let read = || Rc::new(ZoneContext::of_desk(store, desk));
-        let context = self.contexts.entry((desk.space, desk.zone));
-        Rc::clone(context.or_insert_with(read))
+    pub(in crate::apply) fn context(&mut self, view: View<'_>, desk: &Desk) -> Rc<ZoneContext> {
+        let has_own =
+            desk.room().is_some() && gate::PROMOTES_BY_RULES_OF_ROOMS.is_enabled(view.format);
+        let context = self.contexts.entry((desk.space, desk.zone, has_own.then_some(desk.id)));
+        Rc::clone(context.or_insert_with(|| Rc::new(ZoneContext::of_desk(view.store, desk))))
     }
 
-    pub(in crate::apply) fn limits(&mut self, store: &dyn Store, desk: &Desk) -> Rules {
-        self.context(store, desk).limits()
+    pub(in crate::apply) fn limits(&mut self, view: View<'_>, desk: &Desk) -> Rules {
+        self.context(view, desk).limits()
     }
 }
 
@@ -248,7 +258,7 @@ impl Applier<'_> {
         let mut verdicts: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
         let mut refused_for_user = Vec::new();
         for desk in desks {
-            let context = layout.context(self.store, desk);
+            let context = layout.context(self.view(), desk);
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
             let broken = verdicts
                 .entry((desk.zone, desk.kind(), desk.owner() == Some(seeker.user)))
@@ -279,7 +289,7 @@ impl Applier<'_> {
                 break;
             }
 
-            let context = layout.context(self.store, desk);
+            let context = layout.context(self.view(), desk);
             search.checks += 1;
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
             if case.broken(Rule::WAITED_FOR).is_none() {
@@ -309,7 +319,7 @@ impl Applier<'_> {
 
     /// Offers the desks that this log entry has freed to the waitlists.
     pub(in crate::apply) fn promote_waitlist(&mut self) {
-        if !self.promotion.has_offers() && self.promotion.free_for_others.is_empty() {
+        if !self.promotion.has_offers() && !self.promotion.has_news() {
             return;
         }
 
@@ -326,6 +336,8 @@ impl Applier<'_> {
         for (wait, desk) in std::mem::take(&mut self.promotion.free_for_others) {
             self.tell_of_free_desk(wait, desk, &mut layout);
         }
+        let refused = std::mem::take(&mut self.promotion.refused);
+        self.tell_of_mostly_free_desks(&refused, &mut layout);
         self.actor = caller;
     }
 
@@ -524,6 +536,9 @@ impl Applier<'_> {
                         is_passed_over = true;
                         self.promotion.free_for_others.push((id, desk.id));
                     }
+                    Offer::Unavailable if self.is_enabled(gate::TELLS_OF_MOSTLY_FREE_DESKS) => {
+                        self.promotion.refused.push((id, desk.id));
+                    }
                     Offer::Unavailable => {}
                 }
             }
@@ -548,7 +563,7 @@ impl Applier<'_> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
             // A block that has ended may name a deleted desk.
             let desk = keys::DESK.get(self.store, *desk)?;
-            let context = layout.context(self.store, &desk);
+            let context = layout.context(self.view(), &desk);
             let buffer_ms = u64::from(context.limits().buffer_minutes) * MINUTE_MS;
             Some(FreedDesk { desk, reach: interval.widened(buffer_ms), context })
         };
@@ -568,7 +583,7 @@ impl Applier<'_> {
         let Some(any_desk) = desks.first() else {
             return;
         };
-        let current = layout.context(self.store, any_desk).space().schedule_revision;
+        let current = layout.context(self.view(), any_desk).space().schedule_revision;
         if wait.placements.revision() != current {
             // The entry is retried when it is re-resolved.
             return self.promotion.spend_checks(1, 0);
@@ -582,7 +597,7 @@ impl Applier<'_> {
         let has_begun = placements.interval().starts() <= self.now();
         if has_begun && self.is_enabled(gate::WAITS_FOR_THE_REST) {
             placements = placements.rest(self.now());
-            desks.retain(|desk| gives_begun_time(&layout.limits(self.store, desk), &wait));
+            desks.retain(|desk| gives_begun_time(&layout.limits(self.view(), desk), &wait));
         }
 
         let moving =
@@ -594,7 +609,7 @@ impl Applier<'_> {
         if let Some(free) = search.free
             && let Some(desk) = desks.iter().find(|desk| desk.id == free)
         {
-            let context = layout.context(self.store, desk);
+            let context = layout.context(self.view(), desk);
             if self.seat(&wait, desk, &context, &reads) == Offer::Done {
                 return;
             }

@@ -126,7 +126,7 @@ impl Applier<'_> {
             .desks(&hall)
             .inspect(|_| desks_read += 1)
             .filter(|desk| wait.wanted.takes(desk))
-            .any(|desk| gives_begun_time(&layout.limits(self.store, &desk), wait));
+            .any(|desk| gives_begun_time(&layout.limits(self.view(), &desk), wait));
         self.promotion.spend_checks(1, desks_read);
         may_get
     }
