@@ -78,7 +78,7 @@ fn table() -> Vec<Operation> {
         bookings::check_ins { check_in, check_in_at_desk, record_arrival }
 
         // Waitlists.
-        bookings::waitlist { join, list, show, leave, confirm }
+        bookings::waitlist { join, list, list_of_space, show, leave, confirm }
 
         // Assigned desks.
         memberships::assignments { release, take_back }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_booking::values::ids::WaitId;
 use mesto_service::use_cases::bookings::channel::Channel;
 
 use super::wire::{
@@ -11,7 +12,10 @@ use super::wire::{
 };
 use crate::{
     App,
-    extract::{Json, NoBody, NoParameters, PathText, Query, SignedIn, id_in_path},
+    extract::{
+        Json, NoBody, NoParameters, PageOf, Paging, PathText, Query, SignedIn, StaffMember,
+        id_in_path,
+    },
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::ListBody,
@@ -94,6 +98,29 @@ pub(crate) async fn list(
         items: waits.iter().map(WaitBody::show).collect(),
         next_cursor: None,
     }))
+}
+
+/// The waitlist of a space
+///
+/// All its entries, in the order in which they are served.
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/spaces/{slug}/waitlist",
+    tag = "admin",
+    operation_id = "list_waitlist_of_space",
+    params(("slug" = String, Path, description = "The space's slug or id"), Paging),
+    responses((status = 200, description = "A page of entries", body = ListBody<WaitBody>)),
+)]
+pub(crate) async fn list_of_space(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    PathText(space): PathText,
+    query: Query<PageOf<WaitId>>,
+) -> Result<JsonResponse<ListBody<WaitBody>>, Problem> {
+    let PageOf { cursor, limit } = query.value;
+    let result =
+        app.service.waitlist_of_space(&staff, query.consistency, &space, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |(items, next)| ListBody::new(&items, next, WaitBody::show)))
 }
 
 /// A waitlist entry

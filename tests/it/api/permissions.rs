@@ -170,6 +170,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/spaces/{slug}/archived", "----xx--x"),
     ("POST", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
+    ("GET", "/api/v1/admin/spaces/{slug}/waitlist", "--x-xx--x"),
     ("DELETE", "/api/v1/admin/spaces/{slug}/blocks/{id}", "--x-xx--x"),
     ("GET", "/api/v1/admin/users", "----xx--x"),
     ("GET", "/api/v1/admin/users/{user}", "----xx--x"),

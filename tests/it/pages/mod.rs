@@ -46,6 +46,7 @@ mod setup_choices;
 mod sheet;
 mod space_times;
 pub(crate) mod sso;
+mod staff_waitlist;
 mod statements;
 mod terms;
 mod times_and_places;

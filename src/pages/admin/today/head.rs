@@ -9,7 +9,7 @@ use mesto_booking::values::calendar::LocalDate;
 use mesto_service::shared::text::PersonSearch;
 use mesto_service::use_cases::bookings::today::Today;
 
-use super::{PATH, TodayView, walk_in};
+use super::{PATH, TodayView, waitlist, walk_in};
 use crate::{
     admin::{layout::space_tabs, meetings::requests},
     bookings::sheet::guest_link,
@@ -97,6 +97,7 @@ pub(super) fn add(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Ma
                     a href=(screen.book_url(None)) { (ctx.locale.t("book-for")) }
                     (guest_link(ctx, space, None, None))
                     (visitors::link(ctx, space))
+                    (waitlist::link(screen))
                 }
             }
         }

@@ -14,6 +14,7 @@ use super::{
     groups::{Group, Tab},
     rows,
     visitors::{self, Visit},
+    waitlist,
 };
 
 /// The most rows of a list, unless it is shown whole.
@@ -71,6 +72,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
             @if !screen.today.complete { p.alert { (locale.t("today-incomplete")) } }
             @if groups.is_empty() && assigned.is_empty() { p.nobody { (locale.t(why_empty)) } }
             @for group in groups { (list(screen, group, &people)) }
+            @if is_searching || screen.tab() == Tab::Expected { (waitlist::section(screen)) }
 
             @if !assigned.is_empty() {
                 section #today-assigned {

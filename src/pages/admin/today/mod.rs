@@ -13,6 +13,7 @@ mod plan;
 mod rooms;
 mod rows;
 pub(super) mod visitors;
+pub(super) mod waitlist;
 mod walk_in;
 
 use axum::{

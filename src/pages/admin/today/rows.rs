@@ -165,7 +165,7 @@ pub(super) fn member(screen: &TodayView<'_>, member: &SuggestedPerson) -> Markup
     }
 }
 
-fn person(name: &str, tags: &Markup, line: &Markup) -> Markup {
+pub(super) fn person(name: &str, tags: &Markup, line: &Markup) -> Markup {
     html! {
         i aria-hidden="true" { (initials(name)) }
         span { b { (name) } (tags) " " small { (line) } }
@@ -185,7 +185,7 @@ fn check_in(screen: &TodayView<'_>, action: &str, name: &str) -> Markup {
     }
 }
 
-fn at_time(screen: &TodayView<'_>, message: &str, at: Instant) -> String {
+pub(super) fn at_time(screen: &TodayView<'_>, message: &str, at: Instant) -> String {
     let locale = &screen.ctx.locale;
     let time = locale.time(at, &screen.today.space.details.time_zone);
     locale.t_with(message, &[("time", time.into())])

@@ -29,6 +29,7 @@ pub mod running;
 pub mod series;
 pub mod several;
 pub mod shown;
+pub mod staff_waitlist;
 mod stored_command;
 pub mod terms;
 pub mod today;

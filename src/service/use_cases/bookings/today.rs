@@ -12,6 +12,7 @@ use mesto_booking::values::text::Title;
 use mesto_booking::{Instant, Interval, query};
 
 use super::running::{EarlyEnd, Running};
+use super::staff_waitlist::{ListedWait, waits_of_day};
 use crate::shared::collation::{sorted_by_floor, sorted_by_name};
 use crate::shared::schedule::Schedule;
 use crate::shared::shown_booking::ListedBooking;
@@ -78,6 +79,8 @@ pub struct Today {
     pub complete: bool,
     /// The visitors without a desk, in order of time.
     pub visitors: Vec<ShownVisitor>,
+    /// Those who wait for some time of the day, in their order.
+    pub waits: Vec<ListedWait>,
 }
 
 #[derive(Debug, Clone)]
@@ -202,6 +205,7 @@ fn today(
             .filter_map(|visitor| visitors::shown(view, visitor))
             .collect(),
         complete,
+        waits: waits_of_day(view, caller.actor(), space.id, day),
     })
 }
 
