@@ -226,7 +226,11 @@ impl BookingView<'_> {
                 p.alert {
                     strong { (locale.t(unavailable_id(why))) ". " }
                     @if booking.is_active() && booking.checked_in_at.is_none() {
-                        (locale.t("unavailable-why"))
+                        @if booking.interval.starts() <= day.now {
+                            (locale.t("unavailable-running-why"))
+                        } @else {
+                            (locale.t("unavailable-why"))
+                        }
                     }
                 }
             }
@@ -240,7 +244,7 @@ impl BookingView<'_> {
                 p.fine { (locale.t_of("released", placed.desk.kind(), &[])) }
             }
             @if let Some(caller) = ctx.caller() && ctx.service().may_check_in_late(caller, booking) {
-                (late_check_in::form(ctx, placed))
+                (late_check_in::form(ctx, placed.shown.details.booking.id))
             }
 
             @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }

@@ -117,7 +117,7 @@ async fn desk_page(
                         }
                     }
                 },
-                ScanOffer::Late(placed) => (late_check_in::form(ctx, &placed)),
+                ScanOffer::Late(placed) => (late_check_in::form(ctx, placed.shown.details.booking.id)),
                 ScanOffer::Move(placed) => (move_here(ctx, placed, desk.id)),
                 ScanOffer::CheckIn { ends } => {
                     form.stack method="post" action={ "/desks/" (desk.id) "/check-in" } data-send {

@@ -45,10 +45,9 @@ pub(crate) async fn possible(
     Ok(released)
 }
 
-/// The button for a booking that [`possible`] lists.
-pub(crate) fn form(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+/// The button for a booking that the member can have back.
+pub(crate) fn form(ctx: &PageContext, id: BookingId) -> Markup {
     let locale = &ctx.locale;
-    let id = placed.shown.details.booking.id;
     html! {
         form.check-in-due method="post" action={ "/bookings/" (id) "/check-in" } data-send {
             (ctx.hidden_fields())
@@ -78,7 +77,6 @@ pub(crate) async fn after(
     let call = || service.check_in_late(caller, &write, form.channel(), id);
     match with_retries(call).await {
         Ok(shown) => Ok(Ok(shown.value)),
-        // An attendee can check in, but only the organiser can book the room again.
         Err(Failure::NotFound(_)) => Err(PageError::of_form(failure, ctx, form)),
         Err(refused @ Failure::Refused(_)) => {
             let locale = &ctx.locale;

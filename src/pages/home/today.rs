@@ -90,7 +90,7 @@ fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
                     (waitlist::confirm_form(ctx, hold.wait))
                     (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
                 } @else if booking.released_at.is_some() {
-                    (late_check_in::form(ctx, placed))
+                    (late_check_in::form(ctx, placed.shown.details.booking.id))
                 } @else {
                     (running::check_in_ahead(ctx, placed, now))
                     (running::check_in(ctx, placed, now))

@@ -12,7 +12,7 @@ use mesto_service::use_cases::meetings::attendees::{Invitation, MeetingOfAttende
 use super::{attendees::reply_button, details};
 use crate::PageResult;
 use crate::bookings::series::describe_rule;
-use crate::bookings::unavailable_tag;
+use crate::bookings::{late_check_in, unavailable_tag};
 use crate::shared::calls::read;
 use crate::shared::context::PageContext;
 use crate::shared::layout::{NavItem, Page, icon};
@@ -33,7 +33,11 @@ pub(crate) async fn show(ctx: &PageContext, id: BookingId) -> PageResult {
         section.narrow.ticket {
             p.eyebrow { (locale.t("attendance")) }
             h1.user-text { (title) }
-            (state(ctx, own))
+            @if ctx.service().may_check_in_late(&caller, booking) {
+                (late_check_in::form(ctx, booking.id))
+            } @else {
+                (state(ctx, own))
+            }
             (facts(ctx, meeting))
 
             @if booking.is_pending() { p { span.tag.waiting { (locale.t("status-pending")) } } }

@@ -46,7 +46,7 @@ impl Applier<'_> {
     }
 
     /// The caller, if another user has invited them to a booking.
-    fn as_attendee(&self, booking: &Booking) -> Option<Attendee> {
+    pub(super) fn as_attendee(&self, booking: &Booking) -> Option<Attendee> {
         let Actor::Member(user) = self.actor else {
             return None;
         };

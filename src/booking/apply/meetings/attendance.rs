@@ -125,6 +125,11 @@ impl Applier<'_> {
                 return self.respond(dates, response);
             }
             LinkAction::CheckIn => self.check_in_by_invitation(dates)?,
+            LinkAction::CheckInLate { booking, placement, placed_from, .. } => {
+                dates.retain(|date| date.booking.id == booking && date.attendee.is_invited());
+                let date = dates.pop().ok_or(Refusal::TokenInvalid)?;
+                self.check_attendee_in_late(&date.booking, date.attendee, &placement, placed_from)?;
+            }
         }
         Ok(Outcome::Done)
     }

@@ -8,6 +8,8 @@
 use super::attendee::Attendee;
 use super::device::EARLY_ENTRY_MS;
 use crate::model::bookings::booking::Booking;
+use crate::model::bookings::placement::Placement;
+use crate::values::format::Since;
 use crate::values::ids::{BookingId, SeriesId};
 use crate::values::instant::{Instant, Interval};
 use crate::values::secret::KeySecret;
@@ -98,6 +100,13 @@ pub enum LinkAction {
     CheckIn,
     /// Whether an outsider's address gets emails about invitations, from anybody.
     SetEmails(bool),
+    /// Checks in to a date that was released, and takes the rest of its time back.
+    CheckInLate {
+        since: Since<11>,
+        booking: BookingId,
+        placement: Placement,
+        placed_from: u32,
+    },
 }
 
 /// The key under which an address is remembered without being stored.

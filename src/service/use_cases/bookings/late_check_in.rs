@@ -1,6 +1,7 @@
 //! Checking in after the deadline, which gives a released booking its desk back.
 
 use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::bookings::placement::Placement;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::BookingId;
@@ -27,7 +28,10 @@ impl Service {
         channel: Channel,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = |view: &ReadView<'_>| late_command(view, &visible_booking(view, booking)?);
+        let command = |view: &ReadView<'_>| {
+            let visible = visible_booking(view, booking);
+            late_command(view, &visible.or_else(|failure| attended(view, booking).ok_or(failure))?)
+        };
         let prepare = || async {
             let command = self.read_own(caller, Consistency::Linearizable, &command).await?.value?;
             Ok((command, ()))
@@ -66,7 +70,24 @@ fn would_succeed(view: &ReadView<'_>, actor: Actor, booking: &Booking) -> bool {
         && late_command(view, booking).is_ok_and(is_accepted)
 }
 
+/// A booking to which the caller is invited.
+fn attended(view: &ReadView<'_>, id: BookingId) -> Option<Booking> {
+    let booking = query::booking(view.store, id)?;
+    let attendee = query::own_attendee(view.store, &booking, view.caller?.user)?;
+    attendee.is_invited().then_some(booking)
+}
+
 fn late_command(view: &ReadView<'_>, booking: &Booking) -> Result<Command, Failure> {
+    Ok(Command::CheckInLate {
+        since: Since,
+        booking: booking.id,
+        placement: place_rest(view, booking)?,
+        placed_from: booking.version,
+    })
+}
+
+/// Places a booking from the running slot on.
+pub(crate) fn place_rest(view: &ReadView<'_>, booking: &Booking) -> Result<Placement, Failure> {
     let booked = booking.charged();
     if view.now >= booked.ends() {
         let closed_at = booking.released_at.unwrap_or(booked.ends());
@@ -77,10 +98,5 @@ fn late_command(view: &ReadView<'_>, booking: &Booking) -> Result<Command, Failu
         let slot_starts = schedule.slot_at(view.now).map_or(booked.starts(), Interval::starts);
         (slot_starts.max(booked.starts()), booked.ends())
     };
-    Ok(Command::CheckInLate {
-        since: Since,
-        booking: booking.id,
-        placement: place_on(view, booking.desk, rest)?,
-        placed_from: booking.version,
-    })
+    place_on(view, booking.desk, rest)
 }

@@ -8,6 +8,7 @@ use mesto_booking::model::meetings::invitation::{InvitationToken, LinkAction};
 use mesto_booking::model::spaces::layout::SpaceDetails;
 use mesto_booking::query::{self, BookingDetails, DetailsReader, InvitedDate};
 use mesto_booking::values::format::Since;
+use mesto_booking::values::gate;
 use mesto_booking::values::instant::HOUR_MS;
 use mesto_booking::{Actor, Instant, Refusal};
 
@@ -15,6 +16,7 @@ use crate::shared::limits::RATE_LIMITER_ENTRIES;
 use crate::shared::rate_limiter::{RateLimiter, too_many};
 use crate::shared::{Consistency, Context, Failure, Indexed, ReadView, Viewer, Write, boxed, text};
 use crate::use_cases::Service;
+use crate::use_cases::bookings::late_check_in::place_rest;
 use crate::use_cases::mail::host_name;
 
 /// The path of the page that a link opens.
@@ -55,6 +57,8 @@ fn invalid() -> Failure {
 pub struct ShownInvitation {
     /// The dates that are still to come and list them, in order of start.
     pub dates: Vec<(InvitedDate, BookingDetails)>,
+    /// Set if the first date was released, and checking in takes its room back.
+    late_check_in: Option<LinkAction>,
     /// Why `dates` is empty, if it is.
     pub ending: Option<Ending>,
     pub host: Option<String>,
@@ -96,8 +100,10 @@ impl Service {
         action: LinkAction,
     ) -> Result<Indexed<ShownInvitation>, Failure> {
         // An invalid link is refused by a read, so that it adds nothing to the log.
-        self.invitation(text).await?;
+        let shown = self.invitation(text).await?.value;
         let token = parse(text)?;
+        let action =
+            shown.late_check_in.filter(|_| action == LinkAction::CheckIn).unwrap_or(action);
 
         // Every use counts towards the rate limit, whether or not it succeeds.
         let now_ms = self.now_ms();
@@ -116,11 +122,33 @@ fn expired(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitatio
     Some(ShownInvitation {
         gets_emails: query::is_opted_out_by(view.store, token)?.then_some(false),
         dates: Vec::new(),
+        late_check_in: None,
         ending: Some(Ending::Over),
         host: None,
         space: None,
         now: view.now,
     })
+}
+
+/// The action that takes a released date back, if it would succeed.
+fn take_back(
+    view: &ReadView<'_>,
+    token: InvitationToken,
+    date: &InvitedDate,
+) -> Option<LinkAction> {
+    let booking = &date.booking;
+    if booking.released_at.is_none() || !gate::CHECKS_ATTENDEES_IN_LATE.is_enabled(view.format) {
+        return None;
+    }
+
+    let action = LinkAction::CheckInLate {
+        since: Since,
+        booking: booking.id,
+        placement: place_rest(view, booking).ok()?,
+        placed_from: booking.version,
+    };
+    let command = MeetingCommand::UseInvitation { since: Since, token, action }.into();
+    mesto_booking::read_after(view.judged(), view.index, Actor::System, command, |_| action)
 }
 
 fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> {
@@ -145,7 +173,9 @@ fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> 
         Some(_) => Ending::Cancelled,
     };
 
-    dates.retain(|date| date.is_to_come(view.now));
+    let late = dates.iter().find_map(|date| Some((date.booking.id, take_back(view, token, date)?)));
+    let is_late = |date: &InvitedDate| late.is_some_and(|(id, _)| id == date.booking.id);
+    dates.retain(|date| date.is_to_come(view.now) || is_late(date));
     let next = dates.first().map(|date| date.booking.clone());
     let outside_address = if attendee.user.is_none() { attendee.person.email } else { None };
     let with_details = |date: InvitedDate| {
@@ -154,6 +184,7 @@ fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> 
     };
 
     Some(ShownInvitation {
+        late_check_in: late.map(|(_, action)| action),
         ending: next.is_none().then_some(ending),
         host: next.as_ref().and_then(|booking| host_name(view, booking, is_verified)),
         space: next

@@ -7,6 +7,7 @@ mod far_dates;
 mod handover;
 mod invitation_preview;
 mod invitations;
+mod latecomers;
 mod lived_years;
 mod named_addresses;
 mod obstacles;

@@ -9,6 +9,7 @@ use mesto_booking::model::bookings::series::{
 };
 use mesto_booking::model::ledger::{EventKind, WaitNews};
 use mesto_booking::model::mail::Topic;
+use mesto_booking::model::meetings::invitation::LinkAction;
 use mesto_booking::model::refusal::Refusal;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::{Added, Since};
@@ -134,4 +135,7 @@ fn obstacles_and_retries_keep_their_bytes() {
     let desk = DeskId::from_number(3);
     golden
         .pin("mostly_free", WaitNews::MostlyFree { since: Since, desk, free: placement.interval });
+    let booking = BookingId::from_number(9);
+    let late = LinkAction::CheckInLate { since: Since, booking, placement, placed_from: 3 };
+    golden.pin("check_in_late_by_link", late);
 }
