@@ -10,6 +10,7 @@ mod invitations;
 mod latecomers;
 mod lived_years;
 mod named_addresses;
+mod obstacle_years;
 mod obstacles;
 mod public_requests;
 mod questions;
