@@ -1,7 +1,8 @@
 //! Rolling benchmark: the latency of a member's bookings while 2,000 series roll on at once.
 //!
-//! Each series is a daily meeting with five attendees. The booking window grows by a day, as it does
-//! at midnight. The benchmark fails if the member's p99 reaches 200 ms, or a date is missing.
+//! Each series is a daily meeting with five attendees, and has a date that a closure refuses. The
+//! booking window grows by a day, as it does at midnight. The benchmark fails if the member's p99
+//! reaches 200 ms, a date is missing, or retrying the refused dates takes 1 % of a core.
 //!
 //! ```text
 //! cargo bench --bench rolling
@@ -20,6 +21,9 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, sleep_until};
 
 const MAX_P99: Duration = Duration::from_millis(200);
+const MAX_RETRY_PERCENT: f64 = 1.0;
+/// Longer than the pause between two passes over all refused dates.
+const RETRY_SECONDS: u32 = 110;
 const ROOMS: usize = 100;
 const HOURS: usize = 20;
 const ATTENDEES: usize = 5;
@@ -77,6 +81,34 @@ async fn all_booked_until(cluster: &Cluster, series: &[(String, String)], date: 
     }
 }
 
+/// The leader's share of a core, while somebody writes every five seconds. Any write may have
+/// removed an obstacle, so it lets a pass of retries begin.
+async fn leader_percent(cluster: &Cluster, seconds: u32) -> f64 {
+    let leader = cluster.leader().await;
+    let start = Instant::now();
+    let before_ms = cluster.cpu_ms(leader);
+
+    for number in 0..seconds / 5 {
+        let name = json!({"name": format!("Desks {number}")});
+        call(cluster, Method::PATCH, "/admin/spaces/desks", OPERATOR, &name).await;
+        sleep(Duration::from_secs(5)).await;
+    }
+
+    let used_seconds = (cluster.cpu_ms(leader) - before_ms) / 1000.0;
+    100.0 * used_seconds / start.elapsed().as_secs_f64()
+}
+
+/// Lets every series have a refused date.
+async fn refuse(cluster: &Cluster, series: &[(String, String)], date: Date) {
+    let closed = json!({"rules": {"days_ahead": 3}, "closures": [{"date": date.to_string()}]});
+    call(cluster, Method::PATCH, "/admin/spaces/rooms", OPERATOR, &closed).await;
+    all_booked_until(cluster, series, date).await;
+
+    let (path, token) = &series[0];
+    let skipped = cluster.get(1, path, token).await.body["skipped"].take();
+    assert_eq!(skipped[0]["date"], date.to_string());
+}
+
 #[tokio::main]
 async fn main() {
     let cluster = &Cluster::start("[http]\nwrites_per_account = 0").await;
@@ -90,12 +122,19 @@ async fn main() {
     cells.sort_by_key(|cell| cell.starts_at.clone());
     cells.dedup_by_key(|cell| cell.starts_at.clone());
 
+    let usual_percent = leader_percent(cluster, RETRY_SECONDS / 2).await;
+    refuse(cluster, &series, first + 1.day()).await;
+    let retry_percent = leader_percent(cluster, RETRY_SECONDS).await - usual_percent;
+    println!(
+        "retrying takes {retry_percent:.2} % of a core, beside the usual {usual_percent:.2} %"
+    );
+
     // The member books on a schedule, without waiting for responses, so that a stall counts for
     // every booking that it delays.
     let start = Instant::now();
     let night = async {
-        set_window(cluster, 3).await;
-        all_booked_until(cluster, &series, first + 1.day()).await;
+        set_window(cluster, 4).await;
+        all_booked_until(cluster, &series, first + 2.days()).await;
         println!("{} series have rolled on in {:.1?}", series.len(), start.elapsed());
     };
     let schedule = stream::iter(cells.into_iter().zip(0..)).then(|(cell, number)| async move {
@@ -115,8 +154,9 @@ async fn main() {
     let p99 = latencies[count * 99 / 100];
     println!("{count} bookings meanwhile, median {:.1?}, p99 {p99:.1?}", latencies[count / 2]);
     assert!(p99 < MAX_P99, "the member's p99 is {p99:.1?}");
+    assert!(retry_percent < MAX_RETRY_PERCENT, "retrying takes {retry_percent:.2} % of a core");
 
-    let all_there = all_booked_until(cluster, &series, first + 1.day());
+    let all_there = all_booked_until(cluster, &series, first + 2.days());
     tokio::time::timeout(Duration::from_secs(60), all_there)
         .await
         .expect("every series has rolled on");
