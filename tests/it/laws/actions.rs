@@ -96,5 +96,7 @@ pub(super) const LAST_ACTIONS: &[(u64, Action)] = actions![
     1 emails::read_mail,
     1 webhooks::follow,
     1 totals::recount,
+    // The law of emails takes a series' user for the host of all its dates, so this comes after it.
+    1 meetings::hand_over_series,
     1 rights::try_credentials,
 ];

@@ -255,6 +255,34 @@ pub(super) async fn change_series(world: &mut World) -> Checked {
     Ok(())
 }
 
+/// All upcoming dates of a series go to the new user as they are, or none does.
+pub(super) async fn hand_over_series(world: &mut World) -> Checked {
+    let now = world.now();
+    let is_upcoming = |booking: &Booking| booking.is_active() && booking.interval.starts() > now;
+    let picked = world.pick_booking(|booking| booking.series.is_some() && is_upcoming(booking));
+    let Some(series) = picked.and_then(|booking| booking.series) else {
+        return Ok(());
+    };
+
+    let successor = world.pick_member();
+    let user = world.user(successor).id;
+    let before = world.bookings();
+    let body = json!({"user": user.to_string()});
+    let response = world.call("ada", format!("PATCH /bookings/series/{series}"), body).await?;
+
+    for old in before.iter().filter(|booking| booking.series == Some(series)) {
+        let new = world.app.look(|store| query::booking(store, old.id)).expect("it stays");
+        let is_handed_over = response.status.is_success() && is_upcoming(old);
+        let holds = if is_handed_over {
+            new.is_active() && (new.user, new.desk, new.interval) == (user, old.desk, old.interval)
+        } else {
+            new == *old || response.status.is_success() && !old.is_active() && !new.is_active()
+        };
+        Law::GivingBack.require(holds, "a handover changes the wrong dates", (old, &new))?;
+    }
+    Ok(())
+}
+
 /// A member's change needs a new approval exactly if it adds something.
 pub(super) fn check_change(world: &World, who: &str, old: &Booking, new: &Booking) -> Checked {
     if old.as_approved().is_some_and(|it| it.desk == new.desk && it.interval.covers(new.interval)) {
