@@ -7,15 +7,28 @@
 use crate::store::{Order, Pair, Store};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
+use std::rc::Rc;
 
-/// The arguments of a scan: from, to, whether it descends, limit.
-type Scan = (Vec<u8>, Vec<u8>, bool, usize);
+/// A value with its key; `None` if the store has none.
+type CachedValue = (Vec<u8>, Option<Rc<[u8]>>);
+
+/// A scan's arguments and its result.
+struct CachedScan {
+    from: Vec<u8>,
+    to: Vec<u8>,
+    order: Order,
+    limit: usize,
+    pairs: Vec<Pair>,
+}
 
 /// Cached reads. Drop it after any write.
+///
+/// They are filed by their hashes, because keys share long prefixes and are slow to compare.
 #[derive(Default)]
 pub(crate) struct ReadCache {
-    values: RefCell<BTreeMap<Vec<u8>, Option<Vec<u8>>>>,
-    scans: RefCell<BTreeMap<Scan, Vec<Pair>>>,
+    values: RefCell<BTreeMap<u64, CachedValue>>,
+    scans: RefCell<BTreeMap<u64, CachedScan>>,
     keys: Cell<usize>,
 }
 
@@ -41,29 +54,54 @@ pub(crate) struct CachedStore<'a> {
     under: &'a dyn Store,
 }
 
-impl Store for CachedStore<'_> {
-    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        if let Some(known) = self.cache.values.borrow().get(key) {
-            return known.clone();
+impl CachedStore<'_> {
+    fn value(&self, key: &[u8]) -> Option<Rc<[u8]>> {
+        let hash = hash_of(key);
+        if let Some((known_key, value)) = self.cache.values.borrow().get(&hash)
+            && known_key == key
+        {
+            return value.clone();
         }
 
-        let value = self.under.get(key);
+        let mut value = None;
+        self.under.visit(key, &mut |bytes| value = Some(Rc::from(bytes)));
         self.cache.count(1);
-        self.cache.values.borrow_mut().insert(key.to_vec(), value.clone());
+        self.cache.values.borrow_mut().insert(hash, (key.to_vec(), value.clone()));
         value
+    }
+}
+
+impl Store for CachedStore<'_> {
+    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        self.value(key).map(|value| value.to_vec())
+    }
+
+    fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        if let Some(value) = self.value(key) {
+            visitor(&value);
+        }
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        let scan = (from.to_vec(), to.to_vec(), order == Order::Descending, limit);
-        if let Some(known) = self.cache.scans.borrow().get(&scan) {
-            return known.clone();
+        let hash = hash_of((from, to, order == Order::Descending, limit));
+        if let Some(known) = self.cache.scans.borrow().get(&hash)
+            && (&*known.from, &*known.to, known.order, known.limit) == (from, to, order, limit)
+        {
+            return known.pairs.clone();
         }
 
         let pairs = self.under.scan(from, to, order, limit);
         self.cache.count(1 + pairs.len());
-        self.cache.scans.borrow_mut().insert(scan, pairs.clone());
+        let scan =
+            CachedScan { from: from.to_vec(), to: to.to_vec(), order, limit, pairs: pairs.clone() };
+        self.cache.scans.borrow_mut().insert(hash, scan);
         pairs
     }
+}
+
+/// A hash without a random seed.
+fn hash_of(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(value)
 }
 
 #[cfg(test)]
