@@ -15,11 +15,18 @@ use std::collections::BTreeSet;
 
 /// The bookings that a member is charged for, from a month on.
 #[must_use]
-pub fn bookings_of_member(view: View<'_>, user: UserId, first: Month) -> BTreeSet<BookingId> {
-    let months = month::booked_from(view.store, user, first).into_iter();
-    months
-        .flat_map(|month| month::bookings(view.store, user, month))
-        .map(|counted| counted.id)
+pub fn bookings_of_member(view: View<'_>, user: UserId, first: Month) -> Vec<Booking> {
+    let near = month::near_or_after(view.store, user, first);
+    let ids: BTreeSet<_> = near.into_iter().map(|(id, _)| id).collect();
+
+    let reaches_first = |place: &Booking| {
+        place.local.days(place.paid_for()).any(|(date, _)| Month::of(date) >= first)
+    };
+    let bookings = ids.into_iter().filter_map(|id| keys::BOOKING.get(view.store, id));
+    bookings
+        .filter(|booking| {
+            reaches_first(booking) || booking.as_approved().as_ref().is_some_and(reaches_first)
+        })
         .collect()
 }
 

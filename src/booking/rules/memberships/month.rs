@@ -74,21 +74,26 @@ fn others_ending_after(
     guests.into_iter().map(|guest| (guest.booking, guest.interval)).chain(approved).chain(no_shows)
 }
 
-/// The months from `first` on in which a user may have bookings.
-pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<Month> {
+/// The bookings that may be charged to a user in the months from `first` on, with their times.
+pub(crate) fn near_or_after(
+    store: &dyn Store,
+    user: UserId,
+    first: Month,
+) -> Vec<(BookingId, Interval)> {
     let Some(starts) = in_utc(first).map(|utc| utc.widened(DAY_MS).starts()) else {
         return Vec::new();
     };
 
     let stays = all_stays(store, user, starts.day(), MAX_LISTED);
-    let others = others_ending_after(store, user, starts).map(|(_, interval)| interval);
+    let own = stays.iter().map(|stay| (stay.booking, stay.interval));
+    own.chain(others_ending_after(store, user, starts)).collect()
+}
 
+/// The months from `first` on in which a user may have bookings.
+pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<Month> {
     // The local month is not known here, so each month within a day of a booking counts.
-    let near = stays
-        .iter()
-        .map(|stay| stay.interval)
-        .chain(others)
-        .map(|interval| interval.widened(DAY_MS));
+    let bookings = near_or_after(store, user, first);
+    let near = bookings.iter().map(|(_, interval)| interval.widened(DAY_MS));
     let mut months = Vec::from_iter(
         near.flat_map(|interval| [interval.starts(), interval.ends()]).map(Month::in_utc_at),
     );

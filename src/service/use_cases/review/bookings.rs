@@ -64,11 +64,16 @@ impl Comparison<'_> {
         }
 
         ids.retain(|id| !affected.found.contains_key(id));
-        self.add_bookings(ids, affected);
+        let bookings = ids.into_iter().filter_map(|id| query::booking(after.store, id));
+        self.add_bookings(bookings, affected);
     }
 
-    fn add_bookings(&self, ids: BTreeSet<BookingId>, affected: &mut AffectedBookings) {
-        for booking in ids.into_iter().filter_map(|id| query::booking(self.after.store, id)) {
+    fn add_bookings(
+        &self,
+        bookings: impl IntoIterator<Item = Booking>,
+        affected: &mut AffectedBookings,
+    ) {
+        for booking in bookings {
             let has_new_dates = affected.with_new_dates.contains(&booking.user);
             if let Some(effect) = self.effect(&booking, has_new_dates) {
                 let shown = self.after.show(&booking, affected.reader);

@@ -1,5 +1,7 @@
 //! Comparing the states before and after a dry run, one payer at a time.
 
+use std::collections::BTreeSet;
+
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::charges::Cover;
 use mesto_booking::model::memberships::dates::MAX_BACKDATE_DAYS;
@@ -124,7 +126,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn payer(&self, payer: Payer) -> Option<PayerChange> {
-        let months = self.months(payer);
+        let eventful = eventful_months(self.after.judged(), payer, self.current());
+        let months = self.months(payer, &eventful);
         let mut statements =
             months.iter().flat_map(|month| month.after.iter().chain(&month.before));
         let name =
@@ -139,7 +142,9 @@ impl<'a> Comparison<'a> {
         };
 
         match payer {
-            Payer::Member(id) => self.add_terms(&mut change, &query::user(self.after.store, id)?),
+            Payer::Member(id) => {
+                self.add_terms(&mut change, &query::user(self.after.store, id)?, eventful);
+            }
             Payer::Team(id) => {
                 change.is_new = team_grant(self.before.store, id, Month::LAST).is_none();
             }
@@ -152,7 +157,7 @@ impl<'a> Comparison<'a> {
     }
 
     /// Adds a member's timeline and warnings.
-    fn add_terms(&self, change: &mut PayerChange, user: &User) {
+    fn add_terms(&self, change: &mut PayerChange, user: &User, eventful: BTreeSet<Month>) {
         let old = query::user(self.before.store, user.id);
         change.name = user.name().to_string();
         change.is_new = old.is_none();
@@ -176,8 +181,7 @@ impl<'a> Comparison<'a> {
         }
 
         if !change.is_new {
-            let later = eventful_months(self.after.judged(), change.payer, self.current());
-            for month in self.first.up_to(self.current()).chain(later) {
+            for month in self.first.up_to(self.current()).chain(eventful) {
                 if excess(&self.after, user, month) > excess(&self.before, user, month) {
                     change.warnings.push(Warning::OverLimit(month));
                 }

@@ -13,10 +13,11 @@ use crate::use_cases::statements::itemised::as_in_statement;
 use crate::use_cases::statements::read::PayerStatement;
 
 impl Comparison<'_> {
-    pub(super) fn months(&self, payer: Payer) -> Vec<MonthChange> {
+    /// `eventful` are the payer's [eventful months](eventful_months) after the change.
+    pub(super) fn months(&self, payer: Payer, eventful: &BTreeSet<Month>) -> Vec<MonthChange> {
         let mut changes: Vec<MonthChange> = Vec::new();
 
-        let mut months = self.months_to_compare(payer).into_iter().peekable();
+        let mut months = self.months_to_compare(payer, eventful).into_iter().peekable();
         while let Some(month) = months.next() {
             let change = MonthChange {
                 first: month,
@@ -38,14 +39,13 @@ impl Comparison<'_> {
 
     /// Each of these months stands for those up to the next, so a date that is years ahead costs no
     /// more than a near one.
-    fn months_to_compare(&self, payer: Payer) -> BTreeSet<Month> {
+    fn months_to_compare(&self, payer: Payer, eventful: &BTreeSet<Month>) -> BTreeSet<Month> {
         let current = self.current();
         let mut months: BTreeSet<_> = self.first.up_to(current.next()).collect();
 
-        for view in [&self.before, &self.after] {
-            for month in eventful_months(view.judged(), payer, current) {
-                months.extend([month, month.next()]);
-            }
+        let eventful_before = eventful_months(self.before.judged(), payer, current);
+        for month in eventful.union(&eventful_before) {
+            months.extend([*month, month.next()]);
         }
         months
     }
