@@ -102,8 +102,10 @@ impl Service {
         // An invalid link is refused by a read, so that it adds nothing to the log.
         let shown = self.invitation(text).await?.value;
         let token = parse(text)?;
-        let action =
-            shown.late_check_in.filter(|_| action == LinkAction::CheckIn).unwrap_or(action);
+        let action = match shown.late_check_in {
+            Some(late) if action == LinkAction::CheckIn => late,
+            _ => action,
+        };
 
         // Every use counts towards the rate limit, whether or not it succeeds.
         let now_ms = self.now_ms();

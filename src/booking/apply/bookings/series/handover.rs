@@ -169,9 +169,12 @@ impl Applier<'_> {
     fn tell_former_user(&mut self, series: &Series, intent: &Intent, upcoming: &[Booking]) {
         let mut events = Vec::new();
         for part in &intent.parts {
-            let own = self.recipients_of_part(series, intent, part.number).get(&None).copied();
-            let event = CalendarEvent::Part(part.number, PartNews::Updated);
-            events.extend(own.filter(|_| series.first.is_some()).map(|booking| (booking, event)));
+            let recipients = self.recipients_of_part(series, intent, part.number);
+            if series.first.is_some()
+                && let Some(booking) = recipients.get(&None)
+            {
+                events.push((*booking, CalendarEvent::Part(part.number, PartNews::Updated)));
+            }
         }
         events.extend(with_own_events(intent, upcoming).map(|own| (own.id, CalendarEvent::Date)));
 

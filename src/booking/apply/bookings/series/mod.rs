@@ -163,14 +163,16 @@ impl Applier<'_> {
 
     /// Forgets the obstacles of dates that a person has restored, or no longer wants.
     fn forget_past_obstacles(&self, intent: &mut Intent) {
-        let awaited = intent.gaps.iter().filter(|gap| gap.awaits_restore);
-        let retried =
-            intent.gaps_to_retry().filter(|_| self.is_enabled(gate::RETRIES_REFUSED_DATES));
+        let mut refused: Vec<_> = intent.gaps.iter().filter(|gap| gap.awaits_restore).collect();
+        if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+            refused.extend(intent.gaps_to_retry());
+        }
+
         let is_back = |date: &LocalDate| {
             let mut own = intent.dates.iter().filter(|own| own.date == *date);
             own.any(|own| self.stored_booking(own.booking).cancelled_at.is_none())
         };
-        let back: Vec<_> = awaited.chain(retried).map(|gap| gap.date).filter(is_back).collect();
+        let back: Vec<_> = refused.iter().map(|gap| gap.date).filter(is_back).collect();
         intent.gaps.retain(|gap| !back.contains(&gap.date));
 
         if !intent.has_undecided_days() {

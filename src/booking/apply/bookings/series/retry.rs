@@ -46,7 +46,9 @@ impl Applier<'_> {
         for part in parts {
             self.tell_part(&series, &intent, part, news);
         }
-        if let Some(ended) = interruption.filter(|_| intent.interruption.is_none()) {
+        if let Some(ended) = interruption.get()
+            && intent.interruption.is_none()
+        {
             self.tell_parts_from(&series, &intent, ended.from, news);
         }
 

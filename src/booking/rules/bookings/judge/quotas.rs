@@ -41,8 +41,11 @@ impl Case<'_> {
 
     /// The quota that the candidate would fill, if it takes the user's last open booking.
     pub(crate) fn fills_open_bookings(&self) -> Option<Quota> {
-        let applies = self.candidate.policy.rules.contains(&Rule::OpenBookings);
-        let max = self.limits.open_bookings_per_user.filter(|_| applies)?;
+        if !self.candidate.policy.rules.contains(&Rule::OpenBookings) {
+            return None;
+        }
+
+        let max = self.limits.open_bookings_per_user?;
         (self.open_count() + 1 == usize::from(max)).then_some(Quota::OpenBookings { max })
     }
 
