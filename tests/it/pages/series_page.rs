@@ -9,7 +9,7 @@ use crate::api::{
 };
 
 async fn club_with(mut body: Value) -> (Club, Value, String) {
-    let club = Club::with_front_desk(&["anna"]).await;
+    let club = Club::with_front_desk(&["anna", "boris"]).await;
     club.two_weeks_ahead(json!({})).await;
     club.plan("anna", &[with_overage(hours(1, "room"))]).await;
 
@@ -71,4 +71,39 @@ async fn an_interruption_is_explained() {
 
     let shown = Browser::signed_in_as(&club.app, &email("anna")).await.open(&page).await;
     assert!(shown.text.contains("The series goes on by itself"), "{}", shown.text);
+}
+
+#[tokio::test]
+async fn the_people_of_a_series_without_a_booked_date_are_edited() {
+    let people = json!([{"name": "Doe, Jane", "email": email("jane")}, {"email": email("old")}]);
+    let (club, series, page) = club_with(json!({"every": "month", "attendees": people})).await;
+    club.roll_to("03-05").await;
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+
+    let form = anna.open(&page).await.form_with(&format!("{page}/change"), "was_attendees");
+    let shown = form.value("was_attendees").replace("&lt;", "<").replace("&gt;", ">");
+    let typed = shown.replace(&email("old"), &email("new"));
+    let form = form.fill("was_attendees", &shown).fill("attendees", &typed);
+    assert_eq!(anna.submit(&form).await.status, 303);
+
+    club.roll_to("03-25").await;
+    let now = club.series_now(&series).await;
+    let listed = now["bookings"][1]["attendees"].as_array().expect("attendees").iter();
+    let listed: Vec<_> = listed.map(|one| (one["name"].as_str(), one["email"].clone())).collect();
+    assert_eq!(listed, [(Some("Doe, Jane"), json!(email("jane"))), (None, json!(email("new")))]);
+}
+
+#[tokio::test]
+async fn the_front_desk_hands_a_series_over() {
+    let (club, _, page) = club_with(json!({"every": "week", "allow_overage": true})).await;
+    let mut desk = Browser::signed_in_as(&club.app, &email("desk")).await;
+    let action = format!("{page}/hand-over");
+
+    let form = desk.open(&page).await.form_with(&action, "user");
+    let refused = desk.submit(&form.fill("user", "nobody@example.com")).await;
+    let form = refused.form_with(&action, "user");
+    assert_eq!(form.value("user"), "nobody@example.com");
+
+    assert_eq!(desk.submit(&form.fill("user", &email("boris"))).await.status, 303);
+    assert_eq!((club.active("anna").await.len(), club.active("boris").await.len()), (0, 2));
 }

@@ -1,5 +1,5 @@
 //! The form on a series' page that changes its rhythm. While no date is booked, there is no booking
-//! sheet to open, so it also has the place, the times and the texts.
+//! sheet to open, so it also has the place, the times, the texts and the people.
 //!
 //! Each field has a hidden twin with its first value, so that only what was edited is changed.
 
@@ -7,12 +7,15 @@ use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::bookings::series::Template;
 use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay, Recurrence};
+use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::query::BookingDetails;
 use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
 use mesto_service::Consistency;
 use mesto_service::use_cases::bookings::series::ShownSeries;
 
 use crate::bookings::sheet::later_dates::SKIP_CONFLICTS;
 use crate::bookings::sheet::repeat::{FREQUENCIES, WEEKDAYS, weekday_chips};
+use crate::meetings::people_list::Chip;
 use crate::shared::{context::PageContext, field::Field, form::Form};
 
 /// The field by which a refused form is known to be this one.
@@ -117,7 +120,23 @@ impl EditForm<'_> {
             (self.desk(shown, template).await)
             (self.input("text", "title", "title", title))
             (self.show(description, agenda))
+            @if let Some(details) = details { (self.attendees(details)) }
         }
+    }
+
+    /// The people of a meeting, one on a line.
+    fn attendees(&self, details: &BookingDetails) -> Markup {
+        if details.booking.kind() != DeskKind::Room && details.attendees.is_empty() {
+            return html! {};
+        }
+
+        let chips = details.attendees.iter().map(|attendee| Chip::of_listed(&attendee.person));
+        let lines: Vec<_> = chips.map(|chip| chip.text()).collect();
+        let own = lines.join("\n");
+
+        let field = Field::textarea("attendees", self.ctx.locale.t("series-people"), 4)
+            .value(self.value("attendees", &own));
+        self.show(field, &own)
     }
 
     fn weekdays(&self, rule: &Recurrence) -> Markup {
