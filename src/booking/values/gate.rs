@@ -335,3 +335,6 @@ pub const LEAVES_AN_OPEN_BOOKING: Gate = Gate(11);
 pub const CHECKS_ATTENDEES_IN_LATE: Gate = Gate(11);
 /// Whether a user who waits is told of a desk that is free for most of their time.
 pub const TELLS_OF_MOSTLY_FREE_DESKS: Gate = Gate(11);
+/// Whether bookings and waitlist entries [keep their local times](crate::model::bookings::shift)
+/// when the rules of their time zone change.
+pub const KEEPS_LOCAL_TIMES: Gate = Gate(11);

@@ -57,6 +57,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::GuestEmailDue { booking, .. }
         | EventKind::TitleChanged { booking }
         | EventKind::UserEmailDue { booking, .. }
+        | EventKind::TimeZoneRulesChanged { booking, .. }
         | EventKind::CheckInUndone { booking }
         | EventKind::PlaceChanged { booking }
         | EventKind::ApprovalRequested { booking }

@@ -204,11 +204,7 @@ impl Applier<'_> {
             keys::BOOKING_OF_USER.remove(self.store, (old.user, old.id));
             keys::BOOKING_OF_USER.insert(self.store, (new.user, new.id));
         }
-
-        self.update_history(Some(old), Some(new));
-        self.recount(old, new);
-        self.update_statements(old);
-        self.update_statements(new);
+        self.update_derived(old, new);
 
         new.version += 1;
         new.index = self.stamp.index;
@@ -238,11 +234,7 @@ impl Applier<'_> {
         }
         keys::BOOKING_OF_USER.remove(self.store, (old.user, old.id));
         keys::BOOKING_OF_USER.insert(self.store, (new.user, new.id));
-
-        self.update_history(Some(old), Some(new));
-        self.recount(old, new);
-        self.update_statements(old);
-        self.update_statements(new);
+        self.update_derived(old, new);
 
         new.version += 1;
         new.index = self.stamp.index;
@@ -271,6 +263,32 @@ impl Applier<'_> {
         self.mark_new_dates(old, &new);
         self.update_statements(old);
         self.update_statements(&new);
+    }
+
+    /// Stores a booking that has other instants or another local start for a new rule of its time
+    /// zone. Its index stays, as nobody has changed it. The caller settles it.
+    pub(in crate::apply) fn commit_shift(&mut self, old: &Booking, new: &mut Booking) {
+        if old.is_active() {
+            self.vacate(old);
+            self.occupy(new);
+        }
+        self.update_derived(old, new);
+
+        new.version += 1;
+        keys::BOOKING.save(self.store, new);
+        self.reschedule_guest_erasure(new);
+        self.forget_move(new.id);
+        if old.is_active() && old.interval != new.interval {
+            self.record_move(old, new);
+        }
+    }
+
+    /// Updates the history, the statistics and the statements for a booking's next version.
+    fn update_derived(&mut self, old: &Booking, new: &Booking) {
+        self.update_history(Some(old), Some(new));
+        self.recount(old, new);
+        self.update_statements(old);
+        self.update_statements(new);
     }
 
     /// As [`Self::commit_local_start`], for the approved place of a waiting change, if that has

@@ -25,6 +25,7 @@ mod reminders;
 mod review;
 mod running;
 pub(super) mod series;
+mod shift;
 mod undo;
 mod undo_move;
 pub(super) mod waitlist;

@@ -56,7 +56,7 @@ impl Applier<'_> {
         }
     }
 
-    fn email_staff_about(&mut self, booking: &Booking) {
+    pub(in crate::apply) fn email_staff_about(&mut self, booking: &Booking) {
         for user in self.staff_of(booking.space) {
             self.record(booking.space, EventKind::StaffEmailDue { booking: booking.id, user });
         }
@@ -110,12 +110,19 @@ impl Applier<'_> {
     /// Fills the index when the first rules that cause requests are saved. No command is decided
     /// until that is done.
     pub(in crate::apply) fn prepare_for_requests(&mut self, rules: Rules) {
-        if rules.approval.or(rules.public_requests.get()).is_some()
-            && keys::IS_STAFF_INDEXED.get(self.store).is_none()
-        {
-            keys::IS_STAFF_INDEXED.put(self.store, &());
-            self.index_staff_after(UserId::NOBODY);
+        if rules.approval.or(rules.public_requests.get()).is_some() {
+            self.index_all_staff();
         }
+    }
+
+    /// Begins to fill the index, unless it is in use. Returns whether it is complete.
+    pub(in crate::apply) fn index_all_staff(&mut self) -> bool {
+        if keys::IS_STAFF_INDEXED.get(self.store).is_some() {
+            return true;
+        }
+
+        keys::IS_STAFF_INDEXED.put(self.store, &());
+        self.index_staff_after(UserId::NOBODY)
     }
 
     /// Takes the next step in filling the index.
@@ -123,15 +130,18 @@ impl Applier<'_> {
         self.index_staff_after(UserId::from_number(timer.id));
     }
 
-    fn index_staff_after(&mut self, after: UserId) {
+    /// Returns whether it has reached the last user.
+    fn index_staff_after(&mut self, after: UserId) -> bool {
         let users = keys::USER.list(self.store, Some(after), USERS_PER_STEP);
         for user in &users {
             self.index_staff(user);
         }
 
         // After a full page there may be more users. Commands wait for a timer that is due.
-        if let Some(last) = users.get(USERS_PER_STEP - 1) {
-            self.arm(Timer { due: self.now(), kind: TimerKind::IndexStaff, id: last.id.number() });
-        }
+        let Some(last) = users.get(USERS_PER_STEP - 1) else {
+            return true;
+        };
+        self.arm(Timer { due: self.now(), kind: TimerKind::IndexStaff, id: last.id.number() });
+        false
     }
 }

@@ -10,6 +10,7 @@ pub mod info;
 pub mod placement;
 pub mod review;
 pub mod series;
+pub mod shift;
 pub mod timetable;
 pub mod undo;
 pub mod waitlist;

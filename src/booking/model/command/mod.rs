@@ -14,6 +14,7 @@ use super::bookings::placement::{MoveTo, Placement};
 use super::bookings::review::ReviewStep;
 use super::bookings::series::SeriesCommand;
 use super::bookings::series::record::SeriesDetails;
+use super::bookings::shift::Shift;
 use super::cluster_config::ConfigChange;
 use super::meetings::MeetingCommand;
 use super::spaces::block::ClosedArea;
@@ -503,6 +504,9 @@ pub enum Command {
         /// Each booking that moved with it, and its former place.
         places: Vec<(BookingId, MoveTo)>,
     },
+    /// [Shifts](crate::model::bookings::shift) bookings after a change of their time zone's rules.
+    /// System only.
+    ShiftBookings { since: Since<11>, shifts: Vec<Shift> },
 }
 
 impl Command {

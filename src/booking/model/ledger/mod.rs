@@ -18,6 +18,7 @@ use crate::model::mail::Topic;
 use crate::model::spaces::removal::RemovalTarget;
 use crate::model::statements::Exception;
 use crate::model::webhooks::{WebhookAction, WebhookEvent};
+use crate::values::calendar::LocalStart;
 use crate::values::codec;
 use crate::values::format::{Added, Since};
 use crate::values::ids::{
@@ -392,6 +393,14 @@ pub enum EventKind {
         since: Since<10>,
         booking: BookingId,
     },
+    /// A release has changed the rules of a booking's time zone. The record of its
+    /// [shift](crate::model::bookings::shift), if it has one, comes just before.
+    TimeZoneRulesChanged {
+        since: Since<11>,
+        booking: BookingId,
+        /// The local start that it had, if it could not keep it.
+        lost: Option<LocalStart>,
+    },
 }
 
 /// The reason for an email about a waitlist entry that goes on waiting.
@@ -453,6 +462,7 @@ named! { EventKind:
     EventKind::AttendeeDeclined { .. } => "attendee_declined",
     EventKind::WaitEmailDue { .. } => "wait_email_due",
     EventKind::UserEmailDue { .. } => "user_email_due",
+    EventKind::TimeZoneRulesChanged { .. } => "time_zone_rules_changed",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(event) => event.what.name(),
@@ -498,6 +508,7 @@ impl EventKind {
                 | EventKind::AttendeeDeclined { .. }
                 | EventKind::WaitEmailDue { .. }
                 | EventKind::UserEmailDue { .. }
+                | EventKind::TimeZoneRulesChanged { .. }
                 | EventKind::Exception { .. }
         )
     }
@@ -556,6 +567,7 @@ impl EventKind {
             | EventKind::AttendeeDeclined { .. }
             | EventKind::Exception { .. }
             | EventKind::UserEmailDue { .. }
+            | EventKind::TimeZoneRulesChanged { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -588,6 +600,7 @@ impl EventKind {
             | EventKind::SeriesEmailDue { booking, .. }
             | EventKind::AttendeeDeclined { booking, .. }
             | EventKind::UserEmailDue { booking, .. }
+            | EventKind::TimeZoneRulesChanged { booking, .. }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

@@ -31,6 +31,7 @@ use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::judge::guests::Party;
 use crate::rules::bookings::origin::Origin;
 use crate::store::keys;
+use crate::values::calendar::LocalStart;
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{BookingId, SpaceId, UserId, WaitId, ZoneId};
@@ -413,9 +414,15 @@ impl Applier<'_> {
                 time == old_time
                     || (time.overlaps(old_time) && self.is_enabled(gate::WAITS_FOR_THE_REST))
             };
+            // New rules of the time zone give the same local time other instants.
+            let old_start = wait.placements.space.local;
+            let is_shifted = |start: LocalStart| {
+                (start.date, start.minute) == (old_start.date, old_start.minute)
+                    && self.is_enabled(gate::KEEPS_LOCAL_TIMES)
+            };
             // A held booking stays valid like any other, regardless of the current schedule.
             let has_place = |placements: &ZonePlacements| {
-                is_same_time(placements.interval())
+                (is_same_time(placements.interval()) || is_shifted(placements.space.local))
                     && (wait.held.is_some() || self.is_available(&wait.wanted, placements))
             };
             let Some(placements) = placements.filter(has_place) else {

@@ -117,6 +117,10 @@ impl Rule {
     pub(crate) const OF_SHORTER_VISITS: &'static [Rule] =
         &[Rule::Schedule, Rule::DeskFree, Rule::UserFree];
 
+    /// The rules for a booking that keeps its local time under new rules of its time zone.
+    pub(crate) const OF_SHIFTS: &'static [Rule] =
+        &[Rule::NotBlocked, Rule::DeskFree, Rule::UserFree];
+
     /// The rules for a booking that returns to its place, after a no-show or by an Undo. Its notice
     /// and length were judged when it was made, but others may have taken the desk since, and its
     /// user another.

@@ -7,6 +7,7 @@ use mesto_booking::model::bookings::series::{
     NewIntent, NextRoll, PartNews, RetryStep, RollStep, SeriesCommand, SeriesDate, SkipReason,
     StopReason, Template,
 };
+use mesto_booking::model::bookings::shift::Shift;
 use mesto_booking::model::ledger::{EventKind, WaitNews};
 use mesto_booking::model::mail::Topic;
 use mesto_booking::model::meetings::invitation::LinkAction;
@@ -131,6 +132,19 @@ fn obstacles_and_retries_keep_their_bytes() {
     let dates = vec![(BookingId::from_number(9), to)];
     let handover = Handover { series, user: UserId::from_number(2), dates };
     golden.pin("hand_over", Command::from(SeriesCommand::HandOver(Since, handover)));
+
+    let booking = BookingId::from_number(9);
+    let shift = Shift {
+        booking,
+        is_of_approved_place: true,
+        from: (placement.interval, placement.local),
+        to: placement,
+        local_if_stays: placement.local,
+        is_silent: false,
+    };
+    golden.pin("shift_bookings", Command::ShiftBookings { since: Since, shifts: vec![shift] });
+    let lost = Some(placement.local);
+    golden.pin("new_rules", EventKind::TimeZoneRulesChanged { since: Since, booking, lost });
 
     let desk = DeskId::from_number(3);
     golden

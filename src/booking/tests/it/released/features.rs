@@ -8,6 +8,7 @@ use mesto_booking::model::acme::{
 };
 use mesto_booking::model::bookings::placement::MoveTo;
 use mesto_booking::model::bookings::review::{self, ReviewFinding, Unavailable};
+use mesto_booking::model::bookings::shift::Shift;
 use mesto_booking::model::branding::image::{
     ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, PENDING_MS,
 };
@@ -25,7 +26,7 @@ use mesto_booking::model::spaces::removal::{Removal, RemovalProgress, RemovalTar
 use mesto_booking::values::format::{Added, NEWEST, Since};
 use mesto_booking::values::ids::{DeskId, UserId};
 use mesto_booking::values::secret::{KeySecret, TokenHash};
-use mesto_booking::{Actor, Command, Interval, Outcome, query};
+use mesto_booking::{Actor, Command, Interval, Outcome, Placement, query};
 
 use crate::{
     commands,
@@ -35,7 +36,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 16] {
+pub(super) fn worlds() -> [(String, World); 17] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -53,6 +54,7 @@ pub(super) fn worlds() -> [(String, World); 16] {
         ("statements", super::statements::world(NEWEST)),
         ("membership dates", super::dates::world_with_pauses()),
         ("changes of a rolling series", super::series::world()),
+        ("new rules of a time zone", shifts()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -489,5 +491,28 @@ fn review() -> World {
         }],
     };
     world.must(Actor::System, Command::ReviewBookings { since, step });
+    world
+}
+
+/// Two bookings are to start an hour later. A third is in the way of the second.
+fn shifts() -> World {
+    let (mut world, desks, anna) = office(None);
+    let desk = desks[0];
+    let booked = [10, 13, 14].map(|at| world.book(anna, desk, hour(2, at)));
+
+    let shifts = [(booked[0], 10), (booked[1], 13)].map(|(booking, at)| {
+        let old = world.place(desk, hour(2, at));
+        Shift {
+            booking,
+            is_of_approved_place: false,
+            from: (old.interval, old.local),
+            to: Placement { local: old.local, ..world.place(desk, hour(2, at + 1)) },
+            local_if_stays: world.place(desk, hour(2, at - 1)).local,
+            is_silent: false,
+        }
+    });
+    let command = Command::ShiftBookings { since: Since, shifts: shifts.into() };
+    world.submit(Actor::Member(anna), command.clone()).result.unwrap_err();
+    world.must(Actor::System, command);
     world
 }

@@ -112,6 +112,7 @@ impl Story {
                 | EventKind::AttendeeDeclined { .. }
                 | EventKind::WaitEmailDue { .. }
                 | EventKind::UserEmailDue { .. }
+                | EventKind::TimeZoneRulesChanged { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }
                 | EventKind::Declined { .. }

@@ -648,6 +648,7 @@ clear-blocked = Die Zeit bleibt gesperrt. Entfernen Sie die Sperren, um sie wied
 clear-preview = Betroffene Buchungen anzeigen
 clear-nobody = Es würde keine Buchung storniert.
 kind-place-changed = Gebuchter Platz geändert
+kind-time-zone-rules-changed = Regeln der Zeitzone geändert
 kind-organiser-email-due = E-Mail an die buchende Person einer Gruppe
 remove-assigned = Der Platz ist { $name } zugewiesen. Dazu wird keine E-Mail gesendet.
 clear-started = hat begonnen und bleibt; bitte selbst Bescheid geben

@@ -649,6 +649,7 @@ clear-blocked = The time stays closed. Remove its blocks to open it again.
 clear-preview = Show whose bookings these are
 clear-nobody = No bookings would be cancelled.
 kind-place-changed = Booked place changed
+kind-time-zone-rules-changed = Time zone rules changed
 kind-organiser-email-due = Email to a group’s organiser
 remove-assigned = It is assigned to { $name }, who gets no email about this.
 clear-started = has started and stays; tell them yourself

@@ -648,6 +648,7 @@ clear-blocked = El periodo sigue cerrado. Quite sus bloqueos para reabrirlo.
 clear-preview = Ver de quién son las reservas
 clear-nobody = No se cancelaría ninguna reserva.
 kind-place-changed = Puesto reservado modificado
+kind-time-zone-rules-changed = Reglas de la zona horaria modificadas
 kind-organiser-email-due = Correo a quien organiza un grupo
 remove-assigned = Está asignado a { $name }, que no recibirá un correo sobre esto.
 clear-started = ya ha empezado y se mantiene; avise usted

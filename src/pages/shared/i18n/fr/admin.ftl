@@ -648,6 +648,7 @@ clear-blocked = La période reste fermée. Supprimez ses blocages pour la rouvri
 clear-preview = Voir les réservations concernées
 clear-nobody = Aucune réservation ne serait annulée.
 kind-place-changed = Place réservée modifiée
+kind-time-zone-rules-changed = Règles du fuseau horaire modifiées
 kind-organiser-email-due = E-mail à l’organisateur d’un groupe
 remove-assigned = Ce poste est attribué à { $name }, qui ne recevra pas d’e-mail à ce sujet.
 clear-started = a commencé et reste ; prévenez la personne vous-même
