@@ -16,7 +16,7 @@ use mesto_booking::model::spaces::layout::{DeskKind, Hall};
 use mesto_booking::rules::mail::notification::{
     Addressee, Notification, Subject, notification_of_any_age, part_of,
 };
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::calendar::{LocalDate, LocalStart};
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::WaitId;
 use mesto_booking::values::text::TimeZoneName;
@@ -81,6 +81,8 @@ pub(super) enum ChangeReason {
     SeriesInterrupted,
     DatesReturned,
     HandedOver,
+    /// The rules of its time zone have changed. It has the local start that could not be kept.
+    TimeZoneRules(Option<LocalStart>),
 }
 
 impl ChangeReason {
@@ -149,6 +151,8 @@ pub(super) enum EmailDetail {
     Stopped(StopReason),
     /// The desk and the time before a move.
     Former(String, Interval),
+    /// The local start that new rules of the time zone have taken away.
+    BookedFor(LocalStart),
     /// The note that a calendar program's reply reaches nobody.
     ReplyByLink,
     Guest(Quoted),
@@ -359,11 +363,13 @@ fn about_booking(
             }
 
             // News of the whole part are told by its next date.
-            if news == PartNews::Dates {
-                series_rows.push(affected(&entry_events, &dates));
-            } else {
+            if news != PartNews::Dates {
                 cause = series_reason(intent, news, topic);
                 date = part.example.unwrap_or(date);
+            } else if cause == Some(ChangeReason::TimeZoneRules(None)) {
+                date = part.example.unwrap_or(date);
+            } else {
+                series_rows.push(affected(&entry_events, &dates));
             }
             if news == PartNews::Stopped && wording != Wording::ToAttendee {
                 series_rows.extend(intent.stop_reason().map(EmailDetail::Stopped));
@@ -444,9 +450,23 @@ fn change_reason(
         return still_stands.then_some(ChangeReason::NotApproved);
     }
 
+    if let Some(reason) = entry_events.iter().find_map(|kind| new_rules_for(kind, booking)) {
+        return Some(reason);
+    }
+
     let is_own = wording != Wording::ToAttendee && wording != Wording::ToGuest;
     (is_own && entry_events.contains(&EventKind::PlaceChanged { booking: booking.id }))
         .then_some(ChangeReason::Place)
+}
+
+/// The reason that a record gives, if it is about new rules of this booking's time zone.
+pub(super) fn new_rules_for(kind: &EventKind, booking: &Booking) -> Option<ChangeReason> {
+    match *kind {
+        EventKind::TimeZoneRulesChanged { booking: id, lost, .. } if id == booking.id => {
+            Some(ChangeReason::TimeZoneRules(lost))
+        }
+        _ => None,
+    }
 }
 
 fn place(

@@ -52,6 +52,9 @@ pub(super) fn rows(
     if topic == Topic::Changed && cause.is_none() {
         rows.extend(former_place(viewer, event, booking));
     }
+    if let Some(ChangeReason::TimeZoneRules(Some(lost))) = cause {
+        rows.push(EmailDetail::BookedFor(lost));
+    }
     if to_user
         && let Some(label) = &details.approved_label
         && let Some(approved) = booking.approved_as.as_ref()

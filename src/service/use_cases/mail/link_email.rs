@@ -15,6 +15,7 @@ use mesto_booking::{Actor, Interval, query};
 
 use super::{
     Email, TokenEmail,
+    booking_email::new_rules_for,
     booking_event::has_proven_authors,
     i18n::Texts,
     plan::Recipient,
@@ -84,7 +85,7 @@ impl LinkEmail {
                 let to = query::user(view.store, user)?.email?;
                 Some((user, to, LinkEmail::Pass(query::pass(view.store, user, pass)?)))
             }
-            EventKind::StaffEmailDue { booking, user } => staff_request(view, booking, user),
+            EventKind::StaffEmailDue { booking, user } => staff_request(view, event, booking, user),
             EventKind::VisitorArrived { visitor } => {
                 let visitor = query::visitor(view.store, visitor)?;
                 arrival(view, visitor.host?, UserText::new(visitor.person.name, true))
@@ -195,9 +196,18 @@ fn pass_summary(texts: &Texts, pass: &Pass) -> String {
 
 /// The email to a member of staff, while the booking needs their attention and they still manage
 /// its space.
-fn staff_request(view: &ReadView<'_>, booking: BookingId, user: UserId) -> Option<Addressed> {
+fn staff_request(
+    view: &ReadView<'_>,
+    event: &Event,
+    booking: BookingId,
+    user: UserId,
+) -> Option<Addressed> {
     let booking = query::booking(view.store, booking).filter(Booking::is_active)?;
+    let mut entry_events = query::events_of_entry(view.store, event.index);
+    let has_lost_time = entry_events.any(|other| new_rules_for(&other.kind, &booking).is_some());
+
     let (id, path) = match (booking.is_pending(), booking.approved_as.as_ref()) {
+        _ if has_lost_time => ("staff-time-lost", format!("/bookings/{}", booking.id)),
         (true, None) if booking.series.is_some() => ("staff-series", "/admin/requests".to_owned()),
         (true, None) => ("staff-request", "/admin/requests".to_owned()),
         (true, Some(_)) => ("staff-change", "/admin/requests".to_owned()),

@@ -171,6 +171,9 @@ impl BookingEmail {
                 ("row-reason", texts.format("stop-reason", [("code", reason.name().into())]))
             }
             EmailDetail::Former(label, at) => ("row-former", format!("{label}, {}", in_zone(*at))),
+            EmailDetail::BookedFor(start) => {
+                ("row-booked-for", format!("{}, {}", texts.date(start.date), time(start.minute)))
+            }
             EmailDetail::ReplyByLink => ("row-note", texts.get("reply-by-link")),
             EmailDetail::Guest(text) => ("row-guest", text.as_str().to_owned()),
             EmailDetail::GuestNotEmailed => ("row-note", texts.get("guest-not-emailed")),
@@ -231,6 +234,10 @@ impl BookingEmail {
             _ if cause == Some(ChangeReason::HandedOver) => ("series-handed-over", ""),
             _ if cause == Some(ChangeReason::DatesReturned) => ("series-returned", ""),
             _ if cause == Some(ChangeReason::SeriesStopped) => ("series-stopped", ""),
+            Topic::Changed if cause == Some(ChangeReason::TimeZoneRules(None)) => ("time-kept", ""),
+            Topic::Changed if matches!(cause, Some(ChangeReason::TimeZoneRules(_))) => {
+                ("time-lost", "")
+            }
             Topic::Changed if is_closed && has_begun => ("unavailable", "-running"),
             Topic::Changed if is_closed => ("unavailable", ""),
             Topic::Changed if cause == Some(ChangeReason::Place) => ("changed", "-place"),

@@ -164,6 +164,16 @@ unavailable = Eine Änderung durch das Team betrifft diese Buchung. Sie ist nich
 note-out-of-service = Dieser Platz ist außer Betrieb.
 note-closed = Der Standort ist in dieser Zeit ganz oder teilweise geschlossen.
 changed-place = Der Platz dieser Buchung hat einen neuen Namen oder ist wieder nutzbar. Die Buchung gilt wie folgt:
+time-kept-subject = Ihr Kalender wird aktualisiert
+time-kept = Die gesetzliche Zeit in dieser Zeitzone hat sich geändert. Die Buchung behält ihre Ortszeit, und diese E-Mail korrigiert Ihren Kalender:
+time-lost-subject = Die Buchung hat eine andere Ortszeit
+time-lost = Die gesetzliche Zeit in dieser Zeitzone hat sich geändert, und die gebuchte Ortszeit ist nicht mehr frei. Bitte prüfen Sie die neue Zeit:
+row-booked-for = Gebucht für
+staff-time-lost-subject = Eine Buchung hat eine andere Ortszeit
+staff-time-lost-action = Buchung ansehen
+staff-time-lost = Die gesetzliche Zeit in dieser Zeitzone hat sich geändert, und eine Buchung von { $place } konnte ihre Ortszeit nicht behalten, weil diese nicht mehr frei ist. Sie gilt jetzt für { $when }. Bitte klären Sie, ob das der Person passt, die gebucht hat.
+
+    { $link }
 group-booked-subject = Gruppenbuchung bestätigt
 group-booked =
     Sie haben { $place } für andere gebucht: { $when }. Hier können Sie die Gruppe ansehen oder stornieren:

@@ -164,6 +164,16 @@ unavailable = Staff have made a change that affects this booking. It is not canc
 note-out-of-service = This place is out of service.
 note-closed = The space is closed for some or all of this time.
 changed-place = The place of this booking has a new name, or can be used again. The booking stands as follows:
+time-kept-subject = Your calendar is updated
+time-kept = The official time in this time zone has changed. The booking keeps its local time, and this email corrects your calendar:
+time-lost-subject = The booking has another local time
+time-lost = The official time in this time zone has changed, and the local time that was booked is no longer free. Please check the new time:
+row-booked-for = Booked for
+staff-time-lost-subject = A booking has another local time
+staff-time-lost-action = See the booking
+staff-time-lost = The official time in this time zone has changed, and a booking of { $place } could not keep its local time, which is no longer free. It now stands at { $when }. Please check that this suits the person who booked it.
+
+    { $link }
 group-booked-subject = Group booking confirmed
 group-booked =
     You have booked { $place } for others: { $when }. See or cancel the group here:

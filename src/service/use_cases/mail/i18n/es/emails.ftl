@@ -164,6 +164,16 @@ unavailable = El personal ha hecho un cambio que afecta a esta reserva. No está
 note-out-of-service = Este puesto está fuera de servicio.
 note-closed = El espacio está cerrado durante todo este tiempo o parte de él.
 changed-place = El puesto de esta reserva tiene otro nombre o vuelve a estar disponible. La reserva queda así:
+time-kept-subject = Su calendario se actualiza
+time-kept = La hora oficial de esta zona horaria ha cambiado. La reserva conserva su hora local y este correo corrige su calendario:
+time-lost-subject = La reserva tiene otra hora local
+time-lost = La hora oficial de esta zona horaria ha cambiado y la hora local reservada ya no está libre. Compruebe la nueva hora:
+row-booked-for = Reservado para
+staff-time-lost-subject = Una reserva tiene otra hora local
+staff-time-lost-action = Ver la reserva
+staff-time-lost = La hora oficial de esta zona horaria ha cambiado y una reserva de { $place } no ha podido conservar su hora local, que ya no está libre. Ahora queda así: { $when }. Compruebe que le viene bien a quien la reservó.
+
+    { $link }
 group-booked-subject = Reserva de grupo confirmada
 group-booked =
     Ha reservado { $place } para otras personas: { $when }. Aquí puede ver o cancelar el grupo:

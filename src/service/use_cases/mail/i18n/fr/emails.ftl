@@ -167,6 +167,16 @@ unavailable = L’équipe a fait une modification qui touche cette réservation.
 note-out-of-service = Cette place est hors service.
 note-closed = L’espace est fermé pendant tout ou partie de cette période.
 changed-place = La place de cette réservation a un nouveau nom, ou est de nouveau utilisable. La réservation est la suivante :
+time-kept-subject = Votre calendrier est mis à jour
+time-kept = L’heure légale de ce fuseau horaire a changé. La réservation garde son heure locale, et cet e-mail corrige votre calendrier :
+time-lost-subject = La réservation a une autre heure locale
+time-lost = L’heure légale de ce fuseau horaire a changé, et l’heure locale réservée n’est plus libre. Veuillez vérifier la nouvelle heure :
+row-booked-for = Réservé pour
+staff-time-lost-subject = Une réservation a une autre heure locale
+staff-time-lost-action = Voir la réservation
+staff-time-lost = L’heure légale de ce fuseau horaire a changé, et une réservation de { $place } n’a pas pu garder son heure locale, qui n’est plus libre. Elle a maintenant lieu le { $when }. Veuillez vérifier que cela convient à la personne qui a réservé.
+
+    { $link }
 group-booked-subject = Réservation de groupe confirmée
 group-booked =
     Vous avez réservé { $place } pour d’autres : { $when }. Consultez ou annulez le groupe ici :
