@@ -8,6 +8,7 @@ use std::time::Duration;
 use mesto_raft::{Node, ProblemKind, Severity};
 use mesto_service::shared::clock::{Clock as _, SystemClock};
 use mesto_service::shared::replica::{FORMATS, VERSION};
+use mesto_service::shared::schedule::TIME_ZONE_DATA;
 use mesto_storage::{Engine, SYNC_BOUNDS_US, SyncTimes};
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric, MetricEncoder, NoLabelSet};
@@ -61,6 +62,7 @@ impl NodeMetrics {
             ("lowest_format", &lowest),
             ("highest_format", &highest),
             ("opt_level", OPT_LEVEL),
+            ("time_zone_data", TIME_ZONE_DATA),
         ];
         family.encode_family(&labels)?.encode_gauge(&1_i64)?;
 

@@ -18,6 +18,7 @@ use mesto_api::server::Tls;
 use mesto_raft::gate;
 use mesto_service::Service;
 use mesto_service::shared::replica::VERSION;
+use mesto_service::shared::schedule::TIME_ZONE_DATA;
 use mesto_service::shared::ticks;
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
@@ -169,6 +170,7 @@ fn announce_serving(local: &LocalNode) {
     tracing::info!(
         node = local.settings.id,
         version = VERSION,
+        time_zone_data = TIME_ZONE_DATA,
         format = local.node.format(),
         http = %local.settings.http,
         peer = %local.settings.peer,

@@ -99,7 +99,8 @@ pub(crate) use sso_lifetime::session_limit;
 pub(crate) use stored_keys::stored_key;
 pub use stored_keys::stored_keys;
 pub use waitlist::{
-    WaitlistPosition, outdated_lists, outdated_waits, wait, waiting, waits_of_space, waits_of_user,
+    WaitlistPosition, outdated_lists, outdated_waits, wait, wait_record, waiting, waits_of_space,
+    waits_of_user,
 };
 pub use webhooks::{webhook, webhooks, webhooks_page};
 
@@ -115,7 +116,7 @@ pub use crate::store::keys::acme::{
 pub use crate::store::keys::block_timetable::Blocked;
 pub use crate::store::keys::cluster_config::{get as cluster_config, secret as config_secret};
 pub use crate::store::keys::image_chunk::bytes as image_bytes;
-pub use crate::store::keys::pending_work::recounts;
+pub use crate::store::keys::pending_work::{recount, recounts};
 pub use crate::store::keys::user_timetable::Stay;
 pub use crate::store::lookups::{
     attendees, booking, dates_of, dates_with, events_of_entry, failed_email, has_opted_out,

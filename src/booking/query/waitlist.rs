@@ -38,6 +38,12 @@ pub fn waits_of_space(
     list.into_iter().map(|(id, listed)| (id, listed.interval))
 }
 
+/// An entry as it is stored, without its position and details.
+#[must_use]
+pub fn wait_record(store: &dyn Store, id: WaitId) -> Option<Wait> {
+    keys::WAIT.get(store, id)
+}
+
 #[must_use]
 pub fn wait(store: &dyn Store, id: WaitId, reader: Actor) -> Option<WaitlistPosition> {
     waiting(store, keys::WAIT.get(store, id)?, reader)

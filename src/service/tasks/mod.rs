@@ -5,6 +5,7 @@
 pub mod mail;
 pub(crate) mod series;
 mod series_retries;
+mod shifts;
 pub mod timers;
 mod waitlists;
 pub mod webhooks;

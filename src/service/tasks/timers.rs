@@ -15,13 +15,14 @@ use crate::shared::ticks::tick;
 use crate::shared::{Context, ReadView, Write, boxed};
 use crate::use_cases::Service;
 
-/// Every so many polls, a node learns what the others have set aside.
+/// Every so many polls, a node reads the others' reports.
 const LEARN_EVERY_POLLS: u64 = 8;
 
 impl Service {
     /// Runs the timer loop until the future is dropped.
     #[boxed]
     pub async fn run_timers(self: Arc<Self>) {
+        let mut searched = None;
         for poll in (0..LEARN_EVERY_POLLS).cycle() {
             tick(Duration::from_millis(TIMER_POLL_MS)).await;
             if poll == 0 {
@@ -32,6 +33,9 @@ impl Service {
                 self.fire_due_timers().await;
                 self.resolve_waitlists().await;
                 self.recount_bookings().await;
+                if poll == 0 {
+                    self.follow_time_zone_data(&mut searched).await;
+                }
                 self.review_bookings().await;
                 self.roll_series().await;
                 self.continue_statements().await;

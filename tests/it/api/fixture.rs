@@ -255,6 +255,21 @@ impl Fixture {
         state
     }
 
+    /// Gives a time zone the rules of another whose name is as long, as new time-zone data would:
+    /// the name changes in the store, and no command knows of it.
+    pub(crate) fn replace_time_zone(&self, old: &str, new: &str) {
+        self.replica.edit(|store| {
+            let all = store.scan(&[], &[u8::MAX], mesto_booking::Order::Ascending, usize::MAX);
+            for (key, mut value) in all {
+                let found = value.windows(old.len()).position(|bytes| bytes == old.as_bytes());
+                if let Some(start) = found {
+                    value[start..start + old.len()].copy_from_slice(new.as_bytes());
+                    store.put(&key, value);
+                }
+            }
+        });
+    }
+
     /// Looks at the state.
     pub(crate) fn look<T>(&self, look: impl FnOnce(&dyn Store) -> T) -> T {
         let mut look = Some(look);

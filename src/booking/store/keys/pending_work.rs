@@ -107,7 +107,8 @@ pub(crate) fn stale(store: &dyn Store, limit: usize) -> Vec<SpaceId> {
     pairs.iter().map(|(key, _)| space(key)).collect()
 }
 
-pub(crate) fn recount(store: &dyn Store, space: SpaceId) -> Option<RecountProgress> {
+/// How far the recount of a space has come, if one is unfinished.
+pub fn recount(store: &dyn Store, space: SpaceId) -> Option<RecountProgress> {
     super::get(store, &key(RECOUNT, space.number()))
 }
 

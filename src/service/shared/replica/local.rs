@@ -140,6 +140,15 @@ impl LocalReplica {
         *self.format.lock() = format;
     }
 
+    /// Changes the state in a way that no command can, under a log index of its own.
+    pub fn edit(&self, edit: impl FnOnce(&mut dyn StoreMut)) {
+        let mut state = self.state.write();
+        state.index += 1;
+        state.map.index = state.index;
+        edit(&mut state.map);
+        self.applied.send_replace(state.index);
+    }
+
     /// A digest of all keys and values: equal digests mean equal states.
     #[must_use]
     pub fn digest(&self) -> String {

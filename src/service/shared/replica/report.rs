@@ -40,6 +40,8 @@ pub struct NodeReport {
     /// The items of background work that are set aside, and when each failed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub set_aside: BTreeMap<String, u64>,
+    /// The version of its time-zone data.
+    pub time_zone_data: String,
 }
 
 /// The route of an email under a node's own settings.

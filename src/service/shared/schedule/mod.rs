@@ -31,7 +31,7 @@ use mesto_booking::{Instant, Interval, Placement};
 use self::time_zone::{from_civil, minute_of_day, to_civil};
 pub use self::{
     slots::Slot,
-    time_zone::{at_clock, known_zone},
+    time_zone::{TIME_ZONE_DATA, at_clock, known_zone},
 };
 use crate::shared::Failure;
 

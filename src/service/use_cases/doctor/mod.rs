@@ -17,6 +17,7 @@ pub use members::{OBSERVED_KINDS, is_sound};
 
 use crate::shared::replica::ClusterView;
 use crate::shared::replica::report::{BackupReport, MailRoute, NodeReport};
+use crate::shared::schedule::TIME_ZONE_DATA;
 use crate::shared::{Admin, Indexed};
 use crate::use_cases::Service;
 use crate::use_cases::mail::outage_advice;
@@ -122,6 +123,7 @@ impl Service {
         let problems = problems.map(|problem| (problem.kind.to_owned(), problem.message.clone()));
         report.problems.extend(problems);
         report.set_aside = self.failed_items.report(self.now_ms());
+        TIME_ZONE_DATA.clone_into(&mut report.time_zone_data);
 
         let outage = self.read_local(|state| {
             let status = self.mail_status(state);

@@ -23,6 +23,7 @@ mod series_dates;
 mod series_emails;
 mod series_of_its_own;
 mod series_rights;
+mod time_zone_rules;
 mod undo;
 mod waiting_changes;
 mod waitlist;
