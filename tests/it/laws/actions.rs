@@ -4,8 +4,8 @@ use futures_util::future::LocalBoxFuture;
 
 use super::{
     Checked, administration, bookings, changes, dates, devices, emails, exceptions, files,
-    front_desk, invitations, managers, meetings, memberships, offers, page_offers, rights, totals,
-    undo, webhooks, world::World,
+    front_desk, invitations, managers, meetings, memberships, offers, page_offers, rights,
+    time_zone_rules, totals, undo, webhooks, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -99,4 +99,5 @@ pub(super) const LAST_ACTIONS: &[(u64, Action)] = actions![
     // The law of emails takes a series' user for the host of all its dates, so this comes after it.
     1 meetings::hand_over_series,
     1 rights::try_credentials,
+    1 time_zone_rules::change_rules,
 ];

@@ -31,6 +31,7 @@ mod passwords;
 mod private_text;
 mod rights;
 mod terms;
+mod time_zone_rules;
 mod totals;
 mod undo;
 mod uses;

@@ -2,7 +2,7 @@
 //! count on the one before.
 
 use mesto_booking::{
-    Actor, Command, Instant, Interval,
+    Actor, Command, Instant, Interval, Placement,
     values::{format::Since, instant::HOUR_MS},
 };
 use serde_json::{Value, json};
@@ -11,6 +11,7 @@ use super::identity::text;
 use super::placement::{number, placement_in_utc};
 use super::{Client, FIRST_SLOT, instant, view};
 use crate::http::Request;
+use crate::machine::routes;
 
 /// The first slot of the day after the one that clients fight for.
 pub(super) const SLOT: u64 = FIRST_SLOT + 24;
@@ -202,6 +203,32 @@ impl Client {
         .await?;
         self.switch();
         self.order(change(json!({"time_zone": "Asia/Tokyo"}))).await.map(drop)
+    }
+
+    /// A node with older time-zone data has placed three bookings an hour early. One is in the way
+    /// of the next, and a booking by the present data has the time of the third.
+    pub(super) async fn keep_local_times(&mut self) -> Option<()> {
+        let Annex { path, desks, .. } = self.annex().await?;
+        let (_, token) = self.somebody("early").await?;
+        let me = self.body_of(call("GET", "me").token(&token)).await?;
+        let space = self.order(Request::new("PATCH", &path).body(json!({"name": "Annex"}))).await?;
+
+        let place = |slot: u64| {
+            let starts = Instant::from_ms(slot * HOUR_MS);
+            placement_in_utc(&space.body, Interval::new(starts, starts.plus_ms(HOUR_MS)).ok()?)
+        };
+        for (slot, meant) in [(6, 6), (1, 2), (2, 3), (5, 6)] {
+            let local = place(SLOT + meant)?.local;
+            self.propose(Command::CreateBooking {
+                for_user: Some(text(&me, "id").parse().ok()?),
+                desk: desks[0].parse().ok()?,
+                placement: Placement { local, ..place(SLOT + slot)? },
+            })
+            .await?;
+        }
+
+        self.switch();
+        self.order(Request::new("POST", routes::SHIFT)).await.map(drop)
     }
 
     /// The owner of an assigned desk releases it and takes it back. Then the desk is switched off.

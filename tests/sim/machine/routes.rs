@@ -39,6 +39,8 @@ pub(crate) const PRESS: &str = "/simulation/press";
 pub(crate) const ACCEPT: &str = "/simulation/accept";
 /// Returns the token that was emailed to the last attendee of the booking whose id is the body.
 pub(crate) const LINK: &str = "/simulation/link";
+/// Searches for bookings that have lost their local times, as a new leader does.
+pub(crate) const SHIFT: &str = "/simulation/shift";
 
 /// Passes the body to the node's receiver of newcomers, which they would reach over TLS.
 pub(crate) const JOIN: &str = "/simulation/join";
@@ -55,6 +57,7 @@ pub(super) fn router(service: Arc<Service>, node: &Node) -> Router {
         .route(PRESS, post(press))
         .route(ACCEPT, post(accept))
         .route(LINK, post(link))
+        .route(SHIFT, post(shift))
         .with_state(service)
         .route(JOIN, post(join).with_state(newcomers))
 }
@@ -83,6 +86,15 @@ async fn put_acme_record(State(service): State<Arc<Service>>, record: Bytes) -> 
     let record = codec::decode(&record).expect("a client sends a record");
     let stored = service.put_acme_record(record).await;
     stored.map_or_else(|failure| failed(&failure), |()| done(Value::Null))
+}
+
+async fn shift(State(service): State<Arc<Service>>) -> Answer {
+    // The search reads locally, and this node may lag.
+    let searched = async {
+        service.read(Viewer::System, Consistency::Linearizable, |_| ()).await?;
+        service.keep_local_times().await
+    };
+    searched.await.map_or_else(|failure| failed(&failure), |count| done(count.into()))
 }
 
 async fn sign_in(State(service): State<Arc<Service>>, Json(started): Json<Started>) -> Answer {
