@@ -24,6 +24,7 @@ const MAX_P99: Duration = Duration::from_millis(200);
 const MAX_RETRY_PERCENT: f64 = 1.0;
 /// Longer than the pause between two passes over all refused dates.
 const RETRY_SECONDS: u32 = 110;
+const SETTLE_SECONDS: u32 = 20;
 const ROOMS: usize = 100;
 const HOURS: usize = 20;
 const ATTENDEES: usize = 5;
@@ -98,6 +99,18 @@ async fn leader_percent(cluster: &Cluster, seconds: u32) -> f64 {
     100.0 * used_seconds / start.elapsed().as_secs_f64()
 }
 
+/// As [`leader_percent`], once the work that follows many writes is done.
+async fn settled_percent(cluster: &Cluster) -> f64 {
+    let mut lowest = leader_percent(cluster, SETTLE_SECONDS).await;
+    loop {
+        let next = leader_percent(cluster, SETTLE_SECONDS).await;
+        if next > lowest - MAX_RETRY_PERCENT / 4.0 {
+            return lowest.min(next);
+        }
+        lowest = next;
+    }
+}
+
 /// Lets every series have a refused date.
 async fn refuse(cluster: &Cluster, series: &[(String, String)], date: Date) {
     let closed = json!({"rules": {"days_ahead": 3}, "closures": [{"date": date.to_string()}]});
@@ -122,8 +135,9 @@ async fn main() {
     cells.sort_by_key(|cell| cell.starts_at.clone());
     cells.dedup_by_key(|cell| cell.starts_at.clone());
 
-    let usual_percent = leader_percent(cluster, RETRY_SECONDS / 2).await;
+    let usual_percent = settled_percent(cluster).await;
     refuse(cluster, &series, first + 1.day()).await;
+    settled_percent(cluster).await;
     let retry_percent = leader_percent(cluster, RETRY_SECONDS).await - usual_percent;
     println!(
         "retrying takes {retry_percent:.2} % of a core, beside the usual {usual_percent:.2} %"
@@ -154,6 +168,7 @@ async fn main() {
     let p99 = latencies[count * 99 / 100];
     println!("{count} bookings meanwhile, median {:.1?}, p99 {p99:.1?}", latencies[count / 2]);
     assert!(p99 < MAX_P99, "the member's p99 is {p99:.1?}");
+    assert!(retry_percent > -MAX_RETRY_PERCENT / 2.0, "the usual share was measured too high");
     assert!(retry_percent < MAX_RETRY_PERCENT, "retrying takes {retry_percent:.2} % of a core");
 
     let all_there = all_booked_until(cluster, &series, first + 2.days());
