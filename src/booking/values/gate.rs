@@ -338,3 +338,5 @@ pub const TELLS_OF_MOSTLY_FREE_DESKS: Gate = Gate(11);
 /// Whether bookings and waitlist entries [keep their local times](crate::model::bookings::shift)
 /// when the rules of their time zone change.
 pub const KEEPS_LOCAL_TIMES: Gate = Gate(11);
+/// Whether a new description can be saved without an email to the attendees.
+pub const SAVES_AGENDAS_SILENTLY: Gate = Gate(11);

@@ -100,6 +100,9 @@ pub struct BookingChange {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 1500)]
     pub description: Option<Option<String>>,
+    /// With `false`, the attendees get no email about the new description. Any other change is still sent.
+    #[serde(default)]
+    pub send_description: Option<bool>,
     /// All answers from now on.
     #[serde(default)]
     #[schema(value_type = Option<Object>)]
@@ -375,7 +378,8 @@ impl BookingChange {
         };
 
         let attendees = self.attendees.as_deref().map(parse_attendees).transpose()?;
-        Ok(DetailsEdit { title, answers: self.answers.clone(), description, attendees })
+        let is_silent = description.is_some() && self.send_description == Some(false);
+        Ok(DetailsEdit { title, answers: self.answers.clone(), description, is_silent, attendees })
     }
 
     /// Whether the request names nothing to change.

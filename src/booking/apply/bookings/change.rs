@@ -54,6 +54,8 @@ pub(in crate::apply) struct Details {
     pub(in crate::apply) attendees: Option<Vec<Person>>,
     /// `Some(None)` removes the description.
     pub(in crate::apply) description: Option<Option<Description>>,
+    /// Whether a new description is kept from the attendees' inboxes.
+    pub(in crate::apply) is_silent: bool,
 }
 
 /// A booking's details as they are stored. They are compared to tell whether an edit changed any.
@@ -127,7 +129,11 @@ impl Applier<'_> {
         let description = patch.details.as_ref().and_then(|details| details.description.clone());
         let has_new_text = self.set_title_and_description(&mut booking, patch.title, description);
         if has_new_text && !has_moved {
-            self.email_new_text(&booking);
+            // A new title has raised the version, and is in everybody's calendar.
+            let is_silent = patch.details.as_ref().is_some_and(|details| details.is_silent);
+            if !is_silent || booking.version != old.version {
+                self.email_new_text(&booking);
+            }
             if !self.is_own_agenda(&old, &booking) {
                 self.email_own_text(&booking);
             }

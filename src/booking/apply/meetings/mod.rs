@@ -39,6 +39,7 @@ impl Applier<'_> {
                         answers: change.answers,
                         attendees: change.attendees,
                         description: change.description.into_inner(),
+                        is_silent: change.is_silent.is_some(),
                     }),
                 };
                 self.change_booking(booking, patch)

@@ -13,7 +13,7 @@ use crate::model::bookings::info::Guest;
 use crate::model::bookings::placement::{MoveTo, Placement};
 use crate::model::settings::Language;
 use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
+use crate::values::format::{Added, AddedFlag, Since};
 use crate::values::ids::{BookingId, DeskId, DeviceId, SeriesId, SpaceId, UserId, VisitorId};
 use crate::values::instant::Instant;
 use crate::values::secret::TokenHash;
@@ -169,4 +169,6 @@ pub struct DetailsChange {
     /// The whole list from now on.
     pub attendees: Option<Vec<Person>>,
     pub description: Added<9, Option<Description>>,
+    /// Set if the attendees are not to be emailed about the new description.
+    pub is_silent: AddedFlag<11>,
 }

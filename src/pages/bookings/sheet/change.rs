@@ -2,8 +2,10 @@
 //! the buttons of a running booking, and a desk's code.
 
 use axum::{body::Body, http::Response};
+use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{parse_description, parse_title};
 use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::values::gate;
 use mesto_booking::values::ids::DeskId;
 use mesto_service::shared::shown_booking::ShownBooking;
 use mesto_service::use_cases::bookings::booking::{DetailsEdit, Move, NewBooking};
@@ -20,6 +22,7 @@ use crate::{
     meetings::{details::Asked, people_list::PeopleList, questions},
     shared::{
         calls::{with_retries, with_timed_retries},
+        field::Field,
         layout::redirect,
         links,
         notice::Notice,
@@ -28,8 +31,23 @@ use crate::{
 
 /// The field of a move by dragging, which is answered on the calendar.
 pub(super) const DRAGGED: &str = "dragged";
+/// The box by which a new agenda is saved without an email.
+const SILENT: &str = "silent";
 
 impl Sheet<'_> {
+    /// The choice to spare the attendees of one booking an email about its agenda.
+    pub(super) fn silent_box(&self) -> Markup {
+        let has_attendees =
+            self.old.as_ref().is_some_and(|old| !old.shown.details.attendees.is_empty());
+        let is_offered = has_attendees
+            && self.changed_series().is_none()
+            && self.ctx.service().is_enabled(gate::SAVES_AGENDAS_SILENTLY);
+
+        let label = self.ctx.locale.t("sheet-silent-agenda");
+        let field = Field::checkbox(SILENT, label, self.form.optional(SILENT).is_some());
+        html! { @if is_offered { (field.show(self.ctx, None)) } }
+    }
+
     /// The details in which the form differs from the booking. One that the form has no field for
     /// stays.
     pub(super) async fn edit(
@@ -49,6 +67,7 @@ impl Sheet<'_> {
         if form.has("description") {
             let description = parse_description(form.optional("description").as_deref())?;
             edit.description = (description != old.description).then_some(description);
+            edit.is_silent = edit.description.is_some() && form.optional(SILENT).is_some();
         }
 
         if PeopleList::is_in(form) {

@@ -311,7 +311,10 @@ impl Sheet<'_> {
                 }
                 div.stack {
                     @if !is_room { (self.title_field(shown)) }
-                    @if has_agenda { (agenda.show(ctx, shown.problem())) }
+                    @if has_agenda {
+                        (agenda.show(ctx, shown.problem()))
+                        (self.silent_box())
+                    }
                 }
             }
         };

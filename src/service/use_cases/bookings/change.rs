@@ -59,6 +59,8 @@ pub struct DetailsEdit {
     pub attendees: Option<Vec<Person>>,
     /// `Some(None)` removes the description.
     pub description: Option<Option<Description>>,
+    /// Whether the attendees get no email about the new description.
+    pub is_silent: bool,
 }
 
 /// A request to change a booking.
@@ -194,6 +196,7 @@ impl ChangeRequest<'_> {
                 answers,
                 attendees: self.edit.attendees.clone(),
                 description: Added(self.edit.description.clone()),
+                is_silent: Added(self.edit.is_silent.then_some(())),
             },
         };
         Ok(stored_command::change(draft))

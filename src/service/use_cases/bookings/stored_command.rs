@@ -87,7 +87,13 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
     // The patterns name every field, so that an older command cannot silently drop a new one.
     match (details, to) {
         (
-            DetailsChange { title: None, answers: None, attendees: None, description: Added(None) },
+            DetailsChange {
+                title: None,
+                answers: None,
+                attendees: None,
+                description: Added(None),
+                is_silent: Added(None),
+            },
             Some(MoveTo { desk, placement, placed_from }),
         ) => Command::MoveBooking {
             booking,
@@ -102,6 +108,7 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
                 answers: None,
                 attendees: None,
                 description: Added(None),
+                is_silent: Added(None),
             },
             to,
         ) => Command::SetTitle { since: Since, booking, title, expected_version, to },

@@ -38,6 +38,25 @@ async fn a_year_of_meetings_that_end_early_is_one_email_for_each_person() {
 }
 
 #[tokio::test]
+async fn an_agenda_is_not_sent_if_the_organiser_says_so_but_a_title_is() {
+    let club = club().await;
+    let series = club.weekly("2026-03-17", json!({"attendees": people(&["m1"])})).await;
+    let date = path(&series["bookings"][0], "");
+    let mut inbox = Vec::new();
+    club.deliver(&mut inbox).await;
+
+    let agenda = json!({"description": "Budget", "send_description": false});
+    let changed = succeeded(club.call("anna", patch(&date).json(&agenda)).await);
+    assert_eq!(changed["description"], "Budget");
+    assert_eq!(club.deliver(&mut inbox).await, 0);
+
+    let both = json!({"title": "Review", "description": "Plans", "send_description": false});
+    succeeded(club.call("anna", patch(&date).json(&both)).await);
+    club.deliver(&mut inbox).await;
+    assert!(to(&inbox, "m1").iter().any(|sent| sent.subject.contains("Review")));
+}
+
+#[tokio::test]
 async fn an_agenda_is_one_email_and_stays_out_of_the_other_dates() {
     let club = club().await;
     let body = json!({"description": "As usual", "attendees": people(&["m1"])});

@@ -149,6 +149,7 @@ impl Applier<'_> {
                 answers: Some(text.answers.clone()),
                 attendees: Some(details.attendees.clone()),
                 description: Some(text.description.clone()),
+                is_silent: false,
             }),
         };
         self.change_booking(id, patch)?;

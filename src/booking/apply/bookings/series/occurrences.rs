@@ -128,6 +128,7 @@ impl Applier<'_> {
             answers: answers.cloned(),
             attendees: self.attendees_after(change, id),
             description: change.description.cloned(),
+            is_silent: false,
         };
         let has_details =
             answers.is_some() || details.attendees.is_some() || details.description.is_some();

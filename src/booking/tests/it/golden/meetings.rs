@@ -71,7 +71,7 @@ fn meetings_keep_their_bytes() {
         title: Some(None),
         answers: Some(answers.clone()),
         attendees: Some(vec![person.clone()]),
-        description: Default::default(),
+        ..DetailsChange::default()
     };
     let commands = [
         MeetingCommand::Approve { booking, expected_version },

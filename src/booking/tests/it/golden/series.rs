@@ -10,6 +10,7 @@ use mesto_booking::model::bookings::series::{
 use mesto_booking::model::bookings::shift::Shift;
 use mesto_booking::model::ledger::{EventKind, WaitNews};
 use mesto_booking::model::mail::Topic;
+use mesto_booking::model::meetings::DetailsChange;
 use mesto_booking::model::meetings::invitation::LinkAction;
 use mesto_booking::model::refusal::Refusal;
 use mesto_booking::values::calendar::LocalDate;
@@ -143,6 +144,8 @@ fn obstacles_and_retries_keep_their_bytes() {
         is_silent: false,
     };
     golden.pin("shift_bookings", Command::ShiftBookings { since: Since, shifts: vec![shift] });
+    let silent = DetailsChange { is_silent: Added(Some(())), ..DetailsChange::default() };
+    golden.pin("silent_details", silent);
     let lost = Some(placement.local);
     golden.pin("new_rules", EventKind::TimeZoneRulesChanged { since: Since, booking, lost });
 

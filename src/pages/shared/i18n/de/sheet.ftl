@@ -63,6 +63,7 @@ sheet-title-change = Buchung ändern
 sheet-add-title = Titel hinzufügen
 sheet-add-agenda = Agenda oder Videolink hinzufügen
 sheet-agenda = Agenda oder Videolink
+sheet-silent-agenda = Neue Agenda nicht per E-Mail senden
 sheet-second-time = { $time } (zum zweiten Mal)
 sheet-date-range = Wählen Sie ein Datum von { $first } bis { $last }.
 sheet-local-time = Ortszeit { $city }

@@ -63,6 +63,7 @@ sheet-title-change = Change booking
 sheet-add-title = Add a title
 sheet-add-agenda = Add an agenda or video link
 sheet-agenda = Agenda or video link
+sheet-silent-agenda = Don’t email the new agenda
 sheet-second-time = { $time } (the second time)
 sheet-date-range = Choose a date from { $first } to { $last }.
 sheet-local-time = { $city } time

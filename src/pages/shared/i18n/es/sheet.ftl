@@ -63,6 +63,7 @@ sheet-title-change = Cambiar la reserva
 sheet-add-title = Añadir un título
 sheet-add-agenda = Añadir orden del día o enlace de vídeo
 sheet-agenda = Orden del día o enlace de vídeo
+sheet-silent-agenda = No enviar el nuevo orden del día por correo
 sheet-second-time = { $time } (la segunda vez)
 sheet-date-range = Elija una fecha entre el { $first } y el { $last }.
 sheet-local-time = hora de { $city }

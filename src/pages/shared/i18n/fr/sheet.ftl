@@ -63,6 +63,7 @@ sheet-title-change = Modifier la réservation
 sheet-add-title = Ajouter un titre
 sheet-add-agenda = Ajouter un ordre du jour ou un lien vidéo
 sheet-agenda = Ordre du jour ou lien vidéo
+sheet-silent-agenda = Ne pas envoyer le nouvel ordre du jour par e-mail
 sheet-second-time = { $time } (la seconde fois)
 sheet-date-range = Choisissez une date entre le { $first } et le { $last }.
 sheet-local-time = heure de { $city }

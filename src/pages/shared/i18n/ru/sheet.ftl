@@ -63,6 +63,7 @@ sheet-title-change = Изменить бронь
 sheet-add-title = Добавить название
 sheet-add-agenda = Добавить повестку или ссылку на звонок
 sheet-agenda = Повестка или ссылка на звонок
+sheet-silent-agenda = Не рассылать новую повестку
 sheet-second-time = { $time } (второй раз)
 sheet-date-range = Выберите дату в пределах: { $first } – { $last }.
 sheet-local-time = местное время ({ $city })
