@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::tz::TimeZone;
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::query;
@@ -29,13 +30,14 @@ pub(super) async fn change_rules(world: &mut World) -> Checked {
 
     let lost = lost_since(world, index);
     let after = world.bookings();
+    let new_rules = TimeZone::get(zone).expect("a time zone");
     let can_shift = |booking: &&Booking| {
         let is_far_enough = booking.interval.starts() > world.now().plus_ms(HOUR_MS);
         booking.space == space.id && booking.is_active() && is_far_enough
     };
     for old in before.iter().filter(can_shift) {
         let new = after.iter().find(|new| new.id == old.id).expect("it stays");
-        let clock = timestamp(new.interval.starts()).to_zoned_datetime(world.time_zone());
+        let clock = timestamp(new.interval.starts()).to_zoned_datetime(new_rules.clone());
         let minute = i32::from(clock.hour()) * 60 + i32::from(clock.minute());
         let keeps_time = minute == i32::from(old.local.minute);
 
