@@ -257,6 +257,7 @@ pub(crate) fn create(space: SpaceId, desk: DeskId, interval: Interval) -> Comman
         interval,
         grid: Ok(Grid { slots: 1 }),
         bookable_from: Instant::EPOCH,
+        overrides_rules: Added(None),
         week,
         local: local(interval),
     };

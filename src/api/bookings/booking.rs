@@ -76,6 +76,7 @@ pub(crate) async fn create(
     let details = NewDetails {
         info: request.info()?,
         exception: request.exception(),
+        overrides_rules: request.override_rules,
         answers: request.answers,
     };
 

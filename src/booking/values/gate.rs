@@ -340,3 +340,5 @@ pub const TELLS_OF_MOSTLY_FREE_DESKS: Gate = Gate(11);
 pub const KEEPS_LOCAL_TIMES: Gate = Gate(11);
 /// Whether a new description can be saved without an email to the attendees.
 pub const SAVES_AGENDAS_SILENTLY: Gate = Gate(11);
+/// Whether staff can [override](crate::model::bookings::overrides) rules for a booking.
+pub const OVERRIDES_RULES: Gate = Gate(11);

@@ -9,8 +9,8 @@ use mesto_service::use_cases::spaces::day::{Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::{
-    actions, is_anothers, late_check_in, picture, running, series, sheet, status_label, terms,
-    title, unavailable_id, undo, waitlist, whose,
+    actions, is_anothers, late_check_in, overrides, picture, running, series, sheet, status_label,
+    terms, title, unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -233,6 +233,10 @@ impl BookingView<'_> {
                         }
                     }
                 }
+            }
+
+            @if let Some(text) = overrides::sentence(locale, "override-done", booking.overrides()) {
+                p.fine { (text) }
             }
 
             (running::check_in(ctx, placed, day.now))

@@ -9,6 +9,7 @@ pub(crate) mod groups;
 pub(crate) mod late_check_in;
 mod list;
 mod messages;
+pub(crate) mod overrides;
 mod picture;
 pub(crate) mod running;
 pub(crate) mod series;

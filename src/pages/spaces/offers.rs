@@ -137,6 +137,7 @@ async fn dry_run(
         moving: view.params.moving,
         desk: Some(desk.id),
         spans: vec![(time.starts(), Some(time.ends()))],
+        overrides_rules: false,
     };
     let Ok(checked) = ctx.service().check(&ctx.context, caller, Consistency::LOCAL, &wanted).await
     else {

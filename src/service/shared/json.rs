@@ -6,6 +6,8 @@ use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::removal::RemovalTarget;
+use mesto_booking::model::statements::Exception;
+use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::ids::{BookingId, DeskId, WaitId};
 use mesto_booking::values::text::TimeZoneName;
@@ -53,6 +55,10 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             let block = block.to_string();
             let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
             json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
+        }
+        EventKind::Exception { booking, what: Exception::RulesOverridden(_, overrides) } => {
+            let rules: Vec<_> = overrides.rules().map(Rule::name).collect();
+            json!({"booking": booking.to_string(), "rules": rules})
         }
         EventKind::GuestEmailDue { booking, .. }
         | EventKind::TitleChanged { booking }

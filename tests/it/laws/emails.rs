@@ -260,7 +260,8 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
     };
     let desk = world.app.look(|store| query::desk(store, booking.desk)).expect("a desk");
     let space = world.app.look(|store| query::space_at_desk(store, &desk)).expect("a space");
-    let is_open = Schedule::of(&space).expect("a time zone").is_open_throughout(booking.interval);
+    let schedule = Schedule::of(&space).expect("a time zone");
+    let is_open = schedule.is_open_despite(booking.overrides(), booking.interval);
     let notes = [
         ("a desk out of service", "is out of service", !desk.active),
         ("a closed time", "space is closed", desk.active && !is_open),

@@ -2,6 +2,7 @@
 
 use mesto_booking::model::bookings::placement::Grid;
 use mesto_booking::values::calendar::{LocalDate, LocalStart};
+use mesto_booking::values::format::Added;
 use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
 use mesto_booking::{Instant, Interval, Placement};
 use serde_json::Value;
@@ -17,6 +18,7 @@ pub(super) fn placement_in_utc(space: &Value, interval: Interval) -> Option<Plac
         interval,
         grid: Ok(Grid { slots: u16::try_from(interval.length_ms() / HOUR_MS).ok()? }),
         bookable_from: Instant::EPOCH,
+        overrides_rules: Added(None),
         week: interval,
         local: LocalStart {
             date: LocalDate::new(1970, 1, 1).ok()?.plus_days(starts.day().number())?,

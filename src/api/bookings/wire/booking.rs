@@ -25,6 +25,7 @@ use crate::{
 
 /// A booking to be made.
 #[derive(Debug, Default, Deserialize, ToSchema)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a field of the API")]
 #[serde(deny_unknown_fields)]
 pub struct BookingRequest {
     /// The desk's id.
@@ -70,6 +71,9 @@ pub struct BookingRequest {
     /// For staff: records a visit that has begun or is over. It is charged as with `allow_overage`, and no limit on booking applies.
     #[serde(default)]
     pub record_visit: bool,
+    /// For staff: books despite opening hours, closures, notice, window, length, buffer and quotas.
+    #[serde(default)]
+    pub override_rules: bool,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -111,6 +115,9 @@ pub struct BookingChange {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Option<Vec<AttendeeRequest>>,
+    /// For staff: moves it despite opening hours, closures, notice, window, length, buffer and quotas.
+    #[serde(default)]
+    pub override_rules: bool,
 }
 
 /// A booking.
@@ -203,6 +210,8 @@ pub struct BookingBody {
     /// The weight of its hours in a charge, in percent; left out if it is 100.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub charge_percent: Option<u16>,
+    /// Whether staff have overridden a rule to give it its place.
+    pub rules_overridden: bool,
     /// Whether staff have waived it. Time that is added afterwards is charged.
     pub waived: bool,
     /// Their reason, for its user and for staff; left out without one.
@@ -346,6 +355,7 @@ impl BookingChange {
                 starts_at: starts_at?,
                 ends_at: ends_at?,
                 expected_version,
+                overrides_rules: self.override_rules,
             })
         })
     }
@@ -464,6 +474,7 @@ impl BookingBody {
             approved_as,
             approved_answers: details.approved_answers.as_deref().map(answers_by_key),
             unavailable: booking.unavailable.map(|reason| reason.name().to_owned()),
+            rules_overridden: !booking.overrides().is_empty(),
             waived: booking.is_waived(),
             waiver_reason: details.waiver_reason.as_ref().map(ToString::to_string),
             answers: answers_by_key(&details.answers),

@@ -38,6 +38,9 @@ pub struct CheckRequest {
     /// Whether a new one would be for a guest of that user.
     #[serde(default)]
     pub for_guest: bool,
+    /// For staff: whether they would override the rules that they can.
+    #[serde(default)]
+    pub override_rules: bool,
     /// At most 50; each is checked independently.
     #[schema(min_items = 1, max_items = 50)]
     pub intervals: Vec<IntervalRequest>,
@@ -97,6 +100,10 @@ pub struct RuleBody {
     /// `pass`, `fail`, or `unknown` where a rule before it, on which it builds, fails.
     #[schema(example = "fail")]
     pub verdict: String,
+    /// Whether it passes only because of `override_rules`; else left out.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub overridden: bool,
     /// The code of the problem, where it fails.
     #[schema(example = "slot_taken")]
     pub code: Option<String>,
@@ -143,6 +150,7 @@ impl CheckRequest {
                 moving: moving?,
                 desk: desk?,
                 spans: spans?,
+                overrides_rules: self.override_rules,
             })
         })
     }
@@ -197,7 +205,7 @@ impl CheckedBody {
 impl RuleBody {
     fn show(result: &RuleResult) -> Self {
         let (verdict, refusal): (&str, Option<&Refusal>) = match &result.verdict {
-            Verdict::Satisfied => ("pass", None),
+            Verdict::Satisfied | Verdict::Overridden(_) => ("pass", None),
             Verdict::Broken(refusal) => ("fail", Some(refusal)),
             Verdict::Open => ("unknown", None),
         };
@@ -205,6 +213,7 @@ impl RuleBody {
         Self {
             rule: result.rule.name().to_owned(),
             verdict: verdict.to_owned(),
+            overridden: matches!(result.verdict, Verdict::Overridden(_)),
             code: refusal.map(|refusal| refusal::code(refusal).as_str().to_owned()),
             detail: refusal.map(ToString::to_string),
             members: refusal.map(refusal::members).unwrap_or_default(),

@@ -6,6 +6,7 @@ use crate::apply::{Applier, check_version};
 use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;
 use crate::model::bookings::info::BookingInfo;
+use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::placement::{MoveTo, Placement};
 use crate::model::bookings::review::Unavailable;
 use crate::model::ledger::EventKind;
@@ -287,7 +288,9 @@ impl Applier<'_> {
         }
 
         self.save_move(&old, &admitted);
-        self.move_admitted(&old, &admitted)
+        let moved = self.move_admitted(&old, &admitted)?;
+        self.record_overrides(&moved, &admitted);
+        Ok(moved)
     }
 
     /// Moves a booking to a place that it has been admitted to.
@@ -456,7 +459,12 @@ impl Applier<'_> {
 impl Admitted {
     /// A booking with the fields that follow from this desk's zone and this placement.
     pub(in crate::apply) fn place(&self, booking: &Booking) -> Booking {
+        // The time that it keeps is not judged again, so its overrides stay with that time.
+        let keeps_time = booking.desk == self.desk.id && booking.interval.overlaps(self.occupied);
+        let kept = if keeps_time { booking.overrides() } else { Overrides::NONE };
+
         let mut placed = Booking {
+            overrides: Added(self.overrides.union(kept).unless_empty()),
             slots: self.slots,
             zone: self.desk.zone,
             kind: self.desk.kind,

@@ -107,7 +107,9 @@ impl Applier<'_> {
         }
 
         // Nothing has been written so far, and nothing below can fail.
-        Ok(self.create(&admitted, Draft::with(info)))
+        let booking = self.create(&admitted, Draft::with(info));
+        self.record_overrides(&booking, &admitted);
+        Ok(booking)
     }
 
     /// Checks a new booking's answers and attendees, and that the room holds its people.
@@ -218,6 +220,7 @@ impl Applier<'_> {
             charge_percent: desk.charge_percent(),
             is_at_own_desk: Added(admitted.is_at_own_desk.then_some(())),
             charged_until: Added(None),
+            overrides: Added(admitted.overrides.unless_empty()),
         }
     }
 

@@ -108,7 +108,8 @@ impl Applier<'_> {
         }
         let by_staff = authority(self.store, actor)?.manages(old.space);
         let admission = Admission::new(self.view(), Origin::Latecomer { by_staff }, old.user);
-        let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
+        let admission = admission.for_guest(old.is_guest()).returning_to(old);
+        let admitted = admission.admit(old.desk, placement)?;
 
         let missed = used_before(&old.clone().with_whole_first_slot(), placement.interval);
         let was_charged = self.stop_charging_no_show(old);

@@ -130,7 +130,7 @@ impl Applier<'_> {
         }
 
         // The place must pass the rules again, since others may have taken it meanwhile.
-        let mut admission = Admission::by(self.view(), authority, old.user);
+        let mut admission = Admission::by(self.view(), authority, old.user).returning_to(old);
         if old.interval.starts() > self.now() && self.has_undone(old.index) {
             admission = admission.with_origin(Origin::UndoOfTerms);
         }

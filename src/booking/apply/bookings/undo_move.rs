@@ -139,7 +139,8 @@ impl Applier<'_> {
         let interval = to.placement.interval;
         let admission =
             Admission::of_move(self.view(), self.actor, moved.clone(), before.desk, interval)?;
-        let admitted = admission.with_origin(Origin::Undo).admit(before.desk, &to.placement)?;
+        let admission = admission.with_origin(Origin::Undo).returning_to(before);
+        let admitted = admission.admit(before.desk, &to.placement)?;
 
         let keeps_kind = moved.kind() == before.kind();
         let mut back = Booking {
@@ -151,6 +152,7 @@ impl Applier<'_> {
             accepted: before.accepted,
             approval: before.approval,
             approved_as: before.approved_as.clone(),
+            overrides: before.overrides,
             waived_minutes: if keeps_kind { moved.waived_minutes } else { before.waived_minutes },
             ..admitted.place(&moved)
         };

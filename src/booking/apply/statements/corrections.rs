@@ -40,6 +40,7 @@ impl Applier<'_> {
 
         let what = Exception::Corrected(Since);
         self.record(new.space, EventKind::Exception { booking: new.id, what });
+        self.record_overrides(&new, &admitted);
         Ok(new)
     }
 

@@ -1,4 +1,5 @@
-//! The exceptions that staff make: waivers, recorded visits, and bookings beyond an allowance.
+//! The exceptions that staff make: waivers, recorded visits, and bookings beyond an allowance or
+//! against the rules.
 
 use crate::apply::Applier;
 use crate::model::actor::Actor;
@@ -12,12 +13,13 @@ use crate::model::memberships::terms::Terms;
 use crate::model::refusal::{Invalid, RecordKind, Refusal};
 use crate::model::statements::Exception;
 use crate::rules::authorization::own_booking;
+use crate::rules::bookings::judge::Admitted;
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::balance;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::format::Added;
+use crate::values::format::{Added, Since};
 use crate::values::ids::{BookingId, DeskId, UserId, index_of};
 use crate::values::instant::{DAY_MS, Interval, MINUTE_MS};
 use crate::values::text::Notice;
@@ -182,6 +184,14 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::MembershipEnded));
         }
         Ok(())
+    }
+
+    /// Records the rules that staff have just overridden for a booking, if there are any.
+    pub(in crate::apply) fn record_overrides(&mut self, booking: &Booking, admitted: &Admitted) {
+        if let Some(overrides) = admitted.overrides.unless_empty() {
+            let what = Exception::RulesOverridden(Since, overrides);
+            self.record(booking.space, EventKind::Exception { booking: booking.id, what });
+        }
     }
 
     pub(super) fn book_as_exception(

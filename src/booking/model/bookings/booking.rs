@@ -1,5 +1,6 @@
 //! The booking record and its status.
 
+use super::overrides::Overrides;
 use super::review::Unavailable;
 use crate::model::meetings::approval::{Approval, ApprovedAs};
 use crate::model::spaces::layout::DeskKind;
@@ -79,6 +80,8 @@ pub struct Booking {
     pub is_at_own_desk: AddedFlag<10>,
     /// Set if its member gave time back after the cancellation deadline. See [`Booking::paid_for`].
     pub charged_until: Added<10, Instant>,
+    /// See [`Booking::overrides()`].
+    pub overrides: Added<11, Overrides>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -104,6 +107,12 @@ impl Booking {
     #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.unwrap_or_default()
+    }
+
+    /// The rules that staff have overridden to give it its place.
+    #[must_use]
+    pub fn overrides(&self) -> Overrides {
+        self.overrides.unwrap_or_default()
     }
 
     /// The whole slots that it is charged for. They are longer than its interval if it was ended

@@ -7,6 +7,7 @@ pub mod desk_code;
 pub mod feed;
 pub mod groups;
 pub mod info;
+pub mod overrides;
 pub mod placement;
 pub mod review;
 pub mod series;

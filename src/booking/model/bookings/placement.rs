@@ -1,6 +1,7 @@
 //! An interval on a space's slot grid, as the proposer has placed it in local time.
 
 use crate::values::calendar::LocalStart;
+use crate::values::format::AddedFlag;
 use crate::values::ids::{DeskId, SpaceId};
 use crate::values::instant::{Instant, Interval};
 use crate::values::month::Month;
@@ -24,6 +25,8 @@ pub struct Placement {
     pub week: Interval,
     /// The local start time.
     pub local: LocalStart,
+    /// Set if staff want this time even though it breaks rules that they can override.
+    pub overrides_rules: AddedFlag<11>,
 }
 
 impl Placement {

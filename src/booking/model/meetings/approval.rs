@@ -9,6 +9,7 @@
 //! finds it, and a return to it needs no rule.
 
 use crate::model::bookings::booking::Booking;
+use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::review::Unavailable;
 use crate::model::memberships::counted_booking::CountedBooking;
 use crate::model::spaces::desk_kind::DeskKind;
@@ -81,6 +82,7 @@ pub struct ApprovedAs {
     pub(crate) waived_minutes: Option<u16>,
     charge_percent: Added<10, u16>,
     is_at_own_desk: AddedFlag<10>,
+    overrides: Added<11, Overrides>,
 }
 
 impl From<&Booking> for ApprovedAs {
@@ -101,6 +103,7 @@ impl From<&Booking> for ApprovedAs {
             waived_minutes: booking.waived_minutes.get(),
             charge_percent: booking.charge_percent,
             is_at_own_desk: booking.is_at_own_desk,
+            overrides: booking.overrides,
         }
     }
 }
@@ -126,6 +129,7 @@ impl Booking {
             waived_minutes: Added(place.waived_minutes),
             charge_percent: place.charge_percent,
             is_at_own_desk: place.is_at_own_desk,
+            overrides: place.overrides,
             approved_as: Added(None),
             ..self.clone()
         })

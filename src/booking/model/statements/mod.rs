@@ -21,6 +21,7 @@ pub mod sales;
 pub mod used;
 
 use crate::model::bookings::info::NewInfo;
+use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::placement::Placement;
 use crate::values::calendar::LocalDate;
 use crate::values::format::{Added, Since};
@@ -90,6 +91,7 @@ pub enum Exception {
     OverageAllowed,
     VisitRecorded,
     Corrected(Since<10>),
+    RulesOverridden(Since<11>, Overrides),
 }
 
 named! { Exception:
@@ -98,4 +100,5 @@ named! { Exception:
     Exception::OverageAllowed => "overage_allowed",
     Exception::VisitRecorded => "visit_recorded",
     Exception::Corrected(_) => "corrected",
+    Exception::RulesOverridden(..) => "rules_overridden",
 }

@@ -15,6 +15,7 @@ use super::origin::{Origin, Policy};
 use crate::model::accounts::account::User;
 use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;
+use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::placement::Placement;
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::spaces::layout::Desk;
@@ -60,6 +61,8 @@ pub(crate) struct Admission<'a> {
     moving: Option<Booking>,
     /// Since when the booking that moves really has its desk.
     moving_since: Instant,
+    /// The rules that staff have overridden earlier, for the place that a booking returns to.
+    granted: Overrides,
 }
 
 impl<'a> Admission<'a> {
@@ -74,6 +77,7 @@ impl<'a> Admission<'a> {
             account: None,
             moving: None,
             moving_since: Instant::EPOCH,
+            granted: Overrides::NONE,
         }
     }
 
@@ -149,6 +153,12 @@ impl<'a> Admission<'a> {
         Admission { is_guest, ..self }
     }
 
+    /// Makes it the admission of a booking to a place that it has had. The rules that staff have
+    /// overridden for that place stay overridden.
+    pub(crate) fn returning_to(self, place: &Booking) -> Self {
+        Admission { granted: place.overrides(), ..self }
+    }
+
     /// The booking that moves, or `None` for a new one.
     pub(crate) fn moving(&self) -> Option<&Booking> {
         self.moving.as_ref()
@@ -192,7 +202,8 @@ impl<'a> Admission<'a> {
         case.admit()
     }
 
-    /// Reads the desk, and makes the case that the rules judge. Fails if the desk does not exist.
+    /// Reads the desk, and makes the case that the rules judge. Fails if the desk does not exist,
+    /// or if somebody other than its staff asks to override rules.
     pub(crate) fn case<'c>(
         &'c self,
         desk: DeskId,
@@ -200,7 +211,12 @@ impl<'a> Admission<'a> {
     ) -> Result<Case<'c>, Refusal> {
         let desk =
             keys::DESK.get(self.view.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
-        let case = Case::of(self.view, self.candidate(&desk, placement), desk);
+        let candidate = self.candidate(&desk, placement);
+        if placement.overrides_rules.is_some() && !candidate.policy.may_override {
+            return Err(Refusal::Forbidden);
+        }
+
+        let case = Case::of(self.view, candidate, desk);
         Ok(case.with_account(self.account.as_ref()))
     }
 
@@ -223,10 +239,14 @@ impl<'a> Admission<'a> {
             at_any_time: !self.policy_in(booking.space).has_member_limits,
         });
 
+        let policy = self.policy_in(desk.space);
+        let is_overriding = placement.overrides_rules.is_some() && policy.may_override;
+
         Candidate {
             user: if self.is_guest { UserId::NOBODY } else { self.user },
             host: self.is_guest.then_some(self.user),
-            policy: self.policy_in(desk.space),
+            policy,
+            overridable: if is_overriding { Overrides::ALL } else { self.granted },
             placement,
             moving,
         }

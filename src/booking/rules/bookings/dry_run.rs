@@ -122,7 +122,7 @@ impl<'a> DeskFilter<'a> {
             .or_insert_with(|| ZoneContext::of_desk(self.store, desk));
         let case = self.admission.case_at(desk, context, placement);
 
-        let holds = |rule| self.skipped.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
+        let holds = |rule| self.skipped.contains(rule) || case.judge(*rule).passes();
         check_coherent(placement).is_ok()
             && Rule::ALL.iter().all(holds)
             && self.admission.check_people(desk.id, placement).is_ok()

@@ -77,6 +77,8 @@ pub struct Policy {
     pub(crate) is_history: bool,
     /// Whether it may add overage that no allowance permits.
     pub(crate) exceeds_allowances: bool,
+    /// Whether it may ask to override rules.
+    pub(crate) may_override: bool,
 }
 
 impl Origin {
@@ -126,10 +128,11 @@ impl Origin {
         };
         let exceeds_allowances =
             matches!(self, Self::StaffWithOverage | Self::Visit | Self::UndoOfTerms);
+        let may_override = matches!(self, Self::Staff | Self::StaffWithOverage | Self::Visit);
 
         Policy {
             rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer,
-            is_history, exceeds_allowances,
+            is_history, exceeds_allowances, may_override,
         }
     }
 }

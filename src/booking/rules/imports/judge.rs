@@ -21,6 +21,7 @@ use crate::rules::imports::needs_invitation;
 use crate::rules::memberships::anonymous;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
+use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{SpaceId, UserId};
 use crate::values::instant::{DAY_MS, Instant, Interval};
@@ -246,6 +247,7 @@ impl Importer {
             grid: Ok(Grid { slots: row.slots }),
             // The booking window does not apply to imports.
             bookable_from: Instant::EPOCH,
+            overrides_rules: Added(None),
             // A row names no week, so it may be as long as any week is.
             week: row.interval,
             local: row.local,

@@ -93,6 +93,7 @@ fn a_placement() -> impl Strategy<Value = Placement> {
             interval,
             grid,
             bookable_from,
+            overrides_rules: Added(None),
             week,
             local: a_local_start(u64::from(schedule_revision)),
         },
@@ -144,6 +145,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             never_stood: Default::default(),
             charge_percent: Added(None),
             charged_until: Added(None),
+            overrides: Added(None),
             is_at_own_desk: Added(None),
         })
 }

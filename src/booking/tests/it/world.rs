@@ -244,6 +244,7 @@ fn place_in(space: &Space, interval: Interval) -> Placement {
         interval,
         grid: Ok(Grid { slots: u16::try_from(interval.length_ms() / slot_ms).unwrap_or(u16::MAX) }),
         bookable_from: Instant::from_ms(day_starts).minus_ms(ahead_ms),
+        overrides_rules: Added(None),
         week: week_of(interval.starts()),
         local: local_of(interval.starts()),
     }

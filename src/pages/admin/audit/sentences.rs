@@ -4,6 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::model::accounts::identity::AccountEvent;
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::statements::Exception;
 use mesto_booking::values::text::TimeZoneName;
 use mesto_booking::{Actor, Interval};
 use mesto_service::use_cases::reports::audit::ShownRecord;
@@ -11,6 +12,7 @@ use mesto_service::use_cases::reports::audit::ShownRecord;
 use super::terms;
 use crate::{
     admin::{bookings::occupant_name, people},
+    bookings::overrides,
     shared::{context::PageContext, date_bar, dates, i18n},
 };
 
@@ -188,6 +190,9 @@ fn value(ctx: &PageContext, shown: &ShownRecord, spaces: &[Space]) -> Option<Str
         }
         EventKind::Identity(AccountEvent::MonthClosed { month }) => {
             Some(crate::memberships::month_name(locale, *month))
+        }
+        EventKind::Exception { what: Exception::RulesOverridden(_, rules), .. } => {
+            Some(overrides::in_words(locale, *rules))
         }
         EventKind::Imported { bookings } => Some(bookings.to_string()),
         _ => shown.plan_or_team.as_ref().or(shown.hall.as_ref()).map(ToString::to_string),

@@ -19,6 +19,7 @@ use crate::{
         layout::{Section, page},
         undo,
     },
+    bookings::overrides::OVERRIDE_RULES,
     shared::{
         alert::alert,
         calls::{read, with_retries},
@@ -178,6 +179,7 @@ async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Resp
         starts_at: Some(starts_at),
         ends_at: Some(ends_at),
         expected_version: form.text("version").parse().ok(),
+        overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
     };
     let write = form.write();
     let new = with_retries(|| service.correct_booking(caller, &write, wanted, user)).await?.value;
@@ -189,6 +191,9 @@ async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Resp
         ("to", links::instant(old.booking.interval.ends())),
     ];
     undo_fields.extend(user.map(|_| ("user", old.booking.user.to_string())));
+    if !old.booking.overrides().is_empty() {
+        undo_fields.push((OVERRIDE_RULES, "yes".to_owned()));
+    }
     let undo_path = path(&new.details);
     let page = format!("/bookings/{}", new.details.booking.id);
     let notice = undo::message(staff_ctx, "notice-corrected", new)?;

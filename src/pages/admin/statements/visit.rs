@@ -27,7 +27,10 @@ use crate::{
         today,
         undo::{self, StaffAction},
     },
-    bookings::sheet::info_of,
+    bookings::{
+        overrides::{self, OVERRIDE_RULES},
+        sheet::info_of,
+    },
     shared::{
         alert::alert,
         calls::{read, with_retries},
@@ -139,6 +142,7 @@ pub(super) fn place_fields(
             (starts_at.show(ctx, problem))
             (ends_at.show(ctx, problem))
         }
+        (overrides::checkbox(ctx, "override-record", !value(OVERRIDE_RULES).is_empty()))
     }
 }
 
@@ -211,6 +215,7 @@ async fn book_visit(
         info: has_guest.then(|| info_of(form)).transpose()?.unwrap_or_default(),
         answers: form.answers(),
         exception: Some(StaffException::Visit),
+        overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
     };
 
     let write = form.write();

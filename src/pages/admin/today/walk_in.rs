@@ -144,7 +144,8 @@ async fn seat(
     space: &str,
     form: &Form,
 ) -> Result<Indexed<ShownBooking>, Failure> {
-    let details = NewDetails { info: info_of(form)?, answers: form.answers(), exception: None };
+    let details =
+        NewDetails { info: info_of(form)?, answers: form.answers(), ..NewDetails::default() };
 
     // Without a chosen end, the booking lasts for the desk's whole free time.
     let place = form.text("place");

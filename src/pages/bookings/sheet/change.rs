@@ -127,6 +127,7 @@ impl Sheet<'_> {
             desk: wanted.map(|wanted| wanted.desk),
             starts_at: wanted.map(|wanted| wanted.starts_at),
             ends_at: wanted.and_then(|wanted| wanted.ends_at),
+            overrides_rules: self.overrides_rules(),
             ..Move::none(booking.id, version)
         };
         let call =

@@ -44,7 +44,9 @@ impl Sheet<'_> {
         }
 
         let exception = form.optional(ALLOW_OVERAGE).map(|_| StaffException::Overage);
-        self.book_once(order, wanted, &NewDetails { info, answers, exception }).await
+        let overrides_rules = self.overrides_rules();
+        let details = NewDetails { info, answers, exception, overrides_rules };
+        self.book_once(order, wanted, &details).await
     }
 
     /// Makes the changed booking the first date of a series.

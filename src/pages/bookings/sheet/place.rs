@@ -132,12 +132,20 @@ impl Sheet<'_> {
 
         let mut lengths = Lengths::default();
         let mut chosen = None;
-        if let Some(desk) = choose_desk(day, kind, desk, time.start) {
+        // On a closed day no desk is free, but staff may book any of them anyway.
+        let any_desk = || {
+            let mut desks = day.desks.iter().map(|(desk, _)| desk);
+            desks.find(|desk| self.overrides_rules() && desk.kind() == kind && desk.active)
+        };
+        if let Some(desk) = choose_desk(day, kind, desk, time.start).or_else(any_desk) {
             lengths = self.lengths_at(day, desk).await;
             // Links name whole slots, and a refused form keeps what it was refused for.
             let is_exact =
                 is_named && cells.is_none() && !self.form.has("local_start") && !self.is_refresh();
-            let range = choose_time(day, desk, time, lengths);
+            let range = choose_time(day, desk, time, lengths).or_else(|| {
+                let start = Some(self.start_in_closed_time(day, desk)?);
+                choose_time(day, desk, NamedTime { start, ..time }, lengths)
+            });
             chosen = range.map(|range| (desk.clone(), self.fitted(day, desk, range, is_exact)));
         }
         Ok(Place { read, kinds, chosen, lengths, is_named, early_end })

@@ -1,6 +1,6 @@
 //! The sheet's fields for the date, the times and the desk.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
@@ -68,9 +68,12 @@ impl Sheet<'_> {
             .filter(|slot| slot.interval.starts() > day.now || day.is_bookable(slot))
             .map(|slot| slot.interval.starts())
             .filter(|at| dates::local_date(*at, zone) == day.date);
-        let starts = Vec::from_iter(starts);
+        let any_hour = self.times_at_any_hour(day, desk);
+        let added_starts = any_hour.iter().copied().rev().skip(1);
+        let starts: BTreeSet<_> = starts.chain(added_starts).collect();
+
         let earliest = starts.first().map_or(time.from, |first| time.from.min(*first)).max(day.now);
-        let ends = day.ends.iter().map(|end| end.at).filter(|at| *at > earliest);
+        let ends = day.ends.iter().map(|end| end.at).chain(any_hour).filter(|at| *at > earliest);
 
         // With a date that cannot be read, the day is another one, but the times stay as typed.
         let typed = |name| {
@@ -109,7 +112,11 @@ impl Sheet<'_> {
                 @if place.kinds.len() > 1 { (kinds.class("kind").show(ctx, None)) }
                 @if let Some((desk, time)) = &place.chosen {
                     @let label = locale.t_of("desk-kind-name", desk.kind(), &[]);
-                    @let options = desk_options(ctx, place.day(), desk, *time);
+                    @let options = if self.overrides_rules() {
+                        all_desk_options(ctx, place.day(), desk)
+                    } else {
+                        desk_options(ctx, place.day(), desk, *time)
+                    };
                     (Field::select_of("desk", label, options).show(ctx, shown.problem()))
                     (self.place_link(place.day(), desk, *time))
                 } @else {
@@ -183,13 +190,6 @@ fn desk_options(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) ->
             time.widened_for(day, desk).state(day, cells) == DeskState::Free
         });
 
-    let option = |desk: &Desk, facts: Vec<String>| {
-        html! {
-            option value=(desk.id) selected[desk.id == chosen.id] {
-                (desk.label) @for fact in facts.iter().take(MAX_TRAITS) { " · " (fact) }
-            }
-        }
-    };
     let free_times = |cells: &[Cell]| {
         let spans = free_runs(day, cells).into_iter().take(2).map(|run| locale.span(run, zone));
         let spans = Vec::from_iter(spans).join(", ");
@@ -198,11 +198,28 @@ fn desk_options(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) ->
     };
 
     html! {
-        @for (desk, _) in free { (option(desk, facts_of(ctx, day, desk))) }
+        @for (desk, _) in free { (option(desk, chosen, &facts_of(ctx, day, desk))) }
         @if !busy.is_empty() {
             optgroup label=(locale.t("sheet-not-free")) {
-                @for (desk, cells) in busy { (option(desk, free_times(cells))) }
+                @for (desk, cells) in busy { (option(desk, chosen, &free_times(cells))) }
             }
+        }
+    }
+}
+
+/// Every desk of the chosen one's kind that is in service. The day does not know which are free
+/// while the space is closed.
+fn all_desk_options(ctx: &PageContext, day: &Day, chosen: &Desk) -> Markup {
+    let is_offered =
+        |desk: &&Desk| desk.id == chosen.id || desk.kind() == chosen.kind() && desk.active;
+    let desks = day.desks.iter().map(|(desk, _)| desk).filter(is_offered);
+    html! { @for desk in desks { (option(desk, chosen, &facts_of(ctx, day, desk))) } }
+}
+
+fn option(desk: &Desk, chosen: &Desk, facts: &[String]) -> Markup {
+    html! {
+        option value=(desk.id) selected[desk.id == chosen.id] {
+            (desk.label) @for fact in facts.iter().take(MAX_TRAITS) { " · " (fact) }
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The sheet's dry run: which dates it would book, what they would use, or why it would be refused.
 
 use mesto_api::problem::Problem;
+use mesto_booking::model::bookings::overrides::Overrides;
 use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
 use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::rules::bookings::dry_run::RuleResult;
@@ -38,6 +39,8 @@ pub(super) struct Preview {
     pub(super) rolls_on: bool,
     pub(super) until_error: Option<String>,
     pub(super) uses: Vec<AllowanceUse>,
+    /// The rules that "Book anyway" would override.
+    pub(super) overrides: Overrides,
     /// Why nothing would be booked.
     pub(super) refusal: Option<Problem>,
 }
@@ -149,6 +152,7 @@ impl Sheet<'_> {
             moving: if is_series { None } else { old.map(|old| old.id) },
             desk: Some(desk.id),
             spans,
+            overrides_rules: self.overrides_rules(),
         };
         let checked =
             self.ctx.service().check(&self.ctx.context, caller, Consistency::LOCAL, &query);
@@ -165,6 +169,7 @@ impl Sheet<'_> {
 
         let mut first_refusal = None;
         for (interval, results) in checked.intervals {
+            preview.overrides = overridden(&results);
             let too_far = Verdict::Broken(Refusal::TooFarAhead);
             let is_too_far = results.iter().any(|result| result.verdict == too_far);
             let Some(refusal) = first_broken(results) else {
@@ -244,8 +249,11 @@ impl Candidate<'_> {
 
 /// The refusal of an interval by the first rule that it breaks.
 fn first_broken(results: Vec<RuleResult>) -> Option<Refusal> {
-    results.into_iter().find_map(|result| match result.verdict {
-        Verdict::Broken(refusal) => Some(refusal),
-        Verdict::Satisfied | Verdict::Open => None,
-    })
+    results.into_iter().find_map(|result| result.verdict.into_refusal())
+}
+
+fn overridden(results: &[RuleResult]) -> Overrides {
+    let is_overridden = |result: &&RuleResult| matches!(result.verdict, Verdict::Overridden(_));
+    let rules = results.iter().filter(is_overridden).map(|result| Overrides::of(result.rule));
+    rules.fold(Overrides::NONE, Overrides::union)
 }

@@ -232,7 +232,11 @@ impl Sheet<'_> {
         let has_people =
             is_room || self.had(PERSON) || !list.chips.is_empty() || !list.left_over.is_empty();
 
-        let time = html! { (self.time_fields(shown)) (self.refusal_at(shown, Cause::Time)) };
+        let time = html! {
+            (self.time_fields(shown))
+            (self.refusal_at(shown, Cause::Time))
+            (self.override_box(shown))
+        };
         let desk = html! { (self.desk_fields(shown)) (self.refusal_at(shown, Cause::Desk)) };
         let people = html! { (self.people_fields(shown)) (self.refusal_at(shown, Cause::People)) };
 

@@ -16,8 +16,10 @@
 //! | 10:00 to 12:00, on the date of a closure | [`GridRefusal::Closed`] |
 //!
 //! This file builds on two others: `slots.rs` cuts the opening hours into slots, and `time_zone.rs`
-//! converts between local time and UTC.
+//! converts between local time and UTC. `closed_time.rs` is for bookings that staff make while the
+//! space is closed.
 
+mod closed_time;
 mod slots;
 mod time_zone;
 
@@ -25,6 +27,7 @@ use jiff::{ToSpan, tz::TimeZone};
 use mesto_booking::model::bookings::placement::{Grid, GridRefusal};
 use mesto_booking::model::spaces::layout::{MAX_DAYS_AHEAD, Space};
 use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate, LocalStart, Opening};
+use mesto_booking::values::format::Added;
 use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::{Instant, Interval, Placement};
 
@@ -88,6 +91,7 @@ impl<'a> Schedule<'a> {
             interval,
             grid: self.check_grid(interval, date),
             bookable_from: self.bookable_from(date)?,
+            overrides_rules: Added(None),
             week: Interval::new(self.midnight(monday)?, self.midnight(next_monday)?).ok()?,
             local: LocalStart::new(date, minute_of_day(starts.time())?),
         })
@@ -165,9 +169,14 @@ impl<'a> Schedule<'a> {
         if !interval.length_ms().is_multiple_of(self.slot_ms()) {
             return false;
         }
-        let Some(date) = self.date_of(interval.starts()) else {
-            return false;
-        };
+        self.grid_start(interval.starts()).is_some_and(|start| {
+            start.as_ms().abs_diff(interval.starts().as_ms()).is_multiple_of(self.slot_ms())
+        })
+    }
+
+    /// The start of the grid that applies at an instant, also while the space is closed.
+    fn grid_start(&self, at: Instant) -> Option<Instant> {
+        let date = self.date_of(at)?;
 
         // Each opening starts a grid of its own. On a day without any, it starts at midnight.
         let mut grid_starts: Vec<Instant> =
@@ -176,11 +185,9 @@ impl<'a> Schedule<'a> {
             grid_starts.extend(self.day(date).map(Interval::starts));
         }
 
-        // The last grid to start before the interval applies, or else the first of the day.
-        let last_before = grid_starts.iter().rev().find(|start| **start <= interval.starts());
-        last_before.or(grid_starts.first()).is_some_and(|start| {
-            start.as_ms().abs_diff(interval.starts().as_ms()).is_multiple_of(self.slot_ms())
-        })
+        // The last grid to start before the instant applies, or else the first of the day.
+        let last_before = grid_starts.iter().rev().find(|start| **start <= at);
+        last_before.or(grid_starts.first()).copied()
     }
 
     /// Returns the local dates from `first` to the last one that begins before `ends`, but at most

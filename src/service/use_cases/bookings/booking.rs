@@ -22,7 +22,7 @@ use mesto_booking::{Command, Instant, Interval, query};
 
 pub use super::change::{DetailsEdit, Move};
 use super::channel::Channel;
-use super::placement::{interval, place_in, space_at};
+use super::placement::{interval, overriding, place_in, space_at};
 use super::proposal::RequestedBooking;
 pub(super) use super::proposal::forbidden_first;
 use super::stored_command::{self, BookingDraft};
@@ -52,6 +52,8 @@ pub struct NewDetails {
     /// The answers as the request gives them, not yet checked against the desk's questions.
     pub answers: GivenAnswers,
     pub exception: Option<StaffException>,
+    /// Whether staff book it even though it breaks rules that they can override.
+    pub overrides_rules: bool,
 }
 
 /// A booking that only staff can make.
@@ -144,7 +146,7 @@ fn prepare_booking(
     let is_visit = details.exception == Some(StaffException::Visit);
     let (placement, occupied) = if is_visit && gate::CORRECTS_PAST_BOOKINGS.is_enabled(view.format)
     {
-        super::correction::place_visit(view, &schedule, interval)?
+        super::correction::place_visit(view, &schedule, interval, details.overrides_rules)?
     } else {
         (place_in(view.format, &schedule, interval)?, None)
     };
@@ -161,7 +163,7 @@ fn prepare_booking(
     let draft = BookingDraft {
         for_user: wanted.user,
         desk: wanted.desk,
-        placement,
+        placement: overriding(placement, details.overrides_rules),
         occupied,
         info: NewInfo { answers, ..details.info.clone() },
         exception: details.exception,

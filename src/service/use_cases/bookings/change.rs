@@ -13,7 +13,7 @@ use mesto_booking::{Command, Instant, Interval, query};
 use super::booking::visible_booking;
 use super::channel::Channel;
 use super::correction::is_correction;
-use super::placement::{for_move, place_on, space_at};
+use super::placement::{for_move, overriding, place_on, space_at};
 use super::proposal::RequestedBooking;
 use super::running::{Running, moved_span};
 use super::stored_command::{self, ChangeDraft};
@@ -33,13 +33,22 @@ pub struct Move {
     pub ends_at: Option<Instant>,
     /// Refused if the booking's version differs.
     pub expected_version: Option<u32>,
+    /// Whether staff move it even though that breaks rules that they can override.
+    pub overrides_rules: bool,
 }
 
 impl Move {
     /// The change that leaves a booking where it is.
     #[must_use]
     pub fn none(booking: BookingId, expected_version: Option<u32>) -> Self {
-        Self { booking, desk: None, starts_at: None, ends_at: None, expected_version }
+        Self {
+            booking,
+            desk: None,
+            starts_at: None,
+            ends_at: None,
+            expected_version,
+            overrides_rules: false,
+        }
     }
 
     /// Whether it names neither a desk nor a time.
@@ -160,6 +169,7 @@ impl ChangeRequest<'_> {
         let placement =
             place_on(view, desk, |schedule| moved_span(view, &current, schedule, wanted))?;
         let placement = for_move(view, &current, desk, placement)?;
+        let placement = overriding(placement, wanted.overrides_rules);
 
         // The new desk may have a required question that the booking has not answered.
         if let Some(new_desk) = wanted.desk

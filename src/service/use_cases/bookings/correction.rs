@@ -8,7 +8,7 @@ use mesto_booking::values::ids::UserId;
 use mesto_booking::{Command, Interval, Placement};
 
 use super::booking::{Move, visible_booking};
-use super::placement::{for_move, interval, place_in, space_at};
+use super::placement::{for_move, interval, overriding, place_in, space_at};
 use crate::shared::schedule::Schedule;
 use crate::shared::shown_booking::ShownBooking;
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
@@ -64,12 +64,13 @@ fn correction(
     let time = real_time(&booking, wanted)?;
 
     let space = space_at(view, desk)?;
-    let (placement, occupied) = place_visit(view, &Schedule::of(&space)?, time)?;
+    let (placement, occupied) =
+        place_visit(view, &Schedule::of(&space)?, time, wanted.overrides_rules)?;
     let correction = Correction {
         booking: booking.id,
         user,
         desk,
-        placement: for_move(view, &booking, desk, placement)?,
+        placement: overriding(for_move(view, &booking, desk, placement)?, wanted.overrides_rules),
         occupied,
         placed_from: booking.version,
         expected_version: wanted.expected_version,
@@ -82,8 +83,13 @@ pub(super) fn place_visit(
     view: &ReadView<'_>,
     schedule: &Schedule<'_>,
     time: Interval,
+    overrides_rules: bool,
 ) -> Result<(Placement, Option<Interval>), Failure> {
-    let (starts, ends) = schedule.whole_slots(time);
+    let (starts, ends) = if overrides_rules {
+        schedule.whole_slots_at_any_hour(time)
+    } else {
+        schedule.whole_slots(time)
+    };
     let slots = interval(starts, ends, "/ends_at")?;
 
     // A visit that still runs keeps its desk to the end of its last slot.

@@ -7,7 +7,7 @@
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::refusal::RecordKind;
 use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, uses};
-use mesto_booking::rules::bookings::judge::{Rule, Verdict};
+use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::values::ids::{BookingId, DeskId, UserId};
 use mesto_booking::values::text::TimeZoneName;
@@ -15,7 +15,7 @@ use mesto_booking::{Actor, Instant, Interval, Refusal, query};
 
 use super::{
     booking::Move,
-    placement::{for_move, in_list, interval, place_in},
+    placement::{for_move, in_list, interval, overriding, place_in},
     proposal::forbidden_first,
     running::moved_span,
 };
@@ -37,6 +37,8 @@ pub struct DryRunQuery {
     /// The start and end of each interval. An omitted end is the end of the slot, or keeps the
     /// length of the booking that would move.
     pub spans: Vec<(Instant, Option<Instant>)>,
+    /// Whether staff would override the rules that they can.
+    pub overrides_rules: bool,
 }
 
 /// The result of a dry run.
@@ -110,15 +112,13 @@ impl Service {
             moving,
             desk: Some(desk),
             spans: vec![(time.starts(), Some(time.ends()))],
+            overrides_rules: false,
         };
 
         match self.read_local(|view| judge(view, caller.user, &wanted)).ok()?.value {
             Ok(mut checked) => {
                 let (_, results) = checked.intervals.pop()?;
-                results.into_iter().find_map(|result| match result.verdict {
-                    Verdict::Broken(refusal) => Some(refusal),
-                    Verdict::Satisfied | Verdict::Open => None,
-                })
+                results.into_iter().find_map(|result| result.verdict.into_refusal())
             }
             Err(failure) => failure.refusal().cloned(),
         }
@@ -179,12 +179,13 @@ fn judge(
         if let Some(booking) = &booking {
             placement = for_move(view, booking, desk, placement)?;
         }
+        let placement = overriding(placement, wanted.overrides_rules);
 
         // The schedule cannot be stale: the same state placed the interval and judges it.
         let mut results = check(view.judged(), &dry_run, &placement).map_err(refused)?;
         results.retain(|result| result.rule != Rule::Schedule);
 
-        if results.iter().all(|result| result.verdict == Verdict::Satisfied) {
+        if results.iter().all(|result| result.verdict.passes()) {
             passed.push(placement);
         }
         intervals.push((placement.interval, results));
@@ -217,11 +218,10 @@ fn complete_span(
     };
 
     let to = Move {
-        booking: booking.id,
         desk: Some(desk),
         starts_at: Some(starts_at),
         ends_at,
-        expected_version: None,
+        ..Move::none(booking.id, None)
     };
     moved_span(view, booking, schedule, &to)
 }

@@ -95,7 +95,8 @@ pub(crate) fn place_rest(view: &ReadView<'_>, booking: &Booking) -> Result<Place
     }
 
     let rest = |schedule: &Schedule<'_>| {
-        let slot_starts = schedule.slot_at(view.now).map_or(booked.starts(), Interval::starts);
+        let slot = schedule.slot_of_booking(booking, view.now);
+        let slot_starts = slot.map_or(booked.starts(), Interval::starts);
         (slot_starts.max(booked.starts()), booked.ends())
     };
     place_on(view, booking.desk, rest)

@@ -3,7 +3,8 @@
 //! A change of opening hours, closures or the time zone cancels nothing, though it
 //! [tells](super::review) the users. The administrator decides what happens to the bookings that
 //! now fall on closed days or outside the hours, and so needs a list of them. The list is
-//! recomputed on each request from the timetables of the coming days, without reading any booking.
+//! recomputed on each request from the timetables of the coming days, and reads only the bookings
+//! that lie in closed time.
 
 use std::collections::BTreeMap;
 
@@ -94,6 +95,13 @@ fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
             for taken in row.iter().filter(|taken| taken.interval.starts() >= day.starts()) {
                 scanned += 1;
                 if schedule.is_open_throughout(taken.interval) {
+                    continue;
+                }
+
+                // Staff may have booked it anyway.
+                let booking = query::booking(view.store, taken.booking);
+                let overrides = booking.map(|booking| booking.overrides()).unwrap_or_default();
+                if schedule.is_open_despite(overrides, taken.interval) {
                     continue;
                 }
 

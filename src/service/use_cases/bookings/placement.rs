@@ -5,6 +5,7 @@ use std::sync::Arc;
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::placement::Grid;
 use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::DeskId;
 use mesto_booking::{Instant, Interval, Placement, query};
@@ -34,6 +35,11 @@ pub(crate) fn place_in(format: u32, schedule: &Schedule<'_>, interval: Interval)
     let mut placement = schedule.place(interval).ok_or_else(beyond_the_calendar)?;
     placement.local = schedule.with_clock_change(format, interval, placement.local);
     Ok(placement)
+}
+
+/// A placement with the wish of staff to override the rules, if they have that wish.
+pub(crate) fn overriding(placement: Placement, overrides_rules: bool) -> Placement {
+    Placement { overrides_rules: Added(overrides_rules.then_some(())), ..placement }
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.

@@ -201,5 +201,5 @@ fn is_closed(schedule: &Schedule<'_>, booking: &Booking, now: Instant) -> bool {
         Ok(rest) if !may_be_absent => rest,
         _ => booking.interval,
     };
-    !schedule.is_open_throughout(examined)
+    !schedule.is_open_despite(booking.overrides(), examined)
 }

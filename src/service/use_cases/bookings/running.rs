@@ -40,7 +40,7 @@ impl EarlyEnd {
     fn of(schedule: &Schedule<'_>, booking: &Booking, now: Instant, is_at_once: bool) -> Self {
         // If the hours have changed so that no slot is running, the minute takes its place.
         let minute_starts = now.minus_ms(now.as_ms() % MINUTE_MS);
-        let slot = schedule.slot_at(now);
+        let slot = schedule.slot_of_booking(booking, now);
         let slot_ends = slot.map_or(minute_starts.plus_ms(MINUTE_MS), Interval::ends);
 
         // A booking that ends in the first minute of a later slot does not touch that slot.
@@ -61,7 +61,7 @@ impl Running {
 
         let space = space_at(view, booking.desk).ok()?;
         let schedule = Schedule::of(&space).ok()?;
-        let running_slot = schedule.slot_at(view.now);
+        let running_slot = schedule.slot_of_booking(booking, view.now);
         let ends = booking.interval.ends();
         let needs_approval = space.details.rules.approval.is_some();
 
@@ -167,7 +167,7 @@ pub(super) fn moved_span(
         let ends = ends_at.unwrap_or(old.ends());
         if changes_desk
             && starts == old.starts()
-            && let Some(running_slot) = schedule.slot_at(view.now)
+            && let Some(running_slot) = schedule.slot_of_booking(booking, view.now)
         {
             return (running_slot.starts(), ends);
         }

@@ -3,7 +3,6 @@
 //! Unlike in [`Service::check`], each has its own desk and counts against the limits of the next.
 
 use mesto_booking::rules::bookings::dry_run::{DryRun, check, uses};
-use mesto_booking::rules::bookings::judge::Verdict;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::values::ids::DeskId;
 use mesto_booking::{Actor, Command, Interval, Placement, Refusal, View, read_after};
@@ -73,10 +72,7 @@ fn judge_in_order(
     };
 
     refusals.push(match check(view, &DryRun::new(actor, None, desk), &placement) {
-        Ok(results) => results.into_iter().find_map(|result| match result.verdict {
-            Verdict::Broken(refusal) => Some(refusal),
-            Verdict::Satisfied | Verdict::Open => None,
-        }),
+        Ok(results) => results.into_iter().find_map(|result| result.verdict.into_refusal()),
         Err(refusal) => Some(refusal),
     });
 

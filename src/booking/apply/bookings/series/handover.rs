@@ -152,7 +152,7 @@ impl Applier<'_> {
 
         // The notice and the length were judged when it was booked.
         let admission = Admission::new(self.view(), Origin::Undo, series.user);
-        let admitted = admission.admit(old.desk, placement)?;
+        let admitted = admission.returning_to(&old).admit(old.desk, placement)?;
 
         let mut new = Booking { user: series.user, checked_in_at: None, ..admitted.place(&old) };
         self.commit_handover(&old, &mut new);

@@ -27,6 +27,7 @@
 //! begins later if a booking has ended within the running slot (`occupied.rs`).
 //!
 //! A change of a booking is excused from the rules that it breaks no further (`changes.rs`).
+//! Staff can override some rules (`overrides.rs`).
 //!
 //! Limits are those of the desk's zone where it has rules of its own ([`ZoneRules`]), and else the
 //! space's.
@@ -41,6 +42,7 @@ mod conflicts;
 pub(crate) mod guests;
 mod memberships;
 mod occupied;
+mod overrides;
 mod quotas;
 mod rule;
 mod running;
@@ -56,6 +58,7 @@ pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, check_coherent};
 
 use super::origin::Policy;
 use crate::model::bookings::booking::Booking;
+use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::placement::Placement;
 use crate::model::refusal::Refusal;
 use crate::model::spaces::layout::{Desk, Rules, Space, ZoneRules};
@@ -77,6 +80,8 @@ pub(crate) struct Candidate<'a> {
     pub(crate) host: Option<UserId>,
     /// The rules and exemptions of its origin.
     pub(crate) policy: Policy,
+    /// The rules that it may break.
+    pub(crate) overridable: Overrides,
     /// The interval, as the proposer placed it.
     pub(crate) placement: &'a Placement,
     /// The booking that moves. Its present place counts as free.
@@ -115,6 +120,8 @@ pub(crate) struct Admitted {
     pub(crate) is_at_own_desk: bool,
     /// Whether staff must approve it.
     pub(crate) needs_approval: bool,
+    /// The rules that it breaks, and was allowed to.
+    pub(crate) overrides: Overrides,
     /// Keeps other modules from making one.
     _judged: (),
 }
@@ -230,8 +237,13 @@ impl<'a> Case<'a> {
 
     /// As [`Self::admit`], by some rules only, for a trial or a correction.
     pub(crate) fn admit_by(&self, rules: &[Rule]) -> Result<Admitted, Refusal> {
-        if let Some(refusal) = self.broken(rules) {
-            return Err(refusal);
+        let mut overrides = Overrides::NONE;
+        for rule in rules {
+            match self.judge(*rule) {
+                Verdict::Broken(refusal) => return Err(refusal),
+                Verdict::Overridden(_) => overrides = overrides.union(Overrides::of(*rule)),
+                Verdict::Satisfied | Verdict::Open => {}
+            }
         }
 
         let Candidate { user, host, policy, placement, .. } = self.candidate;
@@ -248,16 +260,14 @@ impl<'a> Case<'a> {
             is_charged: self.is_charged.get(),
             is_at_own_desk: self.is_at_own_desk(),
             needs_approval: self.needs_approval(),
+            overrides,
             _judged: (),
         })
     }
 
     /// The refusal of the first broken rule among `rules`, which are in order.
     pub(crate) fn broken(&self, rules: &[Rule]) -> Option<Refusal> {
-        rules.iter().find_map(|rule| match self.judge(*rule) {
-            Verdict::Broken(refusal) => Some(refusal),
-            Verdict::Satisfied | Verdict::Open => None,
-        })
+        rules.iter().find_map(|rule| self.judge(*rule).into_refusal())
     }
 
     /// One rule's verdict, with the exemptions that a change of a booking has.
@@ -270,6 +280,7 @@ impl<'a> Case<'a> {
 
         match self.verdict(rule) {
             Verdict::Broken(_) if self.is_excused(rule) => Verdict::Satisfied,
+            Verdict::Broken(refusal) => self.override_or_refuse(rule, refusal),
             verdict => verdict,
         }
     }

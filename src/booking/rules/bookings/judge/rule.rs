@@ -192,6 +192,25 @@ pub enum Verdict {
     Broken(Refusal),
     /// Undecided, because an earlier rule that it builds on is broken.
     Open,
+    /// Broken with this refusal, but staff override it.
+    Overridden(Refusal),
+}
+
+impl Verdict {
+    /// Whether the rule is known to let the candidate through.
+    #[must_use]
+    pub const fn passes(&self) -> bool {
+        matches!(self, Self::Satisfied | Self::Overridden(_))
+    }
+
+    /// The refusal, if the rule stops the candidate.
+    #[must_use]
+    pub fn into_refusal(self) -> Option<Refusal> {
+        match self {
+            Self::Broken(refusal) => Some(refusal),
+            Self::Satisfied | Self::Open | Self::Overridden(_) => None,
+        }
+    }
 }
 
 /// Returns `Satisfied` if the condition holds, and `Broken` with the refusal otherwise.

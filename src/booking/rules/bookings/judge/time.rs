@@ -45,14 +45,22 @@ impl Case<'_> {
 
     /// How many slots the interval covers, if it lies on the grid.
     pub(super) fn slots(&self) -> Option<u16> {
-        let grid = self.candidate.placement.grid.ok()?;
-        let is_whole = grid.slots > 0 && self.interval().length_ms() >= MIN_BOOKING_MS;
-        is_whole.then_some(grid.slots)
+        let slots = match self.candidate.placement.grid {
+            Ok(grid) => grid.slots,
+            Err(_) if self.overrides_closed_time() => self.slots_in_closed_time()?,
+            Err(_) => return None,
+        };
+        let is_whole = slots > 0 && self.interval().length_ms() >= MIN_BOOKING_MS;
+        is_whole.then_some(slots)
     }
 
     /// The verdict of `rule`, which is [`Rule::Grid`], [`Rule::OpeningHours`] or
     /// [`Rule::Closures`].
     pub(super) fn grid(&self, rule: Rule) -> Verdict {
+        if self.overrides_closed_time() {
+            return self.grid_in_closed_time(rule);
+        }
+
         let (first_broken, refusal) = match self.candidate.placement.grid {
             Ok(_) if self.slots().is_some() => return Verdict::Satisfied,
             Ok(_) | Err(GridRefusal::OffGrid) => (Rule::Grid, Refusal::OffGrid),

@@ -7,6 +7,7 @@ use mesto_booking::model::command::Command;
 use mesto_booking::model::refusal::{Invalid, RecordKind};
 use mesto_booking::model::spaces::block::BlockDraft;
 use mesto_booking::model::spaces::layout::CheckIn;
+use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId};
 use mesto_booking::values::secret::KeySecret;
 use mesto_booking::{Actor, Interval, Placement, Refusal};
@@ -113,6 +114,7 @@ fn place(hour: u64) -> Placement {
         interval: Interval::new(starts, moment(1, hour * 60 + 60)).unwrap(),
         grid: Ok(Grid { slots: 1 }),
         bookable_from: moment(1, 0),
+        overrides_rules: Added(None),
         week: Interval::new(moment(1, 0), moment(8, 0)).unwrap(),
         local: local_of(starts),
     }

@@ -83,6 +83,7 @@ fn placement() -> Placement {
         interval: interval(),
         grid: Ok(Grid { slots: 1 }),
         bookable_from: moment(1, 0),
+        overrides_rules: Added(None),
         week: Interval::new(moment(1, 0), moment(8, 0)).unwrap(),
         local: local_of(interval().starts()),
     }

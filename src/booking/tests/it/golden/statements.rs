@@ -1,14 +1,16 @@
-//! Golden bytes of what format 9 adds for statements.
+//! Golden bytes of statements, and of the exceptions that staff make.
 
 use mesto_booking::model::accounts::identity::AccountEvent;
+use mesto_booking::model::bookings::overrides::Overrides;
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::model::memberships::terms::ProposerCalendar;
 use mesto_booking::model::statements::{Exception, StatementCommand};
+use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Added;
+use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{BookingId, PassId, TeamId, UserId};
 use mesto_booking::values::month::Month;
-use mesto_booking::{Instant, Refusal};
+use mesto_booking::{Instant, Placement, Refusal};
 
 use super::Golden;
 use crate::world::{World, hour};
@@ -68,6 +70,19 @@ fn the_commands_and_events_keep_their_bytes() {
         "identities",
         vec![AccountEvent::NextTeamSet { user, team, from }, AccountEvent::MonthClosed { month }],
     );
+}
+
+#[test]
+fn overridden_rules_keep_their_bytes() {
+    let mut golden = Golden::open("overrides");
+    let mut world = World::new();
+    let desk = world.make_one_desk().2;
+    let placement = Placement { overrides_rules: Added(Some(())), ..world.place(desk, hour(2, 9)) };
+    golden.pin("placement", placement);
+
+    for rule in Rule::ALL.iter().filter(|rule| !Overrides::of(**rule).is_empty()) {
+        golden.pin(rule.name(), Exception::RulesOverridden(Since, Overrides::of(*rule)));
+    }
 }
 
 #[test]

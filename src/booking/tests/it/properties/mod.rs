@@ -180,10 +180,7 @@ impl Pair {
         }
         self.compare_with_filter(question, placement, expected.is_ok());
         let first = findings.map(|findings| {
-            let broken = findings.into_iter().filter_map(|finding| match finding.verdict {
-                Verdict::Broken(refusal) => Some(refusal),
-                Verdict::Satisfied | Verdict::Open => None,
-            });
+            let broken = findings.into_iter().filter_map(|finding| finding.verdict.into_refusal());
             broken.into_iter().next()
         });
         let said = first.unwrap_or_else(Some);

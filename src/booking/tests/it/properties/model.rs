@@ -253,6 +253,7 @@ impl Model {
             never_stood: Default::default(),
             charge_percent: Added(None),
             charged_until: Added(None),
+            overrides: Added(None),
             is_at_own_desk: Added(None),
         }
     }

@@ -362,7 +362,7 @@ impl Story {
             Err(refusal) => return format!("refused {}", self.refusal(&refusal)),
         };
         let shown = findings.iter().filter_map(|finding| match &finding.verdict {
-            Verdict::Satisfied => None,
+            Verdict::Satisfied | Verdict::Overridden(_) => None,
             Verdict::Open => Some(format!("{}: ?", finding.rule.name())),
             Verdict::Broken(refusal) => {
                 Some(format!("{}: {}", finding.rule.name(), self.refusal(refusal)))

@@ -55,6 +55,7 @@ kind-month-closed = Monat abgeschlossen
 kind-waived = Buchung erlassen
 kind-waiver-removed = Buchung wieder berechnet
 kind-overage-allowed = Über das Kontingent hinaus gebucht
+kind-rules-overridden = Regeln übergangen
 kind-visit-recorded = Besuch nachgetragen
 field-date-ahead = Diese Zeit hat noch nicht begonnen. Buchen Sie sie stattdessen.
 field-date-too-old = Ein Besuch lässt sich für die letzten 180 Tage eintragen. Prüfen Sie das Jahr.

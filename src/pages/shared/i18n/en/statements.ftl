@@ -55,6 +55,7 @@ kind-month-closed = Month closed
 kind-waived = Booking waived
 kind-waiver-removed = Booking charged again
 kind-overage-allowed = Booked beyond the allowance
+kind-rules-overridden = Rules overridden
 kind-visit-recorded = Visit recorded
 field-date-ahead = This time has not begun. Book it instead.
 field-date-too-old = A visit can be recorded for the last 180 days. Check the year.

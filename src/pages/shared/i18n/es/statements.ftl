@@ -55,6 +55,7 @@ kind-month-closed = Mes cerrado
 kind-waived = Reserva no cobrada
 kind-waiver-removed = Reserva cobrada de nuevo
 kind-overage-allowed = Reserva más allá del cupo
+kind-rules-overridden = Reglas omitidas
 kind-visit-recorded = Visita registrada
 field-date-ahead = Esta hora aún no ha empezado. Haz una reserva en su lugar.
 field-date-too-old = Solo se pueden registrar visitas de los últimos 180 días. Revisa el año.

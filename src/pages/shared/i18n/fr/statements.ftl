@@ -55,6 +55,7 @@ kind-month-closed = Mois clôturé
 kind-waived = Réservation non facturée
 kind-waiver-removed = Réservation de nouveau facturée
 kind-overage-allowed = Réservation au-delà du forfait
+kind-rules-overridden = Règles ignorées
 kind-visit-recorded = Visite enregistrée
 field-date-ahead = Ce créneau n’a pas commencé. Réservez-le plutôt.
 field-date-too-old = Une visite peut être enregistrée pour les 180 derniers jours. Vérifiez l’année.

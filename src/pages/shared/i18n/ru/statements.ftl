@@ -55,6 +55,7 @@ kind-month-closed = Месяц закрыт
 kind-waived = Начисление снято
 kind-waiver-removed = Начисление возвращено
 kind-overage-allowed = Бронирование сверх лимита
+kind-rules-overridden = Правила не учтены
 kind-visit-recorded = Посещение записано
 field-date-ahead = Это время ещё не наступило. Забронируйте его.
 field-date-too-old = Посещение можно записать за последние 180 дней. Проверьте год.

@@ -1,0 +1,69 @@
+//! "Book anyway" on the sheet: the box for staff, and the times that it adds to the lists.
+
+use std::collections::BTreeSet;
+
+use maud::{Markup, html};
+use mesto_booking::Instant;
+use mesto_booking::model::spaces::layout::Desk;
+use mesto_service::shared::schedule::{Schedule, at_clock};
+use mesto_service::use_cases::spaces::day::Day;
+
+use super::{Sheet, view::Shown};
+use crate::bookings::overrides::{self, OVERRIDE_RULES};
+
+/// The local minute from which a day without opening hours is offered.
+const USUAL_START_MINUTE: u16 = 9 * 60;
+
+impl Sheet<'_> {
+    /// Whether the box is ticked. A series follows the rules, as its later dates must.
+    pub(super) fn overrides_rules(&self) -> bool {
+        self.is_one_booking() && self.form.optional(OVERRIDE_RULES).is_some()
+    }
+
+    fn is_one_booking(&self) -> bool {
+        self.every().is_none() && self.changed_series().is_none()
+    }
+
+    /// The box, and the rules that it overrides at the chosen time.
+    pub(super) fn override_box(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let rules = overrides::sentence(&ctx.locale, "override-ahead", shown.preview.overrides);
+
+        html! {
+            @if shown.rights.is_staff && self.is_one_booking() {
+                div #sheet-anyway {
+                    (overrides::checkbox(ctx, "override-book", self.overrides_rules()))
+                    @if let Some(rules) = rules { p.sheet-note role="status" { (rules) } }
+                }
+            }
+        }
+    }
+
+    /// The day's times that the box adds, in order. They include the end of the day.
+    pub(super) fn times_at_any_hour(&self, day: &Day, desk: &Desk) -> BTreeSet<Instant> {
+        if !self.overrides_rules() {
+            return BTreeSet::new();
+        }
+
+        let zone_rules = desk.zone.and_then(|zone| day.zone_rules.get(&zone));
+        let space = day.space.clone().for_zone(zone_rules);
+        let schedule = Schedule::of(&space);
+        let edges = schedule.map(|schedule| schedule.edges_at_any_hour(day.date));
+        let mut edges = edges.unwrap_or_default();
+
+        // Staff can book the running slot, but none that is over.
+        if let Some(running) = edges.range(..=day.now).next_back().copied() {
+            edges.retain(|at| *at >= running);
+        }
+        edges
+    }
+
+    /// The start that is offered if the box is ticked, and the desk has no open time left that day.
+    pub(super) fn start_in_closed_time(&self, day: &Day, desk: &Desk) -> Option<Instant> {
+        let mut starts = self.times_at_any_hour(day, desk);
+        starts.pop_last();
+
+        let usual = at_clock(&day.space.details.time_zone, day.date, USUAL_START_MINUTE)?;
+        starts.range(..=usual).next_back().or(starts.first()).copied()
+    }
+}
