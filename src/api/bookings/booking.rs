@@ -70,8 +70,8 @@ pub(crate) async fn create(
     Json { value: mut request, write }: Json<BookingRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     // `user` is an id or an email address. An address is taken out first, because `parse` accepts
-    // only an id.
-    let address = take_address(&mut request.user)?;
+    // only an id. Beside `without_host` it stays, so that `parse` refuses it.
+    let address = if request.without_host { None } else { take_address(&mut request.user)? };
     let wanted = request.parse()?;
     let details = NewDetails {
         info: request.info()?,

@@ -57,6 +57,9 @@ pub struct BookingRequest {
     /// The desk is for this guest, and the user is the host. Staff may always; members as far as `guests_per_member` allows.
     #[serde(default)]
     pub guest: Option<GuestRequest>,
+    /// For staff, beside `guest`: the guest is an outside customer, who has no host and is invoiced.
+    #[serde(default)]
+    pub without_host: bool,
     /// The answers to the desk's `questions`, by key.
     #[serde(default)]
     #[schema(value_type = Object, required = false)]
@@ -299,6 +302,14 @@ impl BookingRequest {
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+
+        if self.without_host && self.guest.is_none() {
+            fields.refuse("/guest", "missing", "name the customer who has no host");
+        }
+        if self.without_host && self.user.is_some() {
+            fields.refuse("/user", "conflicting", "a guest without a host has no user");
+        }
+        let user = if self.without_host { Some(Some(UserId::NOBODY)) } else { user };
 
         fields.finish_with(|| {
             Some(NewBooking { user: user?, desk: desk?, starts_at: starts_at?, ends_at: ends_at? })

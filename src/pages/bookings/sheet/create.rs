@@ -78,7 +78,7 @@ impl Sheet<'_> {
 
     fn new_info(&self, order: &Order<'_>) -> Result<NewInfo, Failure> {
         let form = &self.form;
-        let named = if self.whom() == Whom::Guest {
+        let named = if self.whom().is_guest() {
             info_of(form)?
         } else {
             parse_info(form.optional("title").as_deref(), None)?

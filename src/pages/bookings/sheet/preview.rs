@@ -148,7 +148,7 @@ impl Sheet<'_> {
         let old = self.old_booking();
         let query = DryRunQuery {
             user: if is_series { user.or(old.map(|old| old.user)) } else { user },
-            for_guest: self.whom() == Whom::Guest,
+            for_guest: self.whom().is_guest(),
             moving: if is_series { None } else { old.map(|old| old.id) },
             desk: Some(desk.id),
             spans,

@@ -13,7 +13,7 @@ use mesto_service::use_cases::bookings::series::NewSeries;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
 use mesto_service::use_cases::spaces::day::Day;
 
-use super::{OpenedFrom, Sheet, view::Shown, whom::Whom};
+use super::{OpenedFrom, Sheet, view::Shown};
 use crate::shared::{context::PageContext, dates, field::Field, links};
 
 pub(crate) const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
@@ -57,7 +57,7 @@ impl Sheet<'_> {
 
     /// The name of the form's repeat option; `None` for a single booking.
     pub(super) fn every(&self) -> Option<String> {
-        if !self.can_repeat() || self.whom() == Whom::Guest {
+        if !self.can_repeat() || self.whom().is_guest() {
             return None;
         }
         let usual = (self.opened_from == OpenedFrom::Repeat).then(|| "week".to_owned());

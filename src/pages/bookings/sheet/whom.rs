@@ -1,4 +1,4 @@
-//! For whom the sheet books: the visitor, a guest, or another member.
+//! For whom the sheet books: the visitor, a guest, another member, or an outside customer.
 
 use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{GuestRequest, parse_info};
@@ -27,6 +27,8 @@ pub(super) enum Whom {
     Me,
     Guest,
     Member,
+    /// A guest without a host, who is invoiced.
+    Customer,
 }
 
 impl Whom {
@@ -36,7 +38,13 @@ impl Whom {
             Self::Me => "me",
             Self::Guest => "guest",
             Self::Member => "member",
+            Self::Customer => "customer",
         }
+    }
+
+    /// Whether it is somebody without an account.
+    pub(super) const fn is_guest(self) -> bool {
+        matches!(self, Self::Guest | Self::Customer)
     }
 }
 
@@ -60,7 +68,7 @@ impl Rights {
 
 impl Sheet<'_> {
     pub(super) fn whom(&self) -> Whom {
-        let all = [Whom::Me, Whom::Guest, Whom::Member];
+        let all = [Whom::Me, Whom::Guest, Whom::Member, Whom::Customer];
         let named = all.into_iter().find(|whom| whom.name() == self.form.text("for"));
         match self.opened_from {
             OpenedFrom::Change(_) => Whom::Me,
@@ -92,8 +100,12 @@ impl Sheet<'_> {
         }
     }
 
-    /// The other member whom the form books for, if it does.
+    /// The other member whom the form books for, if it does. An outside customer is the guest of
+    /// [`UserId::NOBODY`].
     pub(super) async fn member(&self, rights: &Rights) -> Result<Option<UserId>, Failure> {
+        if self.whom() == Whom::Customer {
+            return Ok(Some(UserId::NOBODY));
+        }
         let (Whom::Member, Some(caller)) = (self.whom(), self.ctx.caller()) else {
             return Ok(None);
         };
@@ -115,7 +127,11 @@ impl Sheet<'_> {
     }
 
     fn offers_guest(&self, rights: &Rights) -> bool {
-        self.old.is_none() && (rights.may_host || self.whom() == Whom::Guest)
+        self.old.is_none() && (rights.may_host || self.whom().is_guest())
+    }
+
+    fn offers_customer(&self, rights: &Rights) -> bool {
+        self.old.is_none() && rights.is_staff && self.ctx.service().no_host().is_some()
     }
 
     /// The choice in the sheet's head; nothing for a visitor who can book only for themselves.
@@ -128,6 +144,9 @@ impl Sheet<'_> {
         }
         if self.offers_guest(rights) {
             options.push((Whom::Guest, "sheet-for-guest"));
+        }
+        if self.offers_customer(rights) {
+            options.push((Whom::Customer, "sheet-for-customer"));
         }
         if options.len() == 1 {
             return html! {};

@@ -47,6 +47,7 @@ sheet-for = Für
 sheet-for-me = Für mich
 sheet-for-member = Für ein Mitglied
 sheet-for-guest = Für einen Gast
+sheet-for-customer = Für einen externen Kunden
 override-book = Trotzdem buchen, außerhalb der Zeiten oder Grenzen
 override-record = Auch erfassen, wenn geschlossen war
 override-ahead = Diese Regeln werden übergangen: { $rules }

@@ -47,6 +47,7 @@ sheet-for = For
 sheet-for-me = For me
 sheet-for-member = For a member
 sheet-for-guest = For a guest
+sheet-for-customer = For an outside customer
 override-book = Book anyway, outside the hours or limits
 override-record = Record it even if the space was closed
 override-ahead = You override these rules: { $rules }

@@ -47,6 +47,7 @@ sheet-for = Para
 sheet-for-me = Para mí
 sheet-for-member = Para un miembro
 sheet-for-guest = Para un invitado
+sheet-for-customer = Para un cliente externo
 override-book = Reservar igualmente, fuera del horario o los límites
 override-record = Registrar aunque el espacio estuviera cerrado
 override-ahead = Se omiten estas reglas: { $rules }

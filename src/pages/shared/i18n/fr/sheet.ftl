@@ -47,6 +47,7 @@ sheet-for = Pour
 sheet-for-me = Pour moi
 sheet-for-member = Pour un membre
 sheet-for-guest = Pour un invité
+sheet-for-customer = Pour un client externe
 override-book = Réserver quand même, hors horaires ou limites
 override-record = Enregistrer même si l’espace était fermé
 override-ahead = Ces règles seront ignorées : { $rules }

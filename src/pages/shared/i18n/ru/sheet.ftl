@@ -47,6 +47,7 @@ sheet-for = Для кого
 sheet-for-me = Для меня
 sheet-for-member = Для участника
 sheet-for-guest = Для гостя
+sheet-for-customer = Для внешнего клиента
 override-book = Всё равно забронировать — вне часов работы или лимитов
 override-record = Записать, даже если было закрыто
 override-ahead = Эти правила не будут учтены: { $rules }
