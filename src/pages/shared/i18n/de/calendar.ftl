@@ -36,3 +36,4 @@ zone-hours-own = Eigene Zeiten dieser Zone
 people-invite-selected = Einladung senden
 field-series-date = Spätere Termine lassen sich nur auf einen anderen Wochentag derselben Woche verschieben. Ändern Sie sonst nur diesen Termin.
 room-public-requests = Externe können diesen Raum anfragen
+field-monthly-date = Eine monatliche Serie behält ihren Tag. Für einen anderen Tag beenden Sie diese Serie und wiederholen eine Buchung an jenem Tag.

@@ -235,3 +235,4 @@ series-people = Personen: ein Name oder eine E-Mail-Adresse pro Zeile
 done-series-handed-over = Die Serie ist übergeben.
 field-user-no-successor = Wählen Sie ein Mitglied Ihres Teams oder jemanden, der allen Terminen zugesagt hat.
 unavailable-running-why = Das hat sich nach der Buchung geändert. Verschieben Sie sie, oder beenden Sie sie jetzt.
+undo-move-done = Zurückverschoben

@@ -160,3 +160,4 @@ wait-closed = Zu dieser Zeit geschlossen. Der Eintrag bleibt auf der Liste, fall
 sheet-rolls-on = Spätere Termine werden gebucht, sobald sie buchbar sind, ohne Ende.
 sheet-rolls-until = Spätere Termine werden gebucht, sobald sie buchbar sind, bis { $date }.
 sheet-rolls-overage = Auch sie können über das Kontingent hinausgehen.
+sheet-no-end-hint = Für eine Serie ohne Ende leeren Sie den letzten Tag.

@@ -36,3 +36,4 @@ zone-hours-own = This zone’s own hours
 people-invite-selected = Send invitation
 field-series-date = Later dates can move only to another weekday of the same week. To move further, change this date alone.
 room-public-requests = The public can request this room
+field-monthly-date = A monthly series keeps its day. For another day, end this series and repeat a booking on that day.

@@ -239,3 +239,4 @@ series-people = People: one name or email address on each line
 done-series-handed-over = The series is handed over.
 field-user-no-successor = Choose a member of your team, or an attendee who has accepted all dates.
 unavailable-running-why = This changed after the booking was made. Move it, or end it now.
+undo-move-done = Moved back

@@ -160,3 +160,4 @@ wait-closed = Closed at this time. You stay on the list in case it opens again.
 sheet-rolls-on = Later dates are booked as they open, with no end.
 sheet-rolls-until = Later dates are booked as they open, until { $date }.
 sheet-rolls-overage = They may go beyond the allowance too.
+sheet-no-end-hint = For a series without an end, clear its last day.

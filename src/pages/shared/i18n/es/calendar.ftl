@@ -36,3 +36,4 @@ zone-hours-own = Horario propio de esta zona
 people-invite-selected = Enviar invitación
 field-series-date = Las fechas siguientes solo se pueden mover a otro día de la misma semana. Para ir más lejos, cambie solo esta fecha.
 room-public-requests = El público puede solicitar esta sala
+field-monthly-date = Una serie mensual mantiene su día. Para otro día, termine esta serie y repita una reserva de ese día.

@@ -235,3 +235,4 @@ series-people = Personas: un nombre o una dirección de correo por línea
 done-series-handed-over = La serie se ha traspasado.
 field-user-no-successor = Elija a un miembro de su equipo o a un asistente que haya aceptado todas las fechas.
 unavailable-running-why = Esto cambió después de reservar. Mueva la reserva o termínela ahora.
+undo-move-done = Se ha devuelto a su lugar

@@ -160,3 +160,4 @@ wait-closed = Cerrado a esta hora. La solicitud sigue en la lista por si vuelve 
 sheet-rolls-on = Las fechas posteriores se reservan en cuanto se abren, sin fecha de fin.
 sheet-rolls-until = Las fechas posteriores se reservan en cuanto se abren, hasta el { $date }.
 sheet-rolls-overage = También pueden superar el cupo.
+sheet-no-end-hint = Para una serie sin fin, borre su último día.

@@ -36,3 +36,4 @@ zone-hours-own = Horaires propres à cette zone
 people-invite-selected = Envoyer l’invitation
 field-series-date = Les dates suivantes ne peuvent passer qu’à un autre jour de la même semaine. Sinon, modifiez cette date seule.
 room-public-requests = Le public peut demander cette salle
+field-monthly-date = Une série mensuelle garde son jour. Pour un autre jour, terminez cette série et répétez une réservation ce jour-là.

@@ -236,3 +236,4 @@ series-people = Personnes : un nom ou une adresse e-mail par ligne
 done-series-handed-over = La série est transmise.
 field-user-no-successor = Choisissez un membre de votre équipe, ou un participant qui a accepté toutes les dates.
 unavailable-running-why = Cela a changé après la réservation. Déplacez-la, ou terminez-la maintenant.
+undo-move-done = Déplacement annulé

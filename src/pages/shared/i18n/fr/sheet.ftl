@@ -160,3 +160,4 @@ wait-closed = Fermé à ce moment. Vous restez sur la liste en cas de réouvertu
 sheet-rolls-on = Les dates suivantes sont réservées dès leur ouverture, sans fin.
 sheet-rolls-until = Les dates suivantes sont réservées dès leur ouverture, jusqu’au { $date }.
 sheet-rolls-overage = Elles peuvent aussi dépasser le quota.
+sheet-no-end-hint = Pour une série sans fin, effacez son dernier jour.

@@ -1,1 +1,0 @@
-field-monthly-date = A monthly series keeps its day. For another day, end this series and repeat a booking on that day.

@@ -1,1 +1,0 @@
-undo-move-done = Moved back

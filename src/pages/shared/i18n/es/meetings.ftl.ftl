@@ -1,1 +1,0 @@
-undo-move-done = Se ha devuelto a su lugar

@@ -1,1 +1,0 @@
-undo-move-done = Déplacement annulé

@@ -1,1 +1,0 @@
-sheet-no-end-hint = Pour une série sans fin, effacez son dernier jour.
