@@ -34,10 +34,14 @@ impl Sheet<'_> {
         let locale = &ctx.locale;
         let day = shown.place.day();
 
+        // A browser forgets a half-typed day when `min` changes, so it must not follow the date.
+        let old_date = self.old_booking().map(|old| old.local.date);
+        let first_date = old_date.map_or(day.today, |date| date.min(day.today));
+
         // Browsers bring a field back after Back only if it may be completed.
         let mut date = Field::input("date", "date", locale.t("date"))
             .value(day.date.to_string())
-            .attribute("min", day.today.min(day.date))
+            .attribute("min", first_date)
             .attribute("autocomplete", "on")
             .required(true)
             .hint(shown.clash("date"));
