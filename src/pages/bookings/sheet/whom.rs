@@ -180,12 +180,19 @@ impl Sheet<'_> {
             (filled(Field::email("guest/email", ctx.locale.t("guest-email")), "guest/email"))
         };
 
+        let guest = html! { div.sheet-pair { (guest) } };
+        let whom = self.whom();
+
         html! {
             @if self.old.is_none() && rights.may_book_member() {
-                (row("sheet-member", "person", &member))
+                div #sheet-member .sheet-choice.chosen[whom == Whom::Member] {
+                    (row("sheet-member-fields", "person", &member))
+                }
             }
             @if self.offers_guest(rights) {
-                (row("sheet-guest", "person", &html! { div.sheet-pair { (guest) } }))
+                div #sheet-guest .sheet-choice.chosen[whom.is_guest()] {
+                    (row("sheet-guest-fields", "person", &guest))
+                }
             }
         }
     }
