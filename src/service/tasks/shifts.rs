@@ -50,7 +50,11 @@ impl Service {
             return;
         }
         let versions = self.agreed_data_versions();
-        if versions.is_none() || versions == *searched {
+        if versions.is_none() {
+            // A voter with other data may place bookings now, which a later search must find.
+            *searched = None;
+        }
+        if versions == *searched {
             return;
         }
 
