@@ -20,7 +20,7 @@ use mesto_booking::{Actor, Command, Instant, Interval, query, read_after};
 
 use crate::shared::{Failure, ReadView};
 use crate::use_cases::Service;
-use crate::use_cases::bookings::placement::place_on;
+use crate::use_cases::bookings::placement::place_own_time;
 use crate::use_cases::bookings::series::dates::place_date;
 use crate::use_cases::bookings::series::retries::RetryPass;
 use crate::use_cases::set_aside::Item;
@@ -165,8 +165,7 @@ fn place_again(view: &ReadView<'_>, intent: &Intent, date: LocalDate) -> Option<
     };
 
     let booking = query::booking(view.store, id)?;
-    let time = booking.charged();
-    let placement = place_on(view, booking.desk, |_| (time.starts(), time.ends())).ok()?;
+    let placement = place_own_time(view, &booking).ok()?;
     Some(NewDate { date, placement })
 }
 

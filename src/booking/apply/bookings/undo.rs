@@ -101,7 +101,7 @@ impl Applier<'_> {
         if placed_from != old.version {
             return Err(self.stale_schedule(old.space));
         }
-        if placement.interval != old.charged() {
+        if !self.is_own_time(&old, placement) {
             return Err(Refusal::BadCommand);
         }
 
@@ -118,6 +118,15 @@ impl Applier<'_> {
         self.restore_by(self.authority()?, &old, placement).map(Outcome::Booking)
     }
 
+    /// Whether a placement has the time of a cancelled booking. New rules of its time zone may have
+    /// given that local time other instants.
+    fn is_own_time(&self, cancelled: &Booking, placement: &Placement) -> bool {
+        let (old, new) = (cancelled.local, placement.local);
+        let has_same_start = (old.date, old.minute) == (new.date, new.minute);
+        placement.interval == cancelled.charged()
+            || (has_same_start && self.is_enabled(gate::KEEPS_LOCAL_TIMES))
+    }
+
     /// Gives a cancelled booking its place back, with these rights.
     pub(in crate::apply) fn restore_by(
         &mut self,
@@ -125,7 +134,7 @@ impl Applier<'_> {
         old: &Booking,
         placement: &Placement,
     ) -> Result<Booking, Refusal> {
-        if old.cancelled_at.is_none() || placement.interval != old.charged() {
+        if old.cancelled_at.is_none() || !self.is_own_time(old, placement) {
             return Err(Refusal::BadCommand);
         }
 

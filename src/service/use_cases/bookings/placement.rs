@@ -30,6 +30,21 @@ pub(crate) fn place_on(
     place_in(view.format, &schedule, interval)
 }
 
+/// Places a booking at the desk and time that it has, or had. No search has shifted a cancelled
+/// booking for new rules of its time zone, so that one returns to its local time.
+pub(crate) fn place_own_time(view: &ReadView<'_>, booking: &Booking) -> Placed {
+    let may_be_misplaced = booking.cancelled_at.is_some()
+        && gate::KEEPS_LOCAL_TIMES.is_enabled(view.format)
+        && query::recount(view.store, booking.space).is_none();
+
+    place_on(view, booking.desk, |schedule| {
+        let stored = booking.charged();
+        let shifted = || schedule.with_local_time(view.format, stored, booking.local);
+        let time = may_be_misplaced.then(shifted).flatten().unwrap_or(stored);
+        (time.starts(), time.ends())
+    })
+}
+
 /// The placement of an interval for a command in the active format.
 pub(crate) fn place_in(format: u32, schedule: &Schedule<'_>, interval: Interval) -> Placed {
     let mut placement = schedule.place(interval).ok_or_else(beyond_the_calendar)?;

@@ -13,7 +13,7 @@ use mesto_booking::{Command, Instant, Refusal};
 
 use super::booking::{NewBooking, NewDetails, visible_booking};
 use super::channel::Channel;
-use super::placement::{for_move, place_on};
+use super::placement::{for_move, place_own_time};
 use super::proposal::RequestedBooking;
 use super::series::cancel::place_again;
 use crate::shared::shown_booking::ShownBooking;
@@ -240,11 +240,10 @@ fn restore_command(
 ) -> Result<Command, Failure> {
     check_may_restore(view, caller, booking)?;
 
-    let span = (booking.charged().starts(), booking.charged().ends());
     Ok(Command::RestoreBooking {
         since: Since,
         booking: booking.id,
-        placement: place_on(view, booking.desk, |_| span)?,
+        placement: place_own_time(view, booking)?,
         placed_from: booking.version,
     })
 }

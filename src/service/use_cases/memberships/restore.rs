@@ -10,7 +10,7 @@ use mesto_booking::{Actor, Command, query};
 
 use crate::shared::{Admin, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
-use crate::use_cases::bookings::placement::place_on;
+use crate::use_cases::bookings::placement::place_own_time;
 use crate::use_cases::bookings::series::cancel::{is_left_to_retry, restore_command};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -103,11 +103,10 @@ pub(super) fn cancelled_by(view: &ReadView<'_>, indexes: &[u64]) -> Vec<Booking>
 /// The command that restores a booking, unless it has changed since it was read.
 pub(super) fn restore_one(view: &ReadView<'_>, cancelled: &Booking) -> Option<Command> {
     let booking = query::booking(view.store, cancelled.id).filter(|stored| stored == cancelled)?;
-    let time = booking.charged();
     Some(Command::RestoreBooking {
         since: Since,
         booking: booking.id,
-        placement: place_on(view, booking.desk, |_| (time.starts(), time.ends())).ok()?,
+        placement: place_own_time(view, &booking).ok()?,
         placed_from: booking.version,
     })
 }

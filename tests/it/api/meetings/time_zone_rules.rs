@@ -79,6 +79,22 @@ async fn neighbours_keep_their_local_times_in_both_directions() {
 }
 
 #[tokio::test]
+async fn a_booking_that_is_restored_under_new_rules_has_its_local_time() {
+    for zone in [BEHIND, AHEAD] {
+        let club = club().await;
+        let booking = club.book("m1", &club.desk, "03-10", (9, 12)).await;
+        club.cancel("m1", &booking).await;
+        club.change_rules_to(zone);
+        assert_eq!(club.keep_local_times().await, 0);
+
+        succeeded(club.call("m1", post(&format!("/api/v1/bookings/{booking}/restore"))).await);
+
+        assert_eq!(club.local_time(&booking).await, "03-10 09:00-12:00", "{zone}");
+        assert_eq!(club.active("m1").await.len(), 1);
+    }
+}
+
+#[tokio::test]
 async fn a_booking_that_has_begun_stays() {
     let club = club().await;
     let running = club.book("m1", &club.desk, "03-10", (9, 12)).await;

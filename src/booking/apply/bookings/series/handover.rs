@@ -155,6 +155,8 @@ impl Applier<'_> {
         let admitted = admission.returning_to(&old).admit(old.desk, placement)?;
 
         let mut new = Booking { user: series.user, checked_in_at: None, ..admitted.place(&old) };
+        // If the rules of its time zone have just changed, the leader's search needs the old start.
+        new.local = old.local;
         self.commit_handover(&old, &mut new);
         self.settle_marked();
 

@@ -19,7 +19,7 @@ use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxe
 use crate::use_cases::Service;
 use crate::use_cases::bookings::batch::RequestedPart;
 use crate::use_cases::bookings::channel::Channel;
-use crate::use_cases::bookings::placement::place_on;
+use crate::use_cases::bookings::placement::place_own_time;
 
 impl Service {
     /// Cancels the dates of a series within a range, as far as they can still be given up. That
@@ -141,15 +141,14 @@ pub(crate) fn place_again(view: &ReadView<'_>, bookings: &[Booking]) -> Result<P
     let mut places = Vec::new();
     let mut parts = Vec::new();
     for booking in bookings {
-        let time = booking.charged();
-        let placement = place_on(view, booking.desk, |_| (time.starts(), time.ends()))?;
+        let placement = place_own_time(view, booking)?;
         places.push((booking.id, MoveTo { desk: None, placement, placed_from: booking.version }));
 
         let space = query::space(view.store, booking.space);
         let zone: Option<TimeZoneName> = space.map(|space| space.details.time_zone);
         parts.push(RequestedPart {
             desk: booking.desk,
-            when: zone.map(|zone| (time, zone)),
+            when: zone.map(|zone| (placement.interval, zone)),
             for_user: Some(booking.user),
             is_anothers: false,
             moving: None,
