@@ -201,8 +201,9 @@ impl BookingEmail {
                 let mut reply_to = None;
                 let mut footnotes = Vec::new();
                 if attendee.is_some() {
-                    host = host_name(view, &booking, to.is_verified);
-                    reply_to = verified_address_of_host(view, &booking);
+                    let hosted = with_host_of_event(view, event, &booking);
+                    host = host_name(view, &hosted, to.is_verified);
+                    reply_to = verified_address_of_host(view, &hosted);
                     footnotes = attendee_footnotes(
                         Texts::of(language),
                         host.as_ref(),
@@ -253,6 +254,14 @@ impl BookingEmail {
             about,
         })
     }
+}
+
+/// The booking with the user who hosts what the email describes. A recurring event is hosted by the
+/// user of its series, while a date that had begun at a handover stays the former user's.
+fn with_host_of_event(view: &ReadView<'_>, event: &Event, booking: &Booking) -> Booking {
+    let series = part_of(&event.kind).and(booking.series);
+    let series = series.and_then(|id| query::series_record(view.store, id));
+    Booking { user: series.map_or(booking.user, |series| series.user), ..booking.clone() }
 }
 
 /// The attendee of a booking, or else of the later dates of its series. Such a person is no attendee
