@@ -9,7 +9,7 @@ use crate::model::bookings::booking::Booking;
 use crate::model::bookings::undo::{LastMove, MAKER_UNDO_WITHIN_MS};
 use crate::model::ledger::{Event, EventKind};
 use crate::model::refusal::Refusal;
-use crate::rules::authorization::authority;
+use crate::rules::authorization::{authority, user_booked_for};
 use crate::store::{Store, View, keys, lookups};
 use crate::values::gate;
 use crate::values::ids::{BookingId, DeviceId, index_of};
@@ -74,9 +74,20 @@ pub fn by_maker(view: View<'_>, actor: Actor, id: BookingId) -> Option<Vec<Booki
             && !authority.manages(booking.space)
             && keys::RUNNING_UNDO.get(view.store, booking.user) == Some(booking.local.date)
     };
-    let is_allowed =
-        remaining.iter().all(|booking| is_open(view, booking) && !exceeds_daily_limit(booking));
+    let is_allowed = remaining.iter().all(|booking| {
+        is_open(view, booking)
+            && !exceeds_daily_limit(booking)
+            && !is_handed_over(view, actor, booking)
+    });
     (is_allowed && !remaining.is_empty()).then_some(remaining)
+}
+
+/// Whether a date of a series now belongs to somebody for whom its maker may not book.
+fn is_handed_over(view: View<'_>, maker: Actor, booking: &Booking) -> bool {
+    booking.series.is_some()
+        && maker != Actor::Member(booking.user)
+        && gate::RETRIES_REFUSED_DATES.is_enabled(view.format)
+        && user_booked_for(view.store, maker, Some(booking.user), booking.desk).is_err()
 }
 
 /// Whether a display may undo a booking. Anybody can stand in front of it, so it undoes its own

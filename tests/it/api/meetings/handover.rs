@@ -53,6 +53,38 @@ async fn a_teammate_gets_the_upcoming_dates_and_the_series_rolls_on_for_them() {
 }
 
 #[tokio::test]
+async fn attendees_reply_to_the_new_host_even_if_the_meeting_was_running() {
+    let (club, series) = meeting().await;
+    let running = club.active("anna").await.pop().expect("a date");
+    let starts: jiff::Timestamp =
+        running["starts_at"].as_str().expect("a time").parse().expect("a time");
+    club.app.clock.set_ms(starts.as_millisecond().unsigned_abs() + 60_000);
+    club.deliver(&mut Vec::new()).await;
+
+    succeeded(hand_over(&club, &series, "m1").await);
+
+    let mut inbox = Vec::new();
+    club.deliver(&mut inbox).await;
+    let sent = super::to(&inbox, "out1");
+    let reply_to = sent.last().expect("an email").reply_to.as_ref().map(ToString::to_string);
+    assert_eq!(reply_to, Some(email("m1")));
+}
+
+#[tokio::test]
+async fn the_maker_cannot_undo_a_series_after_handing_it_over() {
+    let club = club().await;
+    club.two_weeks_ahead(json!({})).await;
+    club.team(&["m1", "anna"], &[]).await;
+    let series = club.rolling(json!({})).await;
+    let first = club.active("anna").await.pop().expect("a date");
+    succeeded(hand_over(&club, &series, "m1").await);
+
+    let undo = format!("/api/v1/bookings/{}/undo", first["id"].as_str().expect("an id"));
+    assert!(!club.call("anna", post(&undo)).await.status.is_success());
+    assert_eq!(club.active("m1").await.len(), 2);
+}
+
+#[tokio::test]
 async fn a_stranger_and_an_unknown_address_are_refused_alike() {
     let (club, series) = meeting().await;
 
