@@ -206,6 +206,8 @@ pub(super) async fn leave_long_booking(world: &mut World) -> Checked {
     world.may_add_excess = true;
     if leaves_team {
         world.call("operator", &user, json!({"team": "Acme"})).await?;
+        // The month may end within this step, and the model must know its last terms.
+        super::terms::follow(world);
     }
     let booked = world.call("ada", "POST /bookings", merged(body, span(interval))).await?;
     if !booked.status.is_success() {

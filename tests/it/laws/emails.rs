@@ -214,9 +214,16 @@ fn check_calendar(
             && own.iter().all(|date| date.0 != starts)
     };
     let shown = events.into_iter().flatten().filter(|date| !is_undecided(date.starts));
-    let mut shown = Vec::from_iter(
-        shown.filter_map(|date| compared(date.starts, date.ends, date.is_tentative)),
-    );
+
+    // Nobody is emailed when a date ends early, so calendars keep the end that was planned.
+    let real_end = |starts: Timestamp, ends: Timestamp| {
+        let mut begun = dates.iter().filter(|date| date.is_active() && starts <= now);
+        let date = begun.find(|date| timestamp(date.interval.starts()) == starts);
+        date.map_or(ends, |date| ends.min(timestamp(date.interval.ends())))
+    };
+    let mut shown = Vec::from_iter(shown.filter_map(|date| {
+        compared(date.starts, real_end(date.starts, date.ends), date.is_tentative)
+    }));
 
     own.sort();
     shown.sort();

@@ -20,11 +20,19 @@ pub(super) async fn change_rules(world: &mut World) -> Checked {
         return Ok(());
     }
 
+    // The other laws count by Berlin's rules, so those return before they are checked.
+    let is_behind = world.bookings().len().is_multiple_of(2);
+    let other = if is_behind { "Europe/Lisbon" } else { "Europe/Athens" };
+    replace_rules(world, "Europe/Berlin", other).await?;
+    replace_rules(world, other, "Europe/Berlin").await
+}
+
+async fn replace_rules(world: &mut World, former_zone: &str, zone: &str) -> Checked {
+    let space = world.space();
     let before = world.bookings();
     let index = world.index();
-    let zone = if before.len().is_multiple_of(2) { "Europe/London" } else { "Europe/Athens" };
     world.log.push(format!("the rules become those of {zone}"));
-    world.app.replace_time_zone("Europe/Berlin", zone);
+    world.app.replace_time_zone(former_zone, zone);
     let searched = world.app.service.keep_local_times().await;
     Law::GivingBack.require(searched.is_ok(), "the shifts fail", &searched)?;
 
