@@ -1,5 +1,6 @@
 //! The booking sheet without scripts: it books what it shows, and a refusal loses nothing.
 
+mod anyway;
 mod people;
 mod series;
 
