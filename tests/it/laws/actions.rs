@@ -72,6 +72,7 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     3 dates::leave_long_booking,
     6 exceptions::waive,
     4 exceptions::book_as_staff,
+    6 exceptions::book_anyway,
     3 exceptions::close_month,
     14 managers::invite,
     2 managers::remove_member,

@@ -1,5 +1,5 @@
 //! A closed month, and the mistakes that are found in it. Each story checks the hours of a member
-//! of its own.
+//! of its own. Staff also book against the rules.
 
 use serde_json::{Value, json};
 
@@ -13,6 +13,32 @@ const PAST: u64 = SLOT - 21 * 24;
 const EARLIER: u64 = PAST - 28 * 24;
 
 impl Client {
+    /// Staff book a whole week for an outside customer, in a space that is open for an hour a week.
+    /// Through any node, the last hour of that week is then taken.
+    pub(super) async fn book_anyway(&mut self) -> Option<()> {
+        let rarely_open = json!({"mon": [["09:00", "10:00"]]});
+        let annex = self.annex_with(|space| space["opening_hours"] = rarely_open).await?;
+        let (clerk, as_clerk) = self.somebody("clerk").await?;
+        let role = json!({"role": "front_desk", "space": annex.slug});
+        self.order(call("PATCH", &format!("admin/users/{clerk}")).body(role)).await?;
+
+        let week_ends = SLOT + 7 * 24;
+        let until_then = |first: u64| {
+            let body = json!({
+                "desk": annex.desks[0], "starts_at": instant(first), "ends_at": instant(week_ends),
+                "guest": {"name": "Customer"}, "without_host": true, "override_rules": true,
+            });
+            call("POST", "bookings").body(body).token(&as_clerk)
+        };
+        self.body_of(until_then(SLOT)).await?;
+        self.switch();
+
+        if self.body_of(until_then(week_ends - 1)).await.is_some() {
+            self.clients.shared.fail("overrides", format!("{} is booked twice", annex.desks[0]));
+        }
+        Some(())
+    }
+
     /// The first story closes the month, perhaps while others change it. Later ones are all
     /// corrections.
     pub(super) async fn correct_closed_month(&mut self) -> Option<()> {

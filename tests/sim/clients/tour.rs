@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 27;
+const STORIES: u64 = 28;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -67,6 +67,7 @@ impl Client {
             23 => self.hand_over_a_desk().await,
             24 => self.join_and_leave().await,
             25 => self.keep_local_times().await,
+            26 => self.book_anyway().await,
             _ => self.suspend_by_old_command().await,
         }
     }
