@@ -293,14 +293,10 @@ pub fn alternatives<'a>(
     candidates.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
 
     // `is_free` reads the store, so it runs only for as many desks as the caller takes.
-    let buffer_minutes = move |desk: &Desk| {
-        rules_of(desk)
-            .and_then(|rules| rules.buffer_minutes)
-            .unwrap_or(space.details.rules.buffer_minutes)
-    };
     let is_free = move |other: &&Desk| {
         let blocks = keys::block_timetable::get(store, other.space, other.id);
-        let around = interval.widened(u64::from(buffer_minutes(other)) * MINUTE_MS);
+        let buffer_minutes = other.limits(space, zone_rules).buffer_minutes;
+        let around = interval.widened(u64::from(buffer_minutes) * MINUTE_MS);
         blocks.iter().all(|blocked| !blocked.interval.overlaps(interval))
             && desk_occupied(store, other, around).is_empty()
     };

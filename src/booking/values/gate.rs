@@ -342,3 +342,5 @@ pub const KEEPS_LOCAL_TIMES: Gate = Gate(11);
 pub const SAVES_AGENDAS_SILENTLY: Gate = Gate(11);
 /// Whether staff can [override](crate::model::bookings::overrides) rules for a booking.
 pub const OVERRIDES_RULES: Gate = Gate(11);
+/// Whether a room can have [limits](crate::model::spaces::room::RoomLimits) of its own.
+pub const HAS_ROOM_LIMITS: Gate = Gate(11);

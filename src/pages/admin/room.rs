@@ -175,6 +175,7 @@ pub(super) async fn save(
 
         let change = fields.finish(Some(RoomChange {
             charge_percent: Added(has_edit(CHARGE_PERCENT).then_some(percent)),
+            limits: Added(None),
             description,
             photo: form.has("remove_photo").then_some(None),
             approval: rule(APPROVAL, inherited.approval.is_some()),

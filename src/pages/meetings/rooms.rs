@@ -150,7 +150,7 @@ fn search_form(ctx: &PageContext, day: &Day) -> Markup {
 /// The time from the slot of `at` on that a room is free, up to the usual length or the shortest
 /// that its rules allow.
 fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interval> {
-    let is_allowed = |time: Interval| day.grids.allows_length(&room.0, time.length_ms());
+    let is_allowed = |time: Interval| day.allows_length(&room.0, time.length_ms());
 
     let mut free: Option<Interval> = None;
     for (slot, cell) in slots(day, room).skip_while(|(slot, _)| slot.ends() <= at) {

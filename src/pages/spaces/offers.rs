@@ -8,10 +8,11 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use mesto_api::problem::Problem;
 use mesto_booking::model::memberships::charges::Cover;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Rules};
+use mesto_booking::model::spaces::desk::RulesKey;
+use mesto_booking::model::spaces::layout::{Desk, DeskKind};
 use mesto_booking::rules::bookings::judge::Verdict;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::ids::{DeskId, ZoneId};
+use mesto_booking::values::ids::DeskId;
 use mesto_booking::values::instant::MINUTE_MS;
 use mesto_booking::{Interval, Refusal};
 use mesto_service::use_cases::bookings::dry_run::DryRunQuery;
@@ -36,9 +37,9 @@ pub(super) struct Offer {
 /// An offer, or the sentence that says why there is none.
 type Judged = Arc<Result<Offer, String>>;
 
-/// Everything that the rules can tell apart at two free desks: the zone, the kind, whether the desk
-/// has an owner and an approval of its own, and the time.
-type Case = (Option<ZoneId>, DeskKind, bool, bool, Interval);
+/// Everything that the rules can tell apart at two free desks: its rules, its kind, whether it has
+/// an owner, and the time.
+type Case = (RulesKey, DeskKind, bool, Interval);
 
 #[derive(Default)]
 pub(super) struct Offers {
@@ -54,7 +55,7 @@ impl Offers {
             // The first free piece may be too short, and a later one long enough.
             for time in times_to_judge(view, desk, cells) {
                 let is_owned = desk.owner().is_some();
-                let case = (desk.zone, desk.kind(), is_owned, desk.has_own_approval(), time);
+                let case = (desk.rules_key(), desk.kind(), is_owned, time);
                 let judged = match known.get(&case) {
                     Some(judged) => Arc::clone(judged),
                     None => Arc::new(judge(view, desk, time).await),
@@ -169,19 +170,13 @@ const fn is_about_one_desk(refusal: &Refusal) -> bool {
 
 /// The limits of length, which also hold for a visitor who has yet to sign in.
 fn length_refusal(view: &DayView<'_>, desk: &Desk, time: Interval) -> Option<Refusal> {
-    if !view.day.grids.allows_length(desk, time.length_ms()) {
+    if !view.day.allows_length(desk, time.length_ms()) {
         return Some(Refusal::TooLong);
     }
 
-    let min = rules_at(view, desk).shortest_slots?;
+    let min = view.day.limits_at(desk).shortest_slots?;
     let slots = view.day.slots_of(desk).filter(|slot| time.covers(slot.interval)).count();
     (slots < usize::from(min)).then_some(Refusal::TooShort { min })
-}
-
-fn rules_at(view: &DayView<'_>, desk: &Desk) -> Rules {
-    let of_space = view.day.space.details.rules;
-    let own = desk.zone.and_then(|zone| view.day.zone_rules.get(&zone));
-    own.map_or(of_space, |own| own.limits(of_space))
 }
 
 /// A refusal in one short sentence that names its limit.
@@ -192,7 +187,7 @@ fn explain(view: &DayView<'_>, desk: &Desk, refusal: Refusal) -> String {
         locale.t_with(id, &[("time", locale.length(u64::from(slots) * slot_ms).into())])
     };
 
-    match (refusal, rules_at(view, desk).longest_slots) {
+    match (refusal, view.day.limits_at(desk).longest_slots) {
         (Refusal::TooShort { min }, _) => limit("find-too-short", min),
         (Refusal::TooLong, Some(max)) => limit("find-too-long", max),
         (Refusal::UserAlreadyBooked { .. }, _) if !view.moves_anothers() => {

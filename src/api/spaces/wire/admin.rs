@@ -8,6 +8,7 @@ use mesto_service::use_cases::spaces::floors::SpaceCounts;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::room_rules::RoomRulesBody;
 use super::{SpaceSummary, given};
 use crate::wire::{Fields, show_instant};
 
@@ -81,6 +82,10 @@ pub struct DeskSwitch {
     #[serde(default)]
     #[schema(maximum = 1000)]
     pub charge_percent: Option<u16>,
+    /// All of a room's own limits; `{}` or `null` removes them.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<RoomRulesBody>)]
+    pub rules: Option<Option<RoomRulesBody>>,
 }
 
 impl DeskSwitch {
@@ -89,7 +94,10 @@ impl DeskSwitch {
         let mut fields = Fields::new();
         let rules = [self.approval, self.public_requests];
         let change = super::desk::room_change(&mut fields, "", self.description.as_ref(), rules);
-        fields.finish(Some(RoomChange { charge_percent: Added(self.charge_percent), ..change }))
+        let limits = self.rules.map(|rules| rules.unwrap_or_default().parse(&mut fields, ""));
+
+        let charge_percent = Added(self.charge_percent);
+        fields.finish(Some(RoomChange { charge_percent, limits: Added(limits), ..change }))
     }
 
     /// Parses the fields that every desk has.

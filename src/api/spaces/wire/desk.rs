@@ -13,7 +13,7 @@ use mesto_service::use_cases::spaces::layout::{DeskPlan, ZonePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{FloorZoneDocument, given};
+use super::{FloorZoneDocument, given, room_rules::RoomRulesBody};
 use crate::memberships::wire::dates::text_of;
 use crate::wire::Fields;
 
@@ -76,6 +76,9 @@ macro_rules! desk_document {
             #[serde(default, skip_serializing_if = "Option::is_none")]
             #[schema(maximum = 1000)]
             pub charge_percent: Option<u16>,
+            /// All of a room's own limits. If it is left out, they stay as they are; `{}` removes them.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub rules: Option<RoomRulesBody>,
             /// Whether it can be booked.
             #[serde(default = "yes")]
             #[schema(default = true)]
@@ -120,6 +123,7 @@ macro_rules! desk_document {
                 let rules = [self.approval, self.public_requests];
                 let mut room = room_change(fields, at, self.description.as_ref(), rules);
                 room.charge_percent = Added(self.charge_percent);
+                room.limits = Added(self.rules.map(|rules| rules.parse(fields, at)));
 
                 let spec = DeskSpec {
                     room: Added((room != RoomChange::default()).then(|| Box::new(room))),
@@ -166,7 +170,7 @@ pub(super) fn room_change(
             .filter(|typed| !text::clean(typed).is_empty())
             .and_then(|typed| fields.text(&format!("{at}/description"), typed))
     });
-    RoomChange { description, photo: None, approval, public_requests, charge_percent: Added(None) }
+    RoomChange { description, approval, public_requests, ..RoomChange::default() }
 }
 
 fn yes() -> bool {
@@ -214,6 +218,7 @@ impl DeskDocument {
             approval: room.approval.map(Some),
             public_requests: room.public_requests.map(Some),
             charge_percent: room.charge_percent.get(),
+            rules: RoomRulesBody::show(desk),
             active: desk.active,
         }
     }
@@ -312,6 +317,9 @@ pub struct DeskBody {
     /// Likewise the rule `public_requests`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub public_requests: Option<bool>,
+    /// A room's own limits, if it has some.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rules: Option<RoomRulesBody>,
     /// Counts its changes.
     pub version: u32,
 }
@@ -375,6 +383,7 @@ impl DeskBody {
             description: desk.room().and_then(|room| room.description.clone()).map(String::from),
             approval: desk.room().and_then(|room| room.approval),
             public_requests: desk.room().and_then(|room| room.public_requests),
+            rules: RoomRulesBody::show(desk),
             version: desk.version,
         }
     }

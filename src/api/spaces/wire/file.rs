@@ -64,9 +64,9 @@ impl HallDocument {
 pub fn show_toml(document: &SpaceDocument) -> String {
     let mut value = serde_json::to_value(document).unwrap_or_default();
 
-    // TOML has no `null`. In a zone's rules it has a meaning, so it is replaced. Elsewhere it is
+    // TOML has no `null`. In the rules of a zone or a room it has a meaning, so it is replaced. Elsewhere it is
     // dropped.
-    for rules in zone_rules(&mut value) {
+    for rules in own_rules(&mut value) {
         for limit in rules.values_mut().filter(|limit| limit.is_null()) {
             *limit = UNLIMITED.into();
         }
@@ -85,7 +85,7 @@ pub fn json_of_toml(text: &str) -> Result<Value, String> {
     })?;
 
     let mut value = json_of(toml::Value::Table(table));
-    for rules in zone_rules(&mut value) {
+    for rules in own_rules(&mut value) {
         for limit in rules.values_mut().filter(|limit| *limit == UNLIMITED) {
             *limit = Value::Null;
         }
@@ -141,12 +141,13 @@ pub fn line_in_toml(text: &str) -> impl Fn(&str) -> Option<usize> {
     }
 }
 
-/// The rules of all zones of all halls.
-fn zone_rules(document: &mut Value) -> Vec<&mut serde_json::Map<String, Value>> {
+/// The rules of all zones and rooms of all halls.
+fn own_rules(document: &mut Value) -> Vec<&mut serde_json::Map<String, Value>> {
     let halls = document.get_mut("halls").and_then(Value::as_array_mut).into_iter().flatten();
-    let zones = halls.filter_map(|hall| hall.get_mut("zones")?.as_array_mut());
-    let rules = zones.flatten().filter_map(|zone| zone.get_mut("rules")?.as_object_mut());
-    rules.collect()
+    let members = halls.filter_map(Value::as_object_mut).flatten();
+    let lists = members.filter(|(name, _)| ["zones", "desks"].contains(&name.as_str()));
+    let places = lists.filter_map(|(_, list)| list.as_array_mut()).flatten();
+    places.filter_map(|place| place.get_mut("rules")?.as_object_mut()).collect()
 }
 
 /// Removes `null` members recursively. Outside a zone's rules, an omitted member means the same.

@@ -13,6 +13,7 @@ mod hours;
 mod people;
 mod plan;
 mod removal;
+mod room_rules;
 mod rules;
 mod shown;
 mod typed_hours;

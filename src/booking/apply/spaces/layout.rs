@@ -322,13 +322,20 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// Whether a desk comes under other rules, because it goes to another zone.
+    /// Whether a desk comes under other rules, because it goes to another zone or gets new limits.
     pub(in crate::apply) fn changes_rules(&self, hall: &Hall, draft: &DeskDraft) -> bool {
         let desk = draft.id.and_then(|id| keys::DESK.get(self.store, id));
         let rules = |zone: Option<ZoneId>| {
             zone.and_then(|zone| keys::zone_rules::get(self.store, hall.space, zone))
         };
-        desk.is_some_and(|desk| desk.zone != draft.zone && rules(desk.zone) != rules(draft.zone))
+        let Some(desk) = desk else {
+            return false;
+        };
+
+        let old_limits = desk.room().and_then(|room| room.limits.get()).unwrap_or_default();
+        let new_limits = draft.spec.room.as_ref().and_then(|change| change.limits.get());
+        new_limits.is_some_and(|limits| limits != old_limits)
+            || (desk.zone != draft.zone && rules(desk.zone) != rules(draft.zone))
     }
 
     /// Creates or changes one desk, from a draft that has been checked.

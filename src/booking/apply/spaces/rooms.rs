@@ -34,15 +34,26 @@ impl Applier<'_> {
 
         let old = desk.room().cloned().unwrap_or_default();
         let new = old.changed(change);
+        let space = keys::SPACE.get(self.store, desk.space).expect("a desk's space exists");
+        let has_new_limits = new.limits != old.limits;
+
         if new != old {
-            self.replace_image(ImageOwner::Room(Since, id), old.photo, new.photo)?;
+            let photo = new.photo;
             desk.room = Added((new != Room::default()).then(|| Box::new(new)));
+            let limits = keys::zone_rules::limits_of_desk(self.store, &space, &desk);
+            if has_new_limits {
+                limits.validate().map_err(Refusal::Invalid)?;
+            }
+
+            self.replace_image(ImageOwner::Room(Since, id), old.photo, photo)?;
             desk.version += 1;
             keys::DESK.save(self.store, &desk);
             self.record(desk.space, EventKind::DeskChanged { desk: id });
-
-            let space = keys::SPACE.get(self.store, desk.space).expect("a desk's space exists");
-            self.prepare_for_requests(keys::zone_rules::limits_of_desk(self.store, &space, &desk));
+            self.prepare_for_requests(limits);
+        }
+        if has_new_limits {
+            // Those who wait for the room may get it under its new limits.
+            self.raise_schedule(desk.space);
         }
         if let Some(code) = code {
             self.set_desk_code(desk, code);

@@ -4,11 +4,15 @@
 //! Other modules build both through these conversions and [`DeskDraft::new`], so a new attribute
 //! does not concern them.
 
+use std::collections::BTreeMap;
+
+use super::layout::Space;
 use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
     layout::{FloorPlan, MAX_FEATURES, MAX_PLAN_SIDE, Point, check},
     removal::Archived,
     room::{Room, RoomChange},
+    rules::{Rules, ZoneRules},
 };
 use crate::model::memberships::assignment::Assignment;
 use crate::model::memberships::timeline::Timeline;
@@ -93,6 +97,14 @@ pub struct DeskSpec {
     pub room: Added<9, Box<RoomChange>>,
 }
 
+/// What decides a desk's rules within its space. Desks with equal keys have the same rules.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RulesKey {
+    pub zone: Option<ZoneId>,
+    /// The desk itself, if it is a room with rules of its own.
+    room: Option<DeskId>,
+}
+
 impl Desk {
     /// Builds the record from a draft. `old` is the desk that the draft changes, or `None` for a
     /// new one.
@@ -171,10 +183,29 @@ impl Desk {
         self.room().map_or(Added(None), |room| room.charge_percent)
     }
 
-    /// Whether it needs approval by a rule of its own, which forbids booking the running slot.
+    /// The rules that override the space's at this desk, given those of its zone. A room's own
+    /// rules override its zone's in turn.
     #[must_use]
-    pub fn has_own_approval(&self) -> bool {
-        self.room().is_some_and(|room| room.approval == Some(true))
+    pub fn rules_over(&self, of_zone: Option<ZoneRules>) -> Option<ZoneRules> {
+        match self.room() {
+            Some(room) => Some(room.rules_over(of_zone.unwrap_or_default())),
+            None => of_zone,
+        }
+    }
+
+    /// Its limits, given its space and the rules of that space's zones.
+    #[must_use]
+    pub fn limits(&self, space: &Space, zones: &BTreeMap<ZoneId, ZoneRules>) -> Rules {
+        let of_space = space.details.rules;
+        let of_zone = self.zone.and_then(|zone| zones.get(&zone));
+        let inherited = of_zone.map_or(of_space, |own| own.limits(of_space));
+        self.rules_over(None).map_or(inherited, |own| own.limits(inherited))
+    }
+
+    #[must_use]
+    pub fn rules_key(&self) -> RulesKey {
+        let has_own = self.room().is_some_and(Room::has_rules);
+        RulesKey { zone: self.zone, room: has_own.then_some(self.id) }
     }
 
     #[must_use]

@@ -1,4 +1,4 @@
-//! Room details: a description, a photo, and the room's own rules for requests.
+//! Room details: a description, a photo, and the room's own rules.
 //!
 //! The rules are the room's and not those of a new zone, because plans, teams and quotas name
 //! zones: opening one room to the public must not take it out of theirs. The description is short,
@@ -6,6 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::rules::{CheckIn, Rules, ZoneRules};
 use crate::model::branding::image::ImageId;
 use crate::model::refusal::Invalid;
 use crate::values::format::Added;
@@ -22,6 +23,43 @@ pub struct Room {
     pub public_requests: Option<bool>,
     /// The weight of its hours in a charge. It is never 100 if it is set.
     pub charge_percent: Added<10, u16>,
+    /// Set if it has any limit of its own.
+    pub limits: Added<11, RoomLimits>,
+}
+
+/// The limits that a room has in place of those of its zone or space. Each means what it does in
+/// [`ZoneRules`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomLimits {
+    pub longest_slots: Option<Option<u16>>,
+    pub shortest_slots: Option<Option<u16>>,
+    pub minimum_notice_minutes: Option<u32>,
+    pub cancel_notice_minutes: Option<u32>,
+    pub buffer_minutes: Option<u16>,
+    pub check_in: Option<Option<CheckIn>>,
+}
+
+impl RoomLimits {
+    /// A zone's rules, with these limits in place of its own.
+    fn over(self, zone: ZoneRules) -> ZoneRules {
+        ZoneRules {
+            longest_slots: self.longest_slots.or(zone.longest_slots),
+            shortest_slots: self.shortest_slots.or(zone.shortest_slots),
+            minimum_notice_minutes: self.minimum_notice_minutes.or(zone.minimum_notice_minutes),
+            cancel_notice_minutes: self.cancel_notice_minutes.or(zone.cancel_notice_minutes),
+            buffer_minutes: self.buffer_minutes.or(zone.buffer_minutes),
+            check_in: self.check_in.or(zone.check_in),
+            ..zone
+        }
+    }
+
+    /// Checks the limits that result for a room which inherits these rules.
+    ///
+    /// # Errors
+    /// A limit is out of range, or the shortest booking would be longer than the longest.
+    pub fn validate(self, inherited: Rules) -> Result<(), Invalid> {
+        self.over(ZoneRules::default()).limits(inherited).validate()
+    }
 }
 
 /// The largest weight of a room's hours.
@@ -35,6 +73,8 @@ pub struct RoomChange {
     pub approval: Option<Option<bool>>,
     pub public_requests: Option<Option<bool>>,
     pub charge_percent: Added<10, u16>,
+    /// Replaces all of the room's own limits.
+    pub limits: Added<11, RoomLimits>,
 }
 
 impl RoomChange {
@@ -42,14 +82,31 @@ impl RoomChange {
         if self.charge_percent.get() > Some(MAX_CHARGE_PERCENT) {
             return Err(Invalid::ChargePercent);
         }
-        Ok(())
+        self.limits.unwrap_or_default().validate(Rules::default())
     }
 }
 
 impl Room {
+    /// Whether any rule at this room is its own.
+    #[must_use]
+    pub fn has_rules(&self) -> bool {
+        self.approval.is_some() || self.public_requests.is_some() || self.limits.is_some()
+    }
+
+    /// A zone's rules, with the room's own in their place.
+    pub(crate) fn rules_over(&self, zone: ZoneRules) -> ZoneRules {
+        let mut rules = self.limits.unwrap_or_default().over(zone);
+        rules.approval = Added(self.approval.map(Some).or(rules.approval.get()));
+        rules.public_requests =
+            Added(self.public_requests.map(Some).or(rules.public_requests.get()));
+        rules
+    }
+
     #[must_use]
     pub fn changed(&self, change: RoomChange) -> Self {
+        let limits = change.limits.or(self.limits.get());
         Self {
+            limits: Added(limits.filter(|limits| *limits != RoomLimits::default())),
             description: change.description.unwrap_or_else(|| self.description.clone()),
             photo: change.photo.unwrap_or(self.photo),
             approval: change.approval.unwrap_or(self.approval),

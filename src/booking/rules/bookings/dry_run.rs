@@ -13,11 +13,12 @@ use crate::model::bookings::placement::Placement;
 use crate::model::memberships::charges::AllowanceSource;
 use crate::model::memberships::counted_booking::CountedBooking;
 use crate::model::refusal::Refusal;
+use crate::model::spaces::desk::RulesKey;
 use crate::model::spaces::layout::{Desk, DeskKind};
 use crate::rules::authorization::{self, authority, own_booking};
 use crate::rules::memberships::balance::{AllowanceUse, Proposal};
 use crate::store::{Store, View, keys};
-use crate::values::ids::{BookingId, DeskId, SpaceId, UserId, ZoneId};
+use crate::values::ids::{BookingId, DeskId, SpaceId, UserId};
 use crate::values::instant::{Instant, Interval};
 use crate::values::secret::TokenHash;
 use crate::values::text::Email;
@@ -66,7 +67,7 @@ pub struct DeskFilter<'a> {
     admission: Admission<'a>,
     /// The rules that are not checked.
     skipped: &'static [Rule],
-    contexts: BTreeMap<(SpaceId, Option<ZoneId>), ZoneContext>,
+    contexts: BTreeMap<(SpaceId, RulesKey), ZoneContext>,
 }
 
 impl<'a> DeskFilter<'a> {
@@ -118,7 +119,7 @@ impl<'a> DeskFilter<'a> {
     pub fn passes(&mut self, desk: &Desk, placement: &Placement) -> bool {
         let context = self
             .contexts
-            .entry((desk.space, desk.zone))
+            .entry((desk.space, desk.rules_key()))
             .or_insert_with(|| ZoneContext::of_desk(self.store, desk));
         let case = self.admission.case_at(desk, context, placement);
 

@@ -8,7 +8,6 @@ use super::table::Table;
 use crate::model::spaces::layout::{Desk, Rules, Space};
 use crate::model::spaces::rules::ZoneRules;
 use crate::store::{Store, StoreMut};
-use crate::values::format::Added;
 use crate::values::ids::{SpaceId, ZoneId};
 use std::collections::BTreeMap;
 
@@ -22,15 +21,7 @@ pub(crate) fn get(store: &dyn Store, space: SpaceId, zone: ZoneId) -> Option<Zon
 /// The rules that override the space's at a desk: those of its zone, which a room's own rules
 /// override in turn.
 pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
-    let of_zone = desk.zone.and_then(|zone| get(store, desk.space, zone));
-    let Some(room) = desk.room() else {
-        return of_zone;
-    };
-
-    let mut rules = of_zone.unwrap_or_default();
-    rules.approval = Added(room.approval.map(Some).or(rules.approval.get()));
-    rules.public_requests = Added(room.public_requests.map(Some).or(rules.public_requests.get()));
-    Some(rules)
+    desk.rules_over(desk.zone.and_then(|zone| get(store, desk.space, zone)))
 }
 
 /// The limits that apply to a desk.

@@ -95,7 +95,7 @@ impl Week {
             .filter(|desk| desk.active && desk.kind() == DeskKind::Desk);
         let hours = DayParams::at(time, &first.space.details.time_zone);
         let free_days = |desk: &Desk| {
-            if first.grids.allows_length(desk, time.to.ms_since(time.from)) {
+            if first.allows_length(desk, time.to.ms_since(time.from)) {
                 days.iter().filter(|day| is_free(day, desk, &hours)).count()
             } else {
                 0

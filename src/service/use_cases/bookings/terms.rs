@@ -26,23 +26,19 @@ impl Service {
         let found = self.read_local(|view| {
             let whole = self.whole_space(view, space)?;
 
-            // `None` stands for the desks outside any zone.
-            let mut zones = Vec::from_iter(
-                desks.iter().filter_map(|id| Some(query::desk(view.store, *id)?.zone)),
-            );
-            if desks.is_empty() {
-                zones.extend(whole.zone_rules.keys().copied().map(Some).chain([None]));
-            }
+            let limits: Vec<_> = if desks.is_empty() {
+                whole.all_limits().collect()
+            } else {
+                let desks = desks.iter().filter_map(|id| query::desk(view.store, *id));
+                desks.map(|desk| whole.limits_at(&desk)).collect()
+            };
 
             // The check-in window is measured on a booking that lasts a whole day.
             let starts = Instant::EPOCH.plus_ms(DAY_MS);
             let day = Interval::new(starts, starts.plus_ms(DAY_MS)).ok()?;
 
-            let space_rules = whole.space.details.rules;
             let mut terms = BookingTerms::default();
-            for zone in zones {
-                let own = zone.and_then(|zone| whole.zone_rules.get(&zone));
-                let rules = own.map_or(space_rules, |own| own.limits(space_rules));
+            for rules in limits {
                 let notice_ms = u64::from(rules.cancel_notice_minutes) * MINUTE_MS;
                 let within_ms =
                     rules.check_in.map(|check_in| check_in.window(day).ends().ms_since(starts));

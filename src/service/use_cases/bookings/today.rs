@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::ledger::EventKind;
+use mesto_booking::model::spaces::desk::RulesKey;
 use mesto_booking::model::spaces::layout::{Desk, Hall, Rules, Space};
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, SpaceId, ZoneId};
+use mesto_booking::values::ids::{BookingId, SpaceId};
 use mesto_booking::values::text::Title;
 use mesto_booking::{Instant, Interval, query};
 
@@ -271,15 +272,14 @@ fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<Boo
     (found, false)
 }
 
-/// The rules of each zone that has desks, and its slots on one date.
-type Zones = BTreeMap<Option<ZoneId>, (Rules, Vec<Interval>)>;
+/// The rules that some desks share, and their slots on one date.
+type Zones = BTreeMap<RulesKey, (Rules, Vec<Interval>)>;
 
 fn zones(whole: &WholeSpace, date: LocalDate) -> Result<Zones, Failure> {
     let mut zones = Zones::new();
     for desk in whole.halls.iter().flat_map(|(_, desks)| desks) {
-        if let Entry::Vacant(entry) = zones.entry(desk.zone) {
-            let own = desk.zone.and_then(|zone| whole.zone_rules.get(&zone));
-            let space = whole.space.clone().for_zone(own);
+        if let Entry::Vacant(entry) = zones.entry(desk.rules_key()) {
+            let space = whole.space_at(desk);
             let slots = Schedule::of(&space)?.slots(date);
             entry.insert((space.details.rules, slots.iter().map(|slot| slot.interval).collect()));
         }
@@ -298,7 +298,7 @@ fn halls(
     let is_today = day.contains(view.now);
 
     let of_desk = |desk: &Desk| {
-        let (rules, slots) = &zones[&desk.zone];
+        let (rules, slots) = &zones[&desk.rules_key()];
         let occupancy = occupancy.at(desk);
         let is_in_use = desk.active && whole.space.details.open;
 

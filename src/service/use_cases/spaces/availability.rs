@@ -5,11 +5,13 @@
 //! caller, so it knows no quota, and a slot in the buffer around a booking is not offered, although
 //! that booking's user may book it.
 
+use std::collections::btree_map::Entry;
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
 
+use mesto_booking::model::spaces::desk::RulesKey;
 use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Space};
 use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
 use mesto_booking::values::ids::{HallId, ZoneId};
@@ -287,8 +289,8 @@ impl ZoneSlots {
 /// The slots that a query asks for and that can be booked now, whether or not they are taken.
 struct BookableSlots {
     of_space: ZoneSlots,
-    /// For the zones that have rules of their own and a wanted desk.
-    of_zones: BTreeMap<ZoneId, ZoneSlots>,
+    /// For the wanted desks whose zones, or who themselves, have rules of their own.
+    of_zones: BTreeMap<RulesKey, ZoneSlots>,
     /// The moments at which a slot becomes bookable, or ceases to be.
     changes_at: Vec<Instant>,
 }
@@ -311,12 +313,13 @@ impl BookableSlots {
         let mut of_space = wanted_slots(&whole.space)?;
         of_space.retain_bookable(now, &mut changes_at);
 
-        let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
         let mut of_zones = BTreeMap::new();
-        for (zone, rules) in whole.zone_rules.iter().filter(|(zone, _)| zones.contains(zone)) {
-            let mut of_zone = wanted_slots(&whole.space.clone().for_zone(Some(rules)))?;
-            of_zone.retain_bookable(now, &mut changes_at);
-            of_zones.insert(*zone, of_zone);
+        for (_, desk) in desks.iter().filter(|(_, desk)| whole.has_own_rules(desk)) {
+            if let Entry::Vacant(entry) = of_zones.entry(desk.rules_key()) {
+                let mut own = wanted_slots(&whole.space_at(desk))?;
+                own.retain_bookable(now, &mut changes_at);
+                entry.insert(own);
+            }
         }
 
         Ok(Self { of_space, of_zones, changes_at })
@@ -324,14 +327,13 @@ impl BookableSlots {
 
     #[inline]
     fn of_desk(&self, desk: &Desk) -> &ZoneSlots {
-        desk.zone.and_then(|zone| self.of_zones.get(&zone)).unwrap_or(&self.of_space)
+        self.of_zones.get(&desk.rules_key()).unwrap_or(&self.of_space)
     }
 
     /// Returns the slots that the response lists, in order.
     fn listed(&self, wanted: &AvailabilityQuery, desks: &[(DeskPosition, &Desk)]) -> Vec<Slot> {
         // A query for one kind lists the slots of that kind only.
-        let follows_space =
-            |desk: &Desk| desk.zone.is_none_or(|zone| !self.of_zones.contains_key(&zone));
+        let follows_space = |desk: &Desk| !self.of_zones.contains_key(&desk.rules_key());
         let lists_space =
             wanted.kind.is_none() || desks.iter().any(|(_, desk)| follows_space(desk));
 
@@ -384,10 +386,8 @@ fn find_availability(
     let with_free_slots = |(position, desk): &(DeskPosition, &Desk)| {
         let zone = bookable.of_desk(desk);
         let occupancy = occupancy.at(desk);
-        // A room that needs approval by its own rule does not offer the running slot.
         let is_free = |slot: &Slot| {
             zone.slots.contains(slot)
-                && (slot.interval.starts() > view.now || !desk.has_own_approval())
                 && occupancy.obstacle(slot.interval, zone.buffer_minutes, None).is_none()
         };
 

@@ -4,10 +4,10 @@
 //! those that are taken, blocked, past or the viewer's own. Like the availability, it does not
 //! guarantee that a booking will succeed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Desk, Hall, Space, ZoneRules};
+use mesto_booking::model::spaces::layout::{Desk, Hall, Rules, Space, ZoneRules};
 use mesto_booking::query::{self, Blocked};
 use mesto_booking::rules::memberships::team::is_reserved_for_other_teams;
 use mesto_booking::values::calendar::LocalDate;
@@ -130,6 +130,20 @@ impl Day {
         is_bookable(slot, self.bookable, self.books_running.then_some(self.now))
     }
 
+    /// The limits at a desk.
+    #[must_use]
+    pub fn limits_at(&self, desk: &Desk) -> Rules {
+        desk.limits(&self.space, &self.zone_rules)
+    }
+
+    /// Whether a booking of this length is within a desk's maximum.
+    #[must_use]
+    pub fn allows_length(&self, desk: &Desk, length_ms: u64) -> bool {
+        let slot_ms = u64::from(self.grids.slot_minutes(desk.zone)) * MINUTE_MS;
+        let longest = self.limits_at(desk).longest_slots;
+        longest.is_none_or(|slots| length_ms <= u64::from(slots) * slot_ms)
+    }
+
     /// Returns the reason for a desk's block within an interval, if one was given.
     #[must_use]
     pub fn why_blocked(&self, desk: DeskId, within: Interval) -> Option<&str> {
@@ -206,10 +220,8 @@ fn day(
 
     // A slot that starts exactly now counts as started.
     let bookable = view.now.plus_ms(least_notice_ms(whole).max(1));
-    let rules = space.details.rules;
     let books_running = may_always_book_running(view, space.id, moving)
-        || rules.offers_running_slot()
-        || whole.zone_rules.values().any(|own| own.limits(rules).offers_running_slot());
+        || whole.all_limits().any(|limits| limits.offers_running_slot());
 
     let can_book = |slot: &Slot| is_bookable(slot, bookable, books_running.then_some(view.now));
     let date = match which {
@@ -266,8 +278,7 @@ fn halls_by_floor(whole: &WholeSpace) -> Vec<&(Hall, Vec<Desk>)> {
 
 /// The shortest minimum notice that applies anywhere in the space.
 fn least_notice_ms(whole: &WholeSpace) -> u64 {
-    let of_zones = whole.zone_rules.values().filter_map(|rules| rules.minimum_notice_minutes);
-    let least = of_zones.chain([whole.space.details.rules.minimum_notice_minutes]).min();
+    let least = whole.all_limits().map(|limits| limits.minimum_notice_minutes).min();
     u64::from(least.unwrap_or(0)) * MINUTE_MS
 }
 
@@ -350,28 +361,24 @@ fn contents(
         .cloned()
         .collect();
 
-    // A zone with rules of its own has its own slots.
-    let of_space = ZoneDay::of(space, date, nights)?;
-    let mut of_zones = BTreeMap::new();
-    for (zone, rules) in &whole.zone_rules {
-        of_zones.insert(*zone, ZoneDay::of(&space.clone().for_zone(Some(rules)), date, nights)?);
+    // Desks with the same rules share their slots.
+    let mut by_rules = BTreeMap::new();
+    for desk in &desks {
+        if let Entry::Vacant(entry) = by_rules.entry(desk.rules_key()) {
+            entry.insert(ZoneDay::of(&whole.space_at(desk), date, nights)?);
+        }
     }
-    let day_in =
-        |zone: Option<ZoneId>| zone.and_then(|zone| of_zones.get(&zone)).unwrap_or(&of_space);
 
-    // The day lists the slots of every zone that has a desk. The grids say which of those slots a
-    // form offers for each desk.
-    let used_zones: BTreeSet<Option<ZoneId>> = desks.iter().map(|desk| desk.zone).collect();
+    // The day lists the slots of every desk. The grids say which of those a form offers for each.
     let distinct: BTreeSet<Slot> =
-        used_zones.iter().flat_map(|zone| &day_in(*zone).zone.slots).copied().collect();
+        by_rules.values().flat_map(|day| &day.zone.slots).copied().collect();
     let slots: Vec<Slot> = distinct.into_iter().collect();
-    let zone_grids = used_zones.iter().map(|zone| {
-        let day = day_in(*zone);
+    let zone_grids = by_rules.iter().map(|(key, day)| {
         let ends = day.ends.iter().filter_map(|at| slot_end(space, date, *at));
-        (*zone, &day.zone.slots, ends.collect())
+        (key.zone, &day.zone.slots, ends.collect())
     });
     let grids = Grids::of(whole, &slots, zone_grids);
-    let opens = used_zones.iter().filter_map(|zone| day_in(*zone).zone.bookable_from).min();
+    let opens = by_rules.values().filter_map(|day| day.zone.bookable_from).min();
 
     let Some(span) = span(&slots) else {
         return Ok(DayContents {
@@ -413,14 +420,14 @@ fn contents(
         desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.id).collect();
 
     let with_cells = |desk: Desk| {
-        let zone = &day_in(desk.zone).zone;
+        let zone = &by_rules[&desk.rules_key()].zone;
         let row = DeskRow {
             now: view.now,
             viewer,
             own_bookings: &own_bookings,
             zone,
             occupancy: occupancy.at(&desk),
-            books_running: always_running || (zone.offers_running && !desk.has_own_approval()),
+            books_running: always_running || zone.offers_running,
             is_offered: is_in_plan(&desk) && desk.active && space.details.open,
         };
         let cells = slots.iter().map(|slot| row.cell(slot)).collect();

@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::Instant;
 use mesto_booking::model::spaces::layout::{Desk, DeskKind};
 use mesto_booking::values::ids::ZoneId;
-use mesto_booking::values::instant::MINUTE_MS;
 
 use super::day::{Day, SlotEnd};
 use super::layout::WholeSpace;
@@ -21,8 +20,6 @@ pub struct Grids {
     space_minutes: u16,
     /// The zones that set a slot length.
     zone_minutes: BTreeMap<ZoneId, u16>,
-    /// The longest booking in slots, outside all zones and in each zone that has rules.
-    longest_slots: BTreeMap<Option<ZoneId>, Option<u16>>,
     by_minutes: BTreeMap<u16, SharedGrid>,
     /// The slots that forms offer, in order.
     offered: Vec<Slot>,
@@ -45,17 +42,11 @@ impl Grids {
         all: &[Slot],
         zones: impl Iterator<Item = (Option<ZoneId>, &'a BTreeSet<Slot>, Vec<SlotEnd>)>,
     ) -> Self {
-        let space_rules = whole.space.details.rules;
         let zone_minutes = whole
             .zone_rules
             .iter()
             .filter_map(|(zone, rules)| Some((*zone, rules.own_slot_minutes()?)));
-        let zone_longest = whole
-            .zone_rules
-            .iter()
-            .map(|(zone, rules)| (Some(*zone), rules.limits(space_rules).longest_slots));
         let mut grids = Self {
-            longest_slots: zone_longest.chain([(None, space_rules.longest_slots)]).collect(),
             space_minutes: whole.space.details.slot_minutes,
             zone_minutes: zone_minutes.collect(),
             ..Self::default()
@@ -88,14 +79,6 @@ impl Grids {
     pub fn columns(&self, zone: Option<ZoneId>) -> &[usize] {
         let grid = self.by_minutes.get(&self.slot_minutes(zone));
         grid.map_or(&[], |grid| &grid.columns)
-    }
-
-    /// Whether a booking of this length is within the maximum of a desk's zone.
-    #[must_use]
-    pub fn allows_length(&self, desk: &Desk, length_ms: u64) -> bool {
-        let longest = self.longest_slots.get(&desk.zone).or(self.longest_slots.get(&None));
-        let slot_ms = u64::from(self.slot_minutes(desk.zone)) * MINUTE_MS;
-        longest.copied().flatten().is_none_or(|slots| length_ms <= u64::from(slots) * slot_ms)
     }
 
     /// Whether the desks of the space have more than one slot length.

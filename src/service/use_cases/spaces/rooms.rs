@@ -5,7 +5,7 @@ use mesto_booking::model::branding::image::ImageOwner;
 use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Rules, Space};
 use mesto_booking::model::spaces::room::RoomChange;
 use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::ids::{DeskId, SpaceId};
 use mesto_booking::values::text::Code;
 use mesto_booking::{Command, query};
 
@@ -35,21 +35,24 @@ impl Service {
         consistency: Consistency,
         id: DeskId,
     ) -> Result<Indexed<ShownRoom>, Failure> {
-        self.read(viewer, consistency, |view| {
-            let desk = room_in_use(view, id)?;
-            let mut without_own_rules = desk.clone();
-            without_own_rules.room = Added(None);
+        self.read(viewer, consistency, |view| show_room(view, id))
+            .await?
+            .found_or(Failure::NotFound("desk"))
+    }
 
-            Some(ShownRoom {
-                hall: query::hall(view.store, desk.hall)?,
-                space: Space::clone(&*query::space_at_desk(view.store, &desk)?),
-                inherited: query::space_at_desk(view.store, &without_own_rules)?.details.rules,
-                is_open_to_requests: query::is_open_to_requests(view.store, &desk),
-                desk,
-            })
-        })
-        .await?
-        .found_or(Failure::NotFound("desk"))
+    /// The rooms of a space that are not archived.
+    #[boxed]
+    pub async fn rooms_of_space(
+        &self,
+        admin: &Admin,
+        space: SpaceId,
+    ) -> Result<Vec<ShownRoom>, Failure> {
+        let read = self.read_as_admin(admin, |view| {
+            let desks = query::desks_of_space(view.store, space).into_iter();
+            let rooms = desks.filter(|desk| desk.kind() == DeskKind::Room);
+            rooms.filter_map(|room| show_room(view, room.id)).collect()
+        });
+        Ok(read.await?.value)
     }
 
     /// A room's photo, for those who can see the room, and for everybody if the public can ask for
@@ -102,6 +105,20 @@ impl Service {
         let proposed = self.propose_with_image(admin, write, image.as_ref(), command).await?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
     }
+}
+
+fn show_room(view: &ReadView<'_>, id: DeskId) -> Option<ShownRoom> {
+    let desk = room_in_use(view, id)?;
+    let mut without_own_rules = desk.clone();
+    without_own_rules.room = Added(None);
+
+    Some(ShownRoom {
+        hall: query::hall(view.store, desk.hall)?,
+        space: Space::clone(&*query::space_at_desk(view.store, &desk)?),
+        inherited: query::space_at_desk(view.store, &without_own_rules)?.details.rules,
+        is_open_to_requests: query::is_open_to_requests(view.store, &desk),
+        desk,
+    })
 }
 
 /// Returns a desk if it is a room, and neither it nor its space is archived.

@@ -13,6 +13,7 @@ mod history;
 pub(crate) mod intervals;
 mod odd_zones;
 mod overrides;
+mod room_rules;
 pub(crate) mod rooms;
 mod rules;
 pub(crate) mod running;

@@ -104,6 +104,7 @@ fn the_new_commands_keep_their_bytes() {
     let action = DeviceAction::Undo { since, booking };
     golden.pin("undo_at_display", Command::from(MeetingCommand::AtDevice { token, action }));
     let change = RoomChange {
+        limits: Added(None),
         description: Some("Bright".parse().ok()),
         photo: Some(Some(ImageId([7; 8]))),
         approval: Some(Some(true)),

@@ -29,6 +29,7 @@ mod pauses;
 mod people;
 mod privacy_and_removal;
 mod reviews;
+mod room_limits;
 mod rooms;
 mod running;
 mod series;

@@ -12,6 +12,8 @@ pub use self::put::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan};
 use mesto_booking::model::spaces::layout::{
     Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space, ZoneRules,
 };
+use mesto_booking::model::spaces::room::Room;
+use mesto_booking::model::spaces::rules::Rules;
 use mesto_booking::query;
 use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
 
@@ -83,6 +85,33 @@ impl WholeSpace {
             sort_by_name(desks, |desk| desk.label.as_str());
         }
         self
+    }
+
+    /// The space as a desk sees it: with the hours and rules of its zone, and a room's own.
+    #[must_use]
+    pub fn space_at(&self, desk: &Desk) -> Space {
+        let of_zone = desk.zone.and_then(|zone| self.zone_rules.get(&zone));
+        self.space.clone().for_zone(desk.rules_over(of_zone.cloned()).as_ref())
+    }
+
+    /// Whether a desk may have other hours or rules than its space.
+    pub(crate) fn has_own_rules(&self, desk: &Desk) -> bool {
+        desk.zone.is_some_and(|zone| self.zone_rules.contains_key(&zone))
+            || desk.room().is_some_and(Room::has_rules)
+    }
+
+    /// The limits of the space, and those at each desk that has others.
+    pub(crate) fn all_limits(&self) -> impl Iterator<Item = Rules> {
+        let of_space = self.space.details.rules;
+        let rooms = self.halls.iter().flat_map(|(_, desks)| desks);
+        let rooms = rooms.filter(|desk| desk.room().is_some_and(Room::has_rules));
+
+        let of_zones = self.zone_rules.values().map(move |own| own.limits(of_space));
+        of_zones.chain(rooms.map(|room| self.limits_at(room))).chain([of_space])
+    }
+
+    pub(crate) fn limits_at(&self, desk: &Desk) -> Rules {
+        desk.limits(&self.space, &self.zone_rules)
     }
 
     fn rules_of(&self, zone: ZoneId) -> ZoneRules {
