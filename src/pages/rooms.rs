@@ -15,6 +15,7 @@ use mesto_service::Failure;
 
 use crate::{
     PageResult,
+    admin::room_rules,
     calendar::{self, RequestedCalendar},
     shared::{
         calls::read,
@@ -105,7 +106,11 @@ pub(crate) async fn page(
                         }
                     }
                 }
-                @if ctx.admin().is_ok() { (crate::admin::room::settings(ctx, &room, sent)) }
+                @if ctx.admin().is_ok() {
+                    @let of_settings = sent.filter(|(form, _)| !room_rules::is_own(form));
+                    (room_rules::card(ctx, &room, sent))
+                    (crate::admin::room::settings(ctx, &room, of_settings))
+                }
             }
             (week.show())
         }

@@ -31,6 +31,7 @@ mod people;
 mod removal;
 mod review;
 pub(crate) mod room;
+pub(crate) mod room_rules;
 pub(crate) mod routes;
 mod settings;
 pub(crate) mod setup;

@@ -43,6 +43,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/bookings/{id}/attendees/{number}/arrival", today::visitors::check_in_attendee)
         .post("/admin/visitors/{id}/arrival", today::visitors::check_in)
         .post("/admin/desks/{desk}", super::room::save)
+        .post("/admin/desks/{desk}/rules", super::room_rules::save)
         .get("/admin/devices", meetings::devices::list)
         .post("/admin/devices", meetings::devices::create)
         .post("/admin/devices/{id}/pairing", meetings::devices::pair)

@@ -36,6 +36,7 @@ mod public;
 mod refusals;
 mod removal;
 pub(crate) mod review;
+mod room_rules;
 mod rooms;
 mod running;
 mod series;
