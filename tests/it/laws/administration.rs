@@ -210,7 +210,14 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
 pub(super) async fn change_room(world: &mut World) -> Checked {
     let desk = world.pick_desk().id;
     let [approval, public] = [(); 2].map(|()| *world.rng.pick(&[None, Some(true), Some(false)]));
-    let body = json!({"approval": approval, "public_requests": public, "description": "Bright"});
+    let rules = [
+        json!({}),
+        json!({"longest_slots": 3, "buffer_minutes": 30}),
+        json!({"longest_slots": null, "minimum_notice_minutes": 0, "buffer_minutes": 0}),
+        json!({"minimum_notice_minutes": 120, "check_in": null}),
+    ];
+    let rules = world.rng.pick(&rules);
+    let body = json!({"approval": approval, "public_requests": public, "description": "Bright", "rules": rules});
     world.call("operator", format!("PATCH /admin/desks/{desk}"), body).await.map(drop)
 }
 
