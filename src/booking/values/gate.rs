@@ -344,3 +344,5 @@ pub const SAVES_AGENDAS_SILENTLY: Gate = Gate(11);
 pub const OVERRIDES_RULES: Gate = Gate(11);
 /// Whether a room can have [limits](crate::model::spaces::room::RoomLimits) of its own.
 pub const HAS_ROOM_LIMITS: Gate = Gate(11);
+/// Whether a change of a series can leave out the dates that have texts of their own.
+pub const KEEPS_TEXTS_OF_DATES: Gate = Gate(11);

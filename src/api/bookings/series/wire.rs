@@ -522,6 +522,7 @@ impl SeriesChangeRequest {
             include: dates(&mut fields, "/include", &self.include).unwrap_or_default(),
             skips_conflicts: self.skip_conflicts,
             edited_from: None,
+            shown_date: None,
             weekdays: self.weekdays.as_ref().and_then(|it| weekdays(&mut fields, it)),
             attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
             former_attendees: None,

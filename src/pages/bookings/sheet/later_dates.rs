@@ -346,7 +346,8 @@ impl Sheet<'_> {
                 (details.description != text.description).then(|| details.description.clone());
         }
         let skips_conflicts = self.form.optional(SKIP_CONFLICTS).is_some();
-        Ok((edit != unchanged).then_some(SeriesEdit { skips_conflicts, ..edit }))
+        let shown_date = Some(details.booking.id);
+        Ok((edit != unchanged).then_some(SeriesEdit { skips_conflicts, shown_date, ..edit }))
     }
 
     pub(super) async fn change_series(

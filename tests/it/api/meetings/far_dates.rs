@@ -57,6 +57,7 @@ async fn store_return(club: &Club, series: &Value, from: LocalDate) {
         description: Added(None),
         attendees: Added(Some(vec![listed().attendee.person])),
         dates: Added(None),
+        own_texts: Added(None),
         former_attendees: Added(None),
         intent: Added(Some(Box::new(wanted))),
     };

@@ -3,6 +3,7 @@
 mod anyway;
 mod people;
 mod series;
+mod series_texts;
 
 use serde_json::{Value, json};
 

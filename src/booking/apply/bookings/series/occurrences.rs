@@ -124,10 +124,14 @@ impl Applier<'_> {
             .answers
             .as_ref()
             .and_then(|lists| lists.get(usize::from(part)).or(lists.first()));
+        let own = change.own_texts.as_ref();
+        let keeps_title = own.is_some_and(|own| own.titles.contains(&id));
+        let keeps_description = own.is_some_and(|own| own.descriptions.contains(&id));
+
         let details = Details {
             answers: answers.cloned(),
             attendees: self.attendees_after(change, id),
-            description: change.description.cloned(),
+            description: change.description.cloned().filter(|_| !keeps_description),
             is_silent: false,
         };
         let has_details =
@@ -135,7 +139,7 @@ impl Applier<'_> {
 
         Patch {
             to: Some(to.into()),
-            title: change.title.clone(),
+            title: change.title.clone().filter(|_| !keeps_title),
             details: has_details.then_some(details),
             expected_version: None,
         }

@@ -97,6 +97,15 @@ pub struct SeriesChange {
     pub former_attendees: Added<9, Vec<Person>>,
     /// It takes the place of `dates`.
     pub intent: Added<10, Box<IntentChange>>,
+    /// Set if some dates keep a text of their own.
+    pub own_texts: Added<11, OwnTexts>,
+}
+
+/// The bookings to which a change does not give its new title, or its new description.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OwnTexts {
+    pub titles: Vec<BookingId>,
+    pub descriptions: Vec<BookingId>,
 }
 
 impl SeriesChange {

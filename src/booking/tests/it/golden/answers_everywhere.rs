@@ -35,6 +35,7 @@ fn the_new_fields_keep_their_bytes() {
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
+        own_texts: Added(None),
         former_attendees: Default::default(),
         intent: Added(None),
     };

@@ -64,6 +64,7 @@ fn the_new_commands_keep_their_bytes() {
             description: Added(Some(None)),
             attendees: Added(Some(attendees)),
             dates: Added(Some(dates)),
+            own_texts: Added(None),
             former_attendees: Default::default(),
             intent: Added(None),
         },

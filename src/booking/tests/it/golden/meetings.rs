@@ -120,6 +120,7 @@ fn meetings_keep_their_bytes() {
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
+        own_texts: Added(None),
         former_attendees: Default::default(),
         intent: Added(None),
     };

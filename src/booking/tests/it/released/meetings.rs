@@ -177,6 +177,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
+        own_texts: Added(None),
         former_attendees: Default::default(),
         intent: Added(None),
     };

@@ -146,6 +146,7 @@ fn invite_from(world: &World, series: SeriesId, day: u64, people: Vec<Person>) -
         description: Added(None),
         attendees: Added(Some(people)),
         dates: Added(None),
+        own_texts: Added(None),
         former_attendees: Added(None),
         intent: Added(Some(Box::new(intent))),
     };

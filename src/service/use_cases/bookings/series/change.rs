@@ -25,6 +25,7 @@ use super::dates::{
     DatePlan, MAX_CHANGE_AHEAD_DAYS, MAX_OVERNIGHT_MINUTES, Planner, interval_on, is_far_ahead,
 };
 use super::may_see_date;
+use super::own_texts::own_texts;
 use super::{ShownSeries, intent_of};
 use crate::shared::confirmation::GivenAnswers;
 use crate::shared::local_time::LocalTime;
@@ -113,6 +114,9 @@ pub struct SeriesEdit {
     pub skips_conflicts: bool,
     /// The booking from which a person has made the edit, and the day that they have given it.
     pub edited_from: Option<(BookingId, LocalDate)>,
+    /// The booking whose texts a form has shown. Any other date with a title or a description of
+    /// its own keeps that, as nobody has seen it.
+    pub shown_date: Option<BookingId>,
 }
 
 /// A new frequency, a new interval, or both. It counts from the first date of the change.
@@ -134,6 +138,7 @@ impl SeriesEdit {
             except: BTreeSet::new(),
             include: BTreeSet::new(),
             skips_conflicts: false,
+            shown_date: None,
             ..self.clone()
         };
         of_bookings != Self::default()
@@ -271,7 +276,7 @@ pub(crate) fn first_date_from(
 }
 
 /// The texts of a part. Those of a series without an intent are its most usual date's.
-fn text_of(view: &ReadView<'_>, series: &Series, part: u16) -> PartText {
+pub(super) fn text_of(view: &ReadView<'_>, series: &Series, part: u16) -> PartText {
     let Some(model) = model_of(view, series, part) else {
         return query::series_text(view.store, series.id, part);
     };
@@ -370,6 +375,7 @@ fn prepare(
         dates: Added(None),
         former_attendees: Added(edit.former_attendees.clone()),
         intent: Added(None),
+        own_texts: Added(own_texts(view, &series, &old, reached, edit)),
     };
     let (added, parts) = place_dates(view, &series, &plan, reached, edit, &mut change.moves)?;
 

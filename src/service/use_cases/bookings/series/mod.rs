@@ -13,6 +13,7 @@ pub(crate) mod event_without_intent;
 mod handover;
 mod list;
 mod new;
+mod own_texts;
 pub mod recurrence;
 pub(crate) mod retries;
 
