@@ -4,6 +4,7 @@
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{parse_description, parse_title};
+use mesto_api::problem::Problem;
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::DeskId;
@@ -36,16 +37,15 @@ const SILENT: &str = "silent";
 
 impl Sheet<'_> {
     /// The choice to spare the attendees of one booking an email about its agenda.
-    pub(super) fn silent_box(&self) -> Markup {
+    pub(super) fn silent_box(&self, problem: Option<&Problem>) -> Markup {
         let has_attendees =
             self.old.as_ref().is_some_and(|old| !old.shown.details.attendees.is_empty());
-        let is_offered = has_attendees
-            && self.changed_series().is_none()
-            && self.ctx.service().is_enabled(gate::SAVES_AGENDAS_SILENTLY);
+        let is_offered =
+            has_attendees && self.ctx.service().is_enabled(gate::SAVES_AGENDAS_SILENTLY);
 
         let label = self.ctx.locale.t("sheet-silent-agenda");
         let field = Field::checkbox(SILENT, label, self.form.optional(SILENT).is_some());
-        html! { @if is_offered { (field.show(self.ctx, None)) } }
+        html! { @if is_offered { (field.show(self.ctx, problem)) } }
     }
 
     /// The details in which the form differs from the booking. One that the form has no field for

@@ -314,6 +314,11 @@ impl Sheet<'_> {
         let places = self.edit_of_places(order.wanted, old, series)?;
         let own = self.edit(order, old, new_desk).await?;
 
+        // A series' agenda is part of its recurring event, which calendars must get.
+        if own.is_silent {
+            return Err(Failure::field("/silent", "several_dates", "it is for one date only"));
+        }
+
         // Answers replace those of the other dates only if one that both desks ask for is new.
         let mut asked_by_both = Asked::at(ctx, desk).await.questions;
         let asked_now = Asked::at(ctx, new_desk).await;

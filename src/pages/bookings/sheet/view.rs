@@ -317,7 +317,7 @@ impl Sheet<'_> {
                     @if !is_room { (self.title_field(shown)) }
                     @if has_agenda {
                         (agenda.show(ctx, shown.problem()))
-                        (self.silent_box())
+                        (self.silent_box(shown.problem()))
                     }
                 }
             }

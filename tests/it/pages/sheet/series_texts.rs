@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::browser;
+use super::{browser, error_at};
 use crate::api::{
     club::{Club, local, succeeded},
     fixture::{patch, post},
@@ -47,4 +47,18 @@ async fn a_date_keeps_its_own_agenda_unless_the_form_has_shown_it() {
 
         assert_eq!(agendas(&club, &dates).await, wanted);
     }
+}
+
+#[tokio::test]
+async fn the_wish_for_no_email_is_not_dropped_for_several_dates() {
+    let (club, _, dates) = meeting(1).await;
+    let mut anna = browser(&club, "anna").await;
+    let sheet = anna.open(&format!("/bookings/{}/edit?scope=all", dates[0])).await;
+    let form = sheet.form(&format!("/bookings/{}/move", dates[0]));
+
+    let refused = anna.submit(&form.fill("description", "New").fill("silent", "yes")).await;
+
+    assert!(error_at(&refused, "silent").contains("always emailed"));
+    assert!(refused.text.contains("New</textarea>"));
+    assert_eq!(agendas(&club, &dates).await, ["Usual", "Budget", "Usual"]);
 }

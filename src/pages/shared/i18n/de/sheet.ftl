@@ -161,3 +161,4 @@ sheet-rolls-on = Spätere Termine werden gebucht, sobald sie buchbar sind, ohne 
 sheet-rolls-until = Spätere Termine werden gebucht, sobald sie buchbar sind, bis { $date }.
 sheet-rolls-overage = Auch sie können über das Kontingent hinausgehen.
 sheet-no-end-hint = Für eine Serie ohne Ende leeren Sie den letzten Tag.
+field-silent-several-dates = Eine Agenda für mehrere Termine wird immer per E-Mail verschickt. Entfernen Sie das Häkchen oder wählen Sie „Diesen Termin“.

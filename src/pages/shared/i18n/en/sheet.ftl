@@ -161,3 +161,4 @@ sheet-rolls-on = Later dates are booked as they open, with no end.
 sheet-rolls-until = Later dates are booked as they open, until { $date }.
 sheet-rolls-overage = They may go beyond the allowance too.
 sheet-no-end-hint = For a series without an end, clear its last day.
+field-silent-several-dates = An agenda for several dates is always emailed. Clear this box, or choose “This date”.

@@ -161,3 +161,4 @@ sheet-rolls-on = Las fechas posteriores se reservan en cuanto se abren, sin fech
 sheet-rolls-until = Las fechas posteriores se reservan en cuanto se abren, hasta el { $date }.
 sheet-rolls-overage = También pueden superar el cupo.
 sheet-no-end-hint = Para una serie sin fin, borre su último día.
+field-silent-several-dates = Un orden del día para varias fechas siempre se envía por correo. Desmarca la casilla o elige «Esta fecha».

@@ -161,3 +161,4 @@ sheet-rolls-on = Les dates suivantes sont réservées dès leur ouverture, sans 
 sheet-rolls-until = Les dates suivantes sont réservées dès leur ouverture, jusqu’au { $date }.
 sheet-rolls-overage = Elles peuvent aussi dépasser le quota.
 sheet-no-end-hint = Pour une série sans fin, effacez son dernier jour.
+field-silent-several-dates = Un ordre du jour pour plusieurs dates est toujours envoyé par e-mail. Décochez la case, ou choisissez « Cette date ».
