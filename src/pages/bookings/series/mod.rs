@@ -13,6 +13,7 @@ use mesto_booking::Instant;
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::record::Series;
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
+use mesto_booking::query::BookingDetails;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::SeriesId;
@@ -104,7 +105,11 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
     let cancellable = open.iter().filter(is_cancellable).count();
 
     let locale = &ctx.locale;
-    let next = open.first().map(|placed| &placed.shown.details).or(shown.next_unbooked.as_ref());
+    let usual = shown.next_as_usual.as_ref();
+    let next = match open.first().map(|placed| &placed.shown.details) {
+        Some(own) if usual.is_some_and(|usual| !has_same_texts(own, usual)) => usual,
+        own => own.or(shown.next_unbooked.as_ref()),
+    };
     let sent = refused.map(|refused| (refused.form, &refused.problem));
     let edit_form = edit::form(ctx, shown, !open.is_empty(), sent).await;
     let all = Vec::from_iter(placed.iter().map(|placed| &placed.shown.details.booking));
@@ -124,7 +129,7 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
 
         @if next.is_some() || series.goes_on() {
             div.series-edit {
-                @if let Some(link) = change_link(series, &open) {
+                @if let Some(link) = change_link(series, usual, &open) {
                     a.button href=(link) { (locale.t("series-change")) }
                 }
                 (edit_form)
@@ -162,9 +167,13 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
 }
 
 /// The sheet that changes all upcoming dates. It begins with a date that is as the series says,
-/// because its place is given to the others.
-fn change_link(series: &Series, open: &[&BookingWithPlace]) -> Option<String> {
-    let is_usual = |booking: &&Booking| {
+/// because its place is given to the others, and its texts are edited for them.
+fn change_link(
+    series: &Series,
+    usual: Option<&BookingDetails>,
+    open: &[&BookingWithPlace],
+) -> Option<String> {
+    let has_usual_place = |booking: &Booking| {
         let own =
             series.intent.as_ref().and_then(|intent| Some((intent, intent.date_of(booking.id)?)));
         own.is_none_or(|(intent, own)| {
@@ -172,12 +181,20 @@ fn change_link(series: &Series, open: &[&BookingWithPlace]) -> Option<String> {
         })
     };
 
-    let mut bookings = open.iter().map(|placed| &placed.shown.details.booking);
-    let first = bookings.clone().next()?;
-    Some(match bookings.find(is_usual) {
-        Some(usual) if usual.id != first.id => later_dates::link(usual.id, Scope::All),
+    let first = &open.first()?.shown.details.booking;
+    let all = open.iter().map(|placed| &placed.shown.details);
+    let mut in_place = all.filter(|date| has_usual_place(&date.booking));
+    let with_usual_texts =
+        in_place.clone().find(|date| usual.is_none_or(|usual| has_same_texts(date, usual)));
+
+    Some(match with_usual_texts.or_else(|| in_place.next()) {
+        Some(date) if date.booking.id != first.id => later_dates::link(date.booking.id, Scope::All),
         _ => later_dates::link(first.id, Scope::Later),
     })
+}
+
+fn has_same_texts(one: &BookingDetails, other: &BookingDetails) -> bool {
+    (&one.title, &one.description) == (&other.title, &other.description)
 }
 
 /// Says why a form was refused, with the dates that are in the way.

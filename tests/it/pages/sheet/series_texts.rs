@@ -62,3 +62,16 @@ async fn the_wish_for_no_email_is_not_dropped_for_several_dates() {
     assert!(refused.text.contains("New</textarea>"));
     assert_eq!(agendas(&club, &dates).await, ["Usual", "Budget", "Usual"]);
 }
+
+#[tokio::test]
+async fn the_series_page_has_the_usual_texts_and_edits_those() {
+    let (club, page, dates) = meeting(0).await;
+    let mut anna = browser(&club, "anna").await;
+
+    let shown = anna.open(&page).await;
+
+    let facts = shown.text.split("<dl class=\"facts\">").nth(1).expect("facts");
+    let facts = facts.split("</dl>").next().expect("their end");
+    assert!(facts.contains("Base") && !facts.contains("Budget"), "{facts}");
+    assert!(shown.text.contains(&format!("/bookings/{}/edit?scope=all", dates[1])));
+}

@@ -22,6 +22,7 @@ use std::collections::BTreeSet;
 use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
 use mesto_booking::model::bookings::info::NewInfo;
 use mesto_booking::model::bookings::series::Intent;
+use mesto_booking::model::bookings::series::record::SeriesChange;
 use mesto_booking::model::bookings::series::record::{MAX_OCCURRENCES, Series};
 use mesto_booking::query::{self, BookingDetails, DetailsReader};
 use mesto_booking::rules::bookings::series::derived;
@@ -96,6 +97,8 @@ pub struct ShownSeries {
     /// The next date that is still to be booked, with the details that it will have. It borrows the
     /// id of another booking.
     pub next_unbooked: Option<BookingDetails>,
+    /// The next booked date, with the series' details in place of any that it has of its own.
+    pub next_as_usual: Option<BookingDetails>,
 }
 
 impl ShownSeries {
@@ -206,9 +209,11 @@ impl Service {
         // A team's manager can make a series, but not read it later.
         let is_new = index_of(series.id.number()) == index;
         bookings.retain(|shown| is_new || is_visible(&series, &shown.details.booking));
-        let unbooked = self.read_local(|view| next_unbooked(view, &series, actor));
-        let next_unbooked = unbooked.map_err(Failure::after)?.value;
-        let value = ShownSeries { series, time_zone, bookings, next_unbooked };
+        let next = self.read_local(|view| {
+            (next_unbooked(view, &series, actor), next_as_usual(view, &series, &bookings, actor))
+        });
+        let (next_unbooked, next_as_usual) = next.map_err(Failure::after)?.value;
+        let value = ShownSeries { series, time_zone, bookings, next_unbooked, next_as_usual };
         Ok(Indexed { value, index })
     }
 }
@@ -224,9 +229,26 @@ fn may_see_date(caller: &Caller, series: &Series, booking: &Booking) -> bool {
 /// A series that the caller may see.
 fn shown(view: &ReadView<'_>, caller: &Caller, id: SeriesId) -> Option<ShownSeries> {
     let (series, bookings, time_zone) = own_series(view, id).ok()?;
-    let bookings = bookings.iter().map(|booking| view.show(booking, caller.actor())).collect();
+    let bookings: Vec<_> =
+        bookings.iter().map(|booking| view.show(booking, caller.actor())).collect();
     let next_unbooked = next_unbooked(view, &series, caller.actor());
-    Some(ShownSeries { series, time_zone, bookings, next_unbooked })
+    let next_as_usual = next_as_usual(view, &series, &bookings, caller.actor());
+    Some(ShownSeries { series, time_zone, bookings, next_unbooked, next_as_usual })
+}
+
+fn next_as_usual(
+    view: &ReadView<'_>,
+    series: &Series,
+    bookings: &[ShownBooking],
+    reader: Actor,
+) -> Option<BookingDetails> {
+    let intent = series.intent.as_deref()?;
+    let all = bookings.iter().map(|shown| &shown.details.booking);
+    let upcoming = all.filter(|booking| SeriesChange::reaches(booking, Instant::EPOCH, view.now));
+    let next = upcoming.min_by_key(|booking| booking.interval)?;
+
+    let part = intent.part_on(intent.date_of(next.id)?.date);
+    query::part_details(view.store, next.clone(), part.number, reader.into())
 }
 
 fn next_unbooked(view: &ReadView<'_>, series: &Series, reader: Actor) -> Option<BookingDetails> {
