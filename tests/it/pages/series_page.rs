@@ -107,3 +107,16 @@ async fn the_front_desk_hands_a_series_over() {
     assert_eq!(desk.submit(&form.fill("user", &email("boris"))).await.status, 303);
     assert_eq!((club.active("anna").await.len(), club.active("boris").await.len()), (0, 2));
 }
+
+#[tokio::test]
+async fn a_new_rhythm_counts_from_the_next_booked_date() {
+    let (club, series, page) = club_with(json!({"every": "week"})).await;
+    let id = |number: usize| series["bookings"][number]["id"].as_str().expect("an id");
+    club.cancel("anna", id(0)).await;
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+
+    let form = anna.open(&page).await.form_with(&format!("{page}/change"), "was_every");
+    assert_eq!(anna.submit(&form.fill("every", "fortnight")).await.status, 303);
+
+    assert_eq!(club.booking("anna", id(1)).await["status"], "active");
+}

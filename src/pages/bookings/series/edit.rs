@@ -40,7 +40,7 @@ pub(super) async fn form(
     let form = EditForm { ctx, sent: sent.filter(|(form, _)| form.has(RHYTHM)) };
 
     let others = if has_booked_date {
-        html! {}
+        first_date(ctx, shown)
     } else {
         form.sheet_fields(shown, template).await
     };
@@ -57,6 +57,25 @@ pub(super) async fn form(
                 @if form.sent.is_some() { (skip.show(ctx, None)) }
                 button.main { (ctx.locale.t("save")) }
             }
+        }
+    }
+}
+
+/// Lets a new rhythm count from the next date that is booked, and says so. Counted from a cancelled
+/// date, it would drop the very weeks that the organiser sees.
+fn first_date(ctx: &PageContext, shown: &ShownSeries) -> Markup {
+    let next = shown.next_as_usual.as_ref().map(|details| &details.booking);
+    let intent = shown.series.intent.as_deref();
+    let date = next.zip(intent).and_then(|(next, intent)| {
+        // A date that was moved to an earlier day must be reached too.
+        Some(intent.date_of(next.id)?.date.min(next.local.date))
+    });
+
+    html! {
+        @if let Some(date) = date {
+            input type="hidden" name="from" value=(date);
+            @let date = [("date", ctx.locale.short_date(date).into())];
+            p.hint { (ctx.locale.t_with("series-rhythm-from", &date)) }
         }
     }
 }
