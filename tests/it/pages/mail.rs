@@ -85,7 +85,7 @@ impl Configurator for Settings {
 }
 
 /// Gives the node the settings of a file with these tables.
-pub(super) fn configure(app: &Fixture, tables: &str, amend_report: fn(&mut NodeReport)) {
+pub(crate) fn configure(app: &Fixture, tables: &str, amend_report: fn(&mut NodeReport)) {
     let folder = TempDir::new().expect("a folder");
     let text = format!("[[nodes]]\nid = 1\nhttp = 'a:1'\npeer = 'a:2'\ndata = 'data'\n{tables}");
     let config = Config::parse(&text, "test", Path::new("/")).expect("a sound file");

@@ -21,7 +21,7 @@ mod later_dates;
 mod legal_links;
 mod links;
 mod lived_week;
-mod mail;
+pub(crate) mod mail;
 mod members;
 mod membership_dates;
 mod memberships;

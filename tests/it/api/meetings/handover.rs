@@ -1,5 +1,6 @@
 //! Handing a series to another member.
 
+use mesto_service::shared::replica::report::MailRoute;
 use serde_json::{Value, json};
 
 use super::{
@@ -11,6 +12,7 @@ use crate::api::{
     club::{Club, email, hours, succeeded, with_overage},
     fixture::{Response, get, patch, post},
 };
+use crate::pages::mail::configure;
 
 /// Anna's Tuesday meeting with an outsider, after its first date. Anna and m1 are one team.
 async fn meeting() -> (Club, Value) {
@@ -82,6 +84,19 @@ async fn the_maker_cannot_undo_a_series_after_handing_it_over() {
     let undo = format!("/api/v1/bookings/{}/undo", first["id"].as_str().expect("an id"));
     assert!(!club.call("anna", post(&undo)).await.status.is_success());
     assert_eq!(club.active("m1").await.len(), 2);
+}
+
+#[tokio::test]
+async fn a_handover_that_would_blank_an_outsiders_event_waits_for_a_verified_address() {
+    let (club, series) = meeting().await;
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
+    club.set("m2", json!({"team": "acme"})).await;
+
+    let refused = hand_over(&club, &series, "m2").await;
+    assert_eq!(refused.body["errors"][0]["code"], "untrusted_successor", "{}", refused.body);
+
+    club.verify("m2").await;
+    succeeded(hand_over(&club, &series, "m2").await);
 }
 
 #[tokio::test]

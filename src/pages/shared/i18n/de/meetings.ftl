@@ -235,5 +235,6 @@ series-rhythm-from = Gezählt wird ab { $date }. Gebuchte Termine, die nicht meh
 series-people = Personen: ein Name oder eine E-Mail-Adresse pro Zeile
 done-series-handed-over = Die Serie ist übergeben.
 field-user-no-successor = Wählen Sie ein Mitglied Ihres Teams oder jemanden, der allen Terminen zugesagt hat.
+field-user-untrusted-successor = Externe Teilnehmende würden Titel und Agenda verlieren. Dieses Mitglied braucht zuerst eine bestätigte E-Mail-Adresse und einen Tarif oder ein Team.
 unavailable-running-why = Das hat sich nach der Buchung geändert. Verschieben Sie sie, oder beenden Sie sie jetzt.
 undo-move-done = Zurückverschoben

@@ -239,5 +239,6 @@ series-rhythm-from = It counts from { $date }. Booked dates that no longer fit a
 series-people = People: one name or email address on each line
 done-series-handed-over = The series is handed over.
 field-user-no-successor = Choose a member of your team, or an attendee who has accepted all dates.
+field-user-untrusted-successor = Outside attendees would lose the title and the agenda. This member must first verify their email address, and have a plan or a team.
 unavailable-running-why = This changed after the booking was made. Move it, or end it now.
 undo-move-done = Moved back

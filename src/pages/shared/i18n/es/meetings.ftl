@@ -235,5 +235,6 @@ series-rhythm-from = Se cuenta desde el { $date }. Las fechas reservadas que ya 
 series-people = Personas: un nombre o una dirección de correo por línea
 done-series-handed-over = La serie se ha traspasado.
 field-user-no-successor = Elija a un miembro de su equipo o a un asistente que haya aceptado todas las fechas.
+field-user-untrusted-successor = Los asistentes externos perderían el título y el orden del día. Este miembro necesita antes un correo verificado, y un plan o un equipo.
 unavailable-running-why = Esto cambió después de reservar. Mueva la reserva o termínela ahora.
 undo-move-done = Se ha devuelto a su lugar

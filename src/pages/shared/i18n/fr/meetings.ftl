@@ -236,5 +236,6 @@ series-rhythm-from = Le compte part du { $date }. Les dates réservées qui ne c
 series-people = Personnes : un nom ou une adresse e-mail par ligne
 done-series-handed-over = La série est transmise.
 field-user-no-successor = Choisissez un membre de votre équipe, ou un participant qui a accepté toutes les dates.
+field-user-untrusted-successor = Les participants externes perdraient le titre et l’ordre du jour. Ce membre doit d’abord confirmer son adresse e-mail, et avoir une formule ou une équipe.
 unavailable-running-why = Cela a changé après la réservation. Déplacez-la, ou terminez-la maintenant.
 undo-move-done = Déplacement annulé

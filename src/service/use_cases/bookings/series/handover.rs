@@ -3,14 +3,15 @@
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::record::{Series, SeriesChange};
 use mesto_booking::model::bookings::series::{Handover, SeriesCommand};
+use mesto_booking::model::meetings::attendee::Attendee;
 use mesto_booking::model::refusal::RecordKind;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::{SeriesId, UserId};
-use mesto_booking::{Instant, Refusal, query};
+use mesto_booking::{Actor, Command, Instant, Refusal, query};
 
 use super::cancel::place_again;
 use super::change::own_series;
-use super::{ShownSeries, may_see_date};
+use super::{ShownSeries, may_see_date, next_unbooked};
 use crate::shared::turns::WorkKind;
 use crate::shared::{Caller, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::Service;
@@ -34,7 +35,7 @@ impl Service {
         let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
         let prepare = |view: &ReadView<'_>| {
-            let (_, mut bookings, _) = own_series(view, series)?;
+            let (record, mut bookings, _) = own_series(view, series)?;
             bookings.retain(|booking| SeriesChange::reaches(booking, Instant::EPOCH, view.now));
             let (dates, mut parts) = place_again(view, &bookings)?;
 
@@ -45,7 +46,23 @@ impl Service {
                 part.is_anothers = true;
             }
             let command = SeriesCommand::HandOver(Since, Handover { series, user, dates });
-            Ok((command.into(), parts))
+            let command = Command::from(command);
+
+            // Only somebody who may choose this member learns anything about their account.
+            let is_allowed = || {
+                let (state, trial) = (view.judged(), command.clone());
+                mesto_booking::read_after(state, view.index, caller.actor(), trial, |_| ())
+                    .is_some()
+            };
+            if self.has_mail_server()
+                && blanks_events(view, &record, &bookings, user)
+                && is_allowed()
+            {
+                let why = "outside attendees would lose the title and the description: the member \
+                           needs a verified address, and a plan or a team";
+                return Err(Failure::field("/user", "untrusted_successor", why));
+            }
+            Ok((command, parts))
         };
 
         let proposed = self.propose_dates(caller, write, channel, prepare).await;
@@ -63,6 +80,24 @@ impl Service {
         };
         self.show_series_to(caller.actor(), proposed, is_visible).await
     }
+}
+
+/// Whether outside attendees have texts in their calendars that the successor may not send them.
+/// The next email would then replace their event with one that has none.
+fn blanks_events(view: &ReadView<'_>, series: &Series, upcoming: &[Booking], user: UserId) -> bool {
+    // A user who has left is trusted no longer, but may have been when they sent the texts.
+    let is_active = query::user(view.store, series.user).is_some_and(|former| former.is_active());
+    let was_withheld = is_active && !query::is_trusted_host(view.store, series.user);
+    if was_withheld || query::is_trusted_host(view.store, user) {
+        return false;
+    }
+
+    let booked = upcoming.iter().map(|booking| view.details(booking, Actor::Operator));
+    booked.chain(next_unbooked(view, series, Actor::Operator)).any(|date| {
+        let is_outsider = |one: &Attendee| one.user.is_none() && one.emailed && one.is_invited();
+        (date.title.is_some() || date.description.is_some())
+            && date.attendees.iter().any(is_outsider)
+    })
 }
 
 fn user_named(view: &ReadView<'_>, name: &str) -> Option<UserId> {
