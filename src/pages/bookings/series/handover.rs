@@ -13,6 +13,7 @@ use crate::{
     shared::{
         calls::with_retries,
         context::PageContext,
+        field::Field,
         form::Form,
         notice::Notice,
         picker::{self, Picker},
@@ -27,7 +28,15 @@ pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Proble
     let sent = sent.filter(|(form, _)| form.has(SUCCESSOR));
     let typed = sent.map(|(form, _)| form.text(SUCCESSOR)).unwrap_or_default();
     let label = locale.t("series-successor");
-    let successor = Picker { name: SUCCESSOR, label, value: &typed, required: true };
+    let problem = sent.map(|(_, problem)| problem);
+
+    // A member's picker finds only those who have agreed to be shown, and would miss teammates.
+    let successor = if ctx.staff().is_ok() {
+        Picker { name: SUCCESSOR, label, value: &typed, required: true }.show(ctx, problem)
+    } else {
+        let field = Field::text(SUCCESSOR, label).value(&typed).required(true);
+        field.hint(locale.t("series-successor-hint")).show(ctx, problem)
+    };
 
     html! {
         details.card #series-handover open[sent.is_some()] {
@@ -35,7 +44,7 @@ pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Proble
             form.stack method="post" action={ "/series/" (id) "/hand-over" } data-send {
                 (ctx.hidden_fields())
                 p.fine { (locale.t("series-hand-over-why")) }
-                (successor.show(ctx, sent.map(|(_, problem)| problem)))
+                (successor)
                 button { (locale.t("series-hand-over-confirm")) }
             }
         }

@@ -231,6 +231,7 @@ series-hand-over = An jemand anderen übergeben
 series-hand-over-why = Die kommenden Termine gehen mit Angaben und Teilnehmenden an diese Person über und zählen zu deren Tarif.
 series-hand-over-confirm = Übergeben
 series-successor = Neue Leitung
+series-successor-hint = Die E-Mail-Adresse eines Teammitglieds oder einer Person, die alle Termine zugesagt hat.
 series-rhythm-from = Gezählt wird ab { $date }. Gebuchte Termine, die nicht mehr passen, werden storniert.
 series-people = Personen: ein Name oder eine E-Mail-Adresse pro Zeile
 done-series-handed-over = Die Serie ist übergeben.

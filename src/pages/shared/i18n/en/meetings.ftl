@@ -235,6 +235,7 @@ series-hand-over = Hand over to a colleague
 series-hand-over-why = The upcoming dates become theirs, with their details and attendees, and count against their plan.
 series-hand-over-confirm = Hand over
 series-successor = New organiser
+series-successor-hint = The email address of a teammate, or of an attendee who has accepted all dates.
 series-rhythm-from = It counts from { $date }. Booked dates that no longer fit are cancelled.
 series-people = People: one name or email address on each line
 done-series-handed-over = The series is handed over.

@@ -231,6 +231,7 @@ series-hand-over = Traspasar a un compañero
 series-hand-over-why = Las próximas fechas pasan a esa persona, con sus detalles y asistentes, y cuentan en su plan.
 series-hand-over-confirm = Traspasar
 series-successor = Nuevo organizador
+series-successor-hint = El correo de alguien de tu equipo, o de un asistente que haya aceptado todas las fechas.
 series-rhythm-from = Se cuenta desde el { $date }. Las fechas reservadas que ya no encajen se cancelan.
 series-people = Personas: un nombre o una dirección de correo por línea
 done-series-handed-over = La serie se ha traspasado.

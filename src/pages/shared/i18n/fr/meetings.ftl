@@ -232,6 +232,7 @@ series-hand-over = Transmettre à un collègue
 series-hand-over-why = Les prochaines dates lui reviennent, avec leurs détails et leurs participants, et comptent dans sa formule.
 series-hand-over-confirm = Transmettre
 series-successor = Nouvel organisateur
+series-successor-hint = L’adresse e-mail d’un membre de votre équipe, ou d’un participant qui a accepté toutes les dates.
 series-rhythm-from = Le compte part du { $date }. Les dates réservées qui ne conviennent plus sont annulées.
 series-people = Personnes : un nom ou une adresse e-mail par ligne
 done-series-handed-over = La série est transmise.
