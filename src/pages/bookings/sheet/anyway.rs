@@ -1,4 +1,5 @@
-//! "Book anyway" on the sheet: the box for staff, and the times that it adds to the lists.
+//! "Book anyway" on the sheet: the box for staff, the times that it adds to the lists, and the way
+//! to record a time that has passed.
 
 use std::collections::BTreeSet;
 
@@ -8,8 +9,9 @@ use mesto_booking::model::spaces::layout::Desk;
 use mesto_service::shared::schedule::{Schedule, at_clock};
 use mesto_service::use_cases::spaces::day::Day;
 
-use super::{Sheet, view::Shown};
+use super::{Sheet, time::ClockTime, view::Shown, whom::Whom};
 use crate::bookings::overrides::{self, OVERRIDE_RULES};
+use crate::shared::links;
 
 /// The local minute from which a day without opening hours is offered.
 const USUAL_START_MINUTE: u16 = 9 * 60;
@@ -37,6 +39,34 @@ impl Sheet<'_> {
                 }
             }
         }
+    }
+
+    /// The form that records a visit, with the person, the place and the time that were entered.
+    pub(super) fn visit_link(&self, shown: &Shown) -> String {
+        let day = shown.place.day();
+        let details = &day.space.details;
+        let mut pairs = vec![(OVERRIDE_RULES, self.form.text(OVERRIDE_RULES))];
+
+        match self.whom() {
+            Whom::Member => pairs.push(("user", self.form.text("user"))),
+            Whom::Guest | Whom::Customer => {
+                pairs
+                    .extend(["guest/name", "guest/email"].map(|name| (name, self.form.text(name))));
+            }
+            Whom::Me => {}
+        }
+
+        // A time that lies ahead is only the sheet's suggestion, and no visit.
+        if let Some((desk, time)) = &shown.place.chosen
+            && time.from < day.now
+        {
+            let clock = |at| ClockTime::of_start(at, &details.time_zone).to_string();
+            pairs.push(("desk", desk.id.to_string()));
+            pairs.push(("date", day.date.to_string()));
+            pairs.push(("starts_at", clock(time.from)));
+            pairs.push(("ends_at", clock(time.to)));
+        }
+        links::with_given(&format!("/admin/spaces/{}/visit", details.slug), pairs)
     }
 
     /// The day's times that the box adds, in order. They include the end of the day.

@@ -342,9 +342,10 @@ impl Sheet<'_> {
     /// The button that applies changed fields without a script, and staff's link for the past.
     fn other_forms(&self, shown: &Shown) -> Markup {
         let ctx = self.ctx;
-        let slug = &shown.place.day().space.details.slug;
+        let is_past = shown.refusal().is_some_and(|problem| problem.code() == Code::InThePast);
+        let is_wanted = self.opened_from == OpenedFrom::Staff || is_past && self.old.is_none();
         let records_visits =
-            self.opened_from == OpenedFrom::Staff && ctx.service().is_enabled(gate::HAS_STATEMENTS);
+            is_wanted && shown.rights.is_staff && ctx.service().is_enabled(gate::HAS_STATEMENTS);
 
         html! {
             p.sheet-links {
@@ -352,7 +353,7 @@ impl Sheet<'_> {
                     (ctx.locale.t("sheet-check"))
                 }
                 @if records_visits {
-                    a href={ "/admin/spaces/" (slug) "/visit" } { (ctx.locale.t("visit")) }
+                    a href=(self.visit_link(shown)) { (ctx.locale.t("visit")) }
                 }
             }
         }

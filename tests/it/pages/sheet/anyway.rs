@@ -51,3 +51,19 @@ async fn a_member_is_offered_neither() {
     assert!(sheet.text.contains("id=\"sheet-book\""));
     assert!(!sheet.text.contains("override_rules") && !sheet.text.contains("outside customer"));
 }
+
+#[tokio::test]
+async fn an_evening_that_has_passed_leads_to_a_visit_with_all_that_was_entered() {
+    let club = club().await;
+    let mut desk = browser(&club, "desk").await;
+    let form = desk.open(&format!("{SHEET}?date=2026-03-09&desk={}", club.room)).await.form(SHEET);
+    let form = form.fill("for", "customer").fill("guest/name", "Quokka Ltd");
+    let form = form.fill("date", "2026-02-28").fill("starts_at", "19:00").fill("ends_at", "21:00");
+
+    let refused = desk.submit(&form.fill("override_rules", "yes")).await;
+    let link = refused.links("/admin/spaces/berlin/visit").remove(0);
+    let visit = desk.open(&link).await.form("/admin/spaces/berlin/visit");
+
+    assert_eq!([visit.value("guest/name"), visit.value("starts_at")], ["Quokka Ltd", "19:00"]);
+    assert_eq!(desk.submit(&visit.fill("override_rules", "yes")).await.status, 303);
+}
