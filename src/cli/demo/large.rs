@@ -99,7 +99,7 @@ pub async fn fill(
             "{of_members} requests from members and {of_public} from the public wait for approval"
         ),
         format!(
-            "the room {DISPLAY_ROOM} has a display: get a code under Manage → Devices, and enter it at /display"
+            "the room {DISPLAY_ROOM} has a display: get a code under Manage → Settings → Devices, and enter it at /display"
         ),
     ];
     if of_public == 0 {

@@ -114,7 +114,7 @@ async fn list_page(
 
     let status = sent.map(|(_, problem)| problem.code().status());
     let section = match staff_ctx.caller.role {
-        Role::Admin => Section::Spaces,
+        Role::Admin => Section::Blocks,
         _ => Section::Bookings,
     };
     Ok(page(ctx, section, title, &main)

@@ -69,7 +69,7 @@ pub(crate) async fn show(
         ul.codes-sheet { @for (desk, picture) in &sheet { (card(ctx, desk, picture)) } }
     };
 
-    Ok(page(ctx, Section::Spaces, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
+    Ok(page(ctx, Section::Codes, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
 }
 
 fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Markup {

@@ -127,7 +127,7 @@ pub(crate) async fn show(
         }
     };
 
-    Ok(page(ctx, Section::Spaces, name, &main)
+    Ok(page(ctx, Section::Places, name, &main)
         .scripts(if floor.hall.is_archived() { &[] } else { &["editor.js"] })
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
@@ -161,7 +161,7 @@ pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) ->
         (editor(ctx, &space, None, &empty))
     };
 
-    Ok(page(ctx, Section::Spaces, title, &main)
+    Ok(page(ctx, Section::Places, title, &main)
         .scripts(&["editor.js"])
         .at_index(whole.indexed.index, whole.stale)
         .show(ctx))
@@ -301,7 +301,7 @@ fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
             h1 {
                 (here.map_or_else(|| locale.t("hall-new"), str::to_owned))
                 " "
-                small { a href={ "/admin/spaces/" (slug) } { (whole.space.details.name) } }
+                small { a href={ "/admin/spaces/" (slug) "/places" } { (whole.space.details.name) } }
             }
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (hall, _) in sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str()) {

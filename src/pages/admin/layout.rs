@@ -1,4 +1,4 @@
-//! The layout of the admin pages: the menu, the search for members and the success banner.
+//! The layout of the admin pages: the menu, the tabs of its entries, and the search for members.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `picker.js`.
 
@@ -7,13 +7,14 @@ use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::values::ids::SpaceId;
 
+use super::spaces::first::ANY_SPACE;
 use crate::shared::{
     context::PageContext,
     field::Field,
     layout::{NavItem, Page, icon},
 };
 
-/// A section of the admin pages, which has one entry in the menu.
+/// A section of the admin pages. It is one tab of an entry of the menu.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Section {
     Overview,
@@ -27,6 +28,10 @@ pub(super) enum Section {
     Statement,
     Audit,
     Spaces,
+    Places,
+    Blocks,
+    Assignments,
+    Codes,
     Plans,
     Teams,
     Devices,
@@ -39,53 +44,119 @@ pub(super) enum Section {
     Cluster,
 }
 
-/// An entry of the menu: its section, path and message.
-type MenuItem = (Section, &'static str, &'static str);
+/// An entry of the menu. It leads to its first tab.
+struct Entry {
+    message: &'static str,
+    icon: &'static str,
+    tabs: &'static [Tab],
+}
 
-/// The groups of the menu, each with the message of its heading.
-const MENU: [(&str, &[MenuItem]); 4] = [
-    (
-        "menu-daily",
-        &[
-            (Section::Overview, "/admin", "overview"),
+/// A section, with the path of its first page and its message.
+type Tab = (Section, &'static str, &'static str);
+
+const DAILY_WORK: [Entry; 5] = [
+    Entry {
+        message: "admin-today",
+        icon: "clock",
+        tabs: &[
             (Section::Today, "/admin/today", "admin-today"),
-            (Section::Requests, "/admin/requests", "requests"),
+            (Section::Overview, "/admin", "overview"),
+        ],
+    },
+    Entry {
+        message: "admin-bookings",
+        icon: "calendar",
+        tabs: &[
             (Section::Bookings, "/admin/bookings", "admin-bookings"),
+            (Section::Requests, "/admin/requests", "requests"),
+        ],
+    },
+    Entry {
+        message: "admin-users",
+        icon: "person",
+        tabs: &[
             (Section::Users, "/admin/users", "admin-users"),
+            (Section::Teams, "/admin/teams", "teams"),
             (Section::Invites, "/admin/invites", "invites"),
         ],
-    ),
-    (
-        "menu-reports",
-        &[
-            (Section::Statistics, "/admin/statistics", "statistics"),
-            (Section::Statement, "/admin/statement", "statement"),
+    },
+    Entry {
+        message: "statement",
+        icon: "receipt",
+        tabs: &[(Section::Statement, "/admin/statement", "statement")],
+    },
+    Entry {
+        message: "menu-reports",
+        icon: "chart",
+        tabs: &[
+            (Section::Statistics, "/admin/space/statistics", "statistics"),
             (Section::Usage, "/admin/usage", "usage"),
             (Section::Audit, "/admin/audit", "admin-audit"),
         ],
-    ),
-    (
-        "menu-space",
-        &[
-            (Section::Spaces, "/admin/spaces", "admin-spaces"),
-            (Section::Plans, "/admin/plans", "admin-plans"),
-            (Section::Teams, "/admin/teams", "teams"),
+    },
+];
+
+const SET_UP: [Entry; 5] = [
+    Entry {
+        message: "menu-space",
+        icon: "building",
+        tabs: &[(Section::Spaces, "/admin/space", "menu-space")],
+    },
+    Entry {
+        message: "menu-places",
+        icon: "door",
+        tabs: &[
+            (Section::Places, "/admin/space/places", "menu-floor-plans"),
+            (Section::Blocks, "/admin/space/blocks", "blocks"),
+            (Section::Assignments, "/admin/space/assignments", "assignments"),
+            (Section::Codes, "/admin/space/codes", "codes"),
+        ],
+    },
+    Entry {
+        message: "admin-plans",
+        icon: "tag",
+        tabs: &[(Section::Plans, "/admin/plans", "admin-plans")],
+    },
+    Entry {
+        message: "admin-settings",
+        icon: "tools",
+        tabs: &[
+            (Section::Settings, "/admin/settings", "menu-general"),
+            (Section::Sso, "/admin/identity-providers", "sso"),
+            (Section::Branding, "/admin/branding", "branding"),
+            (Section::Emails, "/admin/letters", "letters"),
             (Section::Devices, "/admin/devices", "devices"),
             (Section::Imports, "/admin/imports", "imports"),
-            (Section::Branding, "/admin/branding", "branding"),
         ],
-    ),
-    (
-        "menu-system",
-        &[
-            (Section::Settings, "/admin/settings", "admin-settings"),
-            (Section::Emails, "/admin/letters", "letters"),
-            (Section::Sso, "/admin/identity-providers", "sso"),
-            (Section::Webhooks, "/admin/webhooks", "webhooks"),
+    },
+    Entry {
+        message: "menu-system",
+        icon: "servers",
+        tabs: &[
             (Section::Cluster, "/admin/cluster", "admin-cluster"),
+            (Section::Webhooks, "/admin/webhooks", "webhooks"),
         ],
-    ),
+    },
 ];
+
+impl Entry {
+    fn has(&self, section: Section) -> bool {
+        self.tabs.iter().any(|(own, ..)| *own == section)
+    }
+
+    /// The tabs that the visitor may open.
+    fn tabs_for(&self, ctx: &PageContext) -> impl Iterator<Item = &'static Tab> {
+        self.tabs.iter().filter(move |(section, ..)| may_open(ctx, *section))
+    }
+}
+
+fn may_open(ctx: &PageContext, section: Section) -> bool {
+    match section {
+        Section::Today | Section::Requests | Section::Bookings => true,
+        Section::Users => sees_members(ctx),
+        _ => ctx.caller().is_some_and(|caller| caller.role == Role::Admin),
+    }
+}
 
 /// Whether the visitor may search all members and open their pages.
 pub(super) fn sees_members(ctx: &PageContext) -> bool {
@@ -99,20 +170,18 @@ pub(super) fn page(
     title: impl Into<String>,
     main: &Markup,
 ) -> Page {
-    let main = html! { div.manage { (menu(ctx, section)) div.manage-page { (main) } } };
+    let main = html! {
+        div.manage {
+            (menu(ctx, section))
+            div.manage-page { (entry_tabs(ctx, section)) (main) }
+        }
+    };
     Page::new(title, NavItem::Admin, main).wide()
 }
 
 fn menu(ctx: &PageContext, current: Section) -> Markup {
     let locale = &ctx.locale;
-    let sees_members = sees_members(ctx);
-    let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
-    let may_open = |(section, ..): &&MenuItem| match section {
-        Section::Today | Section::Requests | Section::Bookings => true,
-        Section::Users => sees_members,
-        _ => is_admin,
-    };
-    let groups = MENU.iter().filter(|(_, items)| items.iter().any(|item| may_open(&item)));
+    let sets_up = SET_UP.iter().any(|entry| entry.tabs_for(ctx).next().is_some());
 
     html! {
         div.manage-menu {
@@ -125,23 +194,67 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
             }
 
             div #manage-sections {
-                @if sees_members { (member_search(ctx)) }
+                @if sees_members(ctx) { (member_search(ctx)) }
                 nav.sections aria-label=(locale.t("nav-admin")) {
-                    @for (heading, items) in groups {
-                        div role="group" aria-labelledby=(heading) {
-                            p.eyebrow id=(heading) { (locale.t(heading)) }
-                            @for (section, path, name) in items.iter().filter(may_open) {
-                                a href=(path)
-                                    aria-current=[(*section == current).then_some("page")]
-                                {
-                                    (locale.t(name))
-                                }
-                            }
+                    div { (entry_links(ctx, &DAILY_WORK, current)) }
+                    @if sets_up {
+                        div role="group" aria-labelledby="menu-set-up" {
+                            p.eyebrow #menu-set-up { (locale.t("menu-set-up")) }
+                            (entry_links(ctx, &SET_UP, current))
                         }
                     }
                 }
             }
         }
+    }
+}
+
+fn entry_links(ctx: &PageContext, entries: &[Entry], current: Section) -> Markup {
+    html! {
+        @for entry in entries {
+            @if let Some((_, path, _)) = entry.tabs_for(ctx).next() {
+                a href=(in_this_space(ctx, path))
+                    aria-current=[entry.has(current).then_some("true")]
+                {
+                    (icon(entry.icon)) (ctx.locale.t(entry.message))
+                }
+            }
+        }
+    }
+}
+
+/// The row of tabs that leads to the other sections of the current entry.
+fn entry_tabs(ctx: &PageContext, current: Section) -> Markup {
+    let Some(entry) = DAILY_WORK.iter().chain(&SET_UP).find(|entry| entry.has(current)) else {
+        return html! {};
+    };
+    let tabs: Vec<_> = entry
+        .tabs_for(ctx)
+        .map(|(section, path, message)| (in_this_space(ctx, path), *message, *section == current))
+        .collect();
+
+    // A page further in, such as a member's, has tabs of its own. Two rows would compete.
+    let is_first_page = tabs.iter().any(|(path, _, is_open)| *is_open && path == this_path(ctx));
+    html! {
+        @if is_first_page && tabs.len() > 1 {
+            div.entry-tabs { (sub_pages(ctx, &ctx.locale.t(entry.message), tabs)) }
+        }
+    }
+}
+
+/// The path of this page, or of the page whose form it answers.
+fn this_path(ctx: &PageContext) -> &str {
+    ctx.back().split('?').next().unwrap_or_default()
+}
+
+/// Makes a path that names no space stay in the space of this page, if it has one.
+fn in_this_space(ctx: &PageContext, path: &str) -> String {
+    let below_spaces = this_path(ctx).strip_prefix("/admin/spaces/");
+    let space = below_spaces.and_then(|rest| rest.split('/').next());
+
+    match (space, path.strip_prefix(ANY_SPACE)) {
+        (Some(space), Some(page)) => format!("/admin/spaces/{space}{page}"),
+        _ => path.to_owned(),
     }
 }
 
@@ -161,7 +274,7 @@ fn member_search(ctx: &PageContext) -> Markup {
     }
 }
 
-/// The tabs of a page about one thing: each with its path, its message, and whether it is open.
+/// A row of tabs: each with its path, its message, and whether it is open.
 pub(super) fn sub_pages(
     ctx: &PageContext,
     label: &str,

@@ -54,12 +54,13 @@ impl PathParams {
         })
     }
 
-    /// The page of the space, or of the desk's hall.
+    /// The page of the space, the list of its halls, or the page of the desk's hall.
     fn back(&self) -> String {
         let space = format!("/admin/spaces/{}", encoded(&self.space));
         match (&self.hall, &self.desk) {
             (Some(hall), Some(_)) => format!("{space}/halls/{}", encoded(hall)),
-            _ => space,
+            (Some(_), None) => format!("{space}/places"),
+            (None, _) => space,
         }
     }
 }
@@ -145,7 +146,8 @@ async fn removal_page(
         }
     };
 
-    Ok(page(ctx, Section::Spaces, title, &main)
+    let section = if hall.is_some() { Section::Places } else { Section::Spaces };
+    Ok(page(ctx, section, title, &main)
         .at_index(found.indexed.index, found.stale)
         .status(problem.map(|problem| problem.code().status()).unwrap_or_default())
         .show(ctx))
@@ -240,8 +242,12 @@ pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Markup {
     }
 }
 
-/// The end of a space's page: its archived halls and desks, and the link that removes it.
-pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedParts) -> Markup {
+/// A space's archived halls and desks, each with the button that restores it.
+pub(super) fn archived_parts(
+    ctx: &PageContext,
+    whole: &WholeSpace,
+    parts: &ArchivedParts,
+) -> Markup {
     let locale = &ctx.locale;
     let home = format!("/admin/spaces/{}", whole.space.details.slug);
     let halls =
@@ -264,9 +270,6 @@ pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedPar
                     li.card { strong { (name) } (restore_button(ctx, path, name)) }
                 }
             }
-        }
-        @if !whole.space.is_archived() {
-            p.actions { a.button href={ (home) "/remove" } { (locale.t("remove-space")) } }
         }
     }
 }

@@ -50,10 +50,13 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/devices/{id}/titles", meetings::devices::switch_titles)
         .post("/admin/devices/{id}/delete", meetings::devices::delete)
         // Spaces and their contents.
+        .get("/admin/space", spaces::first::open)
+        .get("/admin/space/{page}", spaces::first::open)
         .get("/admin/spaces", spaces::list)
         .post("/admin/spaces", spaces::create)
         .get("/admin/spaces/{space}", spaces::show)
         .post("/admin/spaces/{space}", spaces::change)
+        .get("/admin/spaces/{space}/places", spaces::places::show)
         .get("/admin/spaces/{space}/new-hall", editor::blank)
         .get("/admin/spaces/{space}/halls/{hall}", editor::show)
         .get("/admin/spaces/{space}/halls/{hall}/floor.json", editor::floor)
@@ -79,7 +82,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove", removal::remove)
         .post("/admin/spaces/{space}/halls/{hall}/desks/{desk}/restore", removal::restore)
         .get("/admin/spaces/{space}/codes", desk_codes::show)
-        .get("/admin/statistics", statistics::of_first_space)
+        .get("/admin/statistics", spaces::first::statistics)
         .get("/admin/spaces/{space}/statistics", statistics::show)
         .get("/admin/spaces/{space}/statistics.csv", statistics::file)
         // Everyone's bookings.

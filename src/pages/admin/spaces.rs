@@ -3,7 +3,9 @@
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod closures;
+pub(super) mod first;
 pub(super) mod new;
+pub(super) mod places;
 pub(super) mod rules;
 mod time_zone;
 pub(super) mod zone;
@@ -16,23 +18,21 @@ use mesto_api::{
     problem::{Code, Problem},
     spaces::wire::{DayHours, HoursBody, Period, SpaceBody, SpaceChange, VisibilityBody},
 };
-use mesto_booking::model::spaces::layout::{DeskKind, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES};
+use mesto_booking::model::spaces::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES};
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::SpaceId;
 use mesto_booking::values::text::Slug;
-use mesto_service::shared::collation::{sorted_by_floor, sorted_by_name};
+use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
-use mesto_service::use_cases::exports::ExportKind;
 use mesto_service::use_cases::spaces::floors::SpaceCounts;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
 use mesto_service::{Failure, FieldError, Staff};
 
 use super::{
     context::AdminContext,
-    done, form_problem, imports,
+    done, form_problem,
     inputs::{DAYS, map_errors, number, require_valid},
-    layout::{Section, page},
+    layout::{Section, page, space_tabs},
     meetings::questions,
     removal,
 };
@@ -40,7 +40,7 @@ use crate::{
     PageResult,
     shared::{
         alert::alert,
-        calls::{read, with_retries},
+        calls::{all_spaces, read, with_retries},
         context::PageContext,
         draft::Draft,
         field::Field,
@@ -168,8 +168,7 @@ async fn space_page(
     let staff = Staff::User(*caller);
     let outside =
         read(|consistency| service.outside_hours(&staff, consistency, space)).await?.indexed.value;
-    let archived =
-        read(|consistency| service.archived_parts(admin, consistency, space)).await?.indexed.value;
+    let spaces = all_spaces(ctx).await?.indexed.value;
 
     let body = SpaceBody::show(whole);
     let name = whole.space.details.name.to_string();
@@ -179,14 +178,10 @@ async fn space_page(
     let main = html! {
         div.page-head {
             h1 { (name) }
-            nav.tabs aria-label=(name) {
-                a href={ "/spaces/" (slug) } { (locale.t("space-as-member")) }
-                a href={ "/admin/spaces/" (slug) "/book" } { (locale.t("book-for")) }
-                a href={ "/admin/spaces/" (slug) "/statistics" } { (locale.t("statistics")) }
-                a href={ "/admin/spaces/" (slug) "/blocks" } { (locale.t("blocks")) }
-                a href={ "/admin/spaces/" (slug) "/assignments" } { (locale.t("assignments")) }
-                a href={ "/admin/spaces/" (slug) "/codes" } { (locale.t("codes")) }
-                a href={ "/admin/spaces/" (slug) "/clear" } { (locale.t("clear")) }
+            (space_tabs(ctx, &spaces, whole.space.id, |slug| format!("/admin/spaces/{slug}")))
+            div.buttons {
+                a.button.small href="/admin/spaces" { (locale.t("space-all")) }
+                a.button.small href={ "/spaces/" (slug) } { (locale.t("space-as-member")) }
             }
         }
 
@@ -194,7 +189,6 @@ async fn space_page(
             (removal::banner(ctx, &format!("/admin/spaces/{slug}"), &name))
         }
         (outside_hours(ctx, slug, &outside))
-        (halls(ctx, whole))
 
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
             (ctx.hidden_fields())
@@ -205,7 +199,11 @@ async fn space_page(
             button.main { (locale.t("save")) }
         }
 
-        (removal::section(ctx, whole, &archived))
+        @if !whole.space.is_archived() {
+            p.actions {
+                a.button href={ "/admin/spaces/" (slug) "/remove" } { (locale.t("remove-space")) }
+            }
+        }
     };
 
     let status = problem.map(|problem| problem.code().status());
@@ -257,50 +255,6 @@ fn outside_hours(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Mark
                 }
             }
         }
-    }
-}
-
-/// Renders a space's halls and rooms, and the links that add more.
-fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
-    let locale = &ctx.locale;
-    let slug = &whole.space.details.slug;
-    let rooms: Vec<_> = whole
-        .halls
-        .iter()
-        .flat_map(|(_, desks)| desks)
-        .filter(|desk| desk.kind() == DeskKind::Room && !desk.is_archived())
-        .collect();
-
-    html! {
-        h2 { (locale.t("halls")) }
-        div.cards.spaces {
-            @for (hall, desks) in sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str()) {
-                a.card.link href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } {
-                    h3 { (hall.name) }
-                    p { (locale.t_with("hall-counts", &[("desks", desks.len().into())])) }
-                    p.fine { (locale.t("hall-edit")) }
-                }
-            }
-            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } {
-                h3 { "+ " (locale.t("hall-new")) }
-                p.fine { (locale.t("hall-new-why")) }
-            }
-            a.card.link.add href={ "/admin/setup/halls?space=" (slug) } {
-                h3 { "+ " (locale.t("hall-from-count")) }
-                p.fine { (locale.t("hall-from-count-why")) }
-            }
-        }
-
-        @if !rooms.is_empty() {
-            p.links {
-                (locale.t("membership-rooms")) ":"
-                @for room in rooms {
-                    a.user-text href=(crate::rooms::path(room.id)) { (room.label) }
-                }
-            }
-        }
-
-        (imports::file_links(ctx, ExportKind::Desks, &[("space", slug.to_string())]))
     }
 }
 

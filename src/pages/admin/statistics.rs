@@ -88,16 +88,6 @@ async fn this_month(admin_ctx: &AdminContext, space: &str) -> Result<Month, Fail
     Ok(Month::of(dates::local_date(now, zone)))
 }
 
-/// The menu's entry: the statistics of the first space.
-pub(crate) async fn of_first_space(admin_ctx: AdminContext) -> PageResult {
-    let spaces = crate::shared::calls::all_spaces(&admin_ctx.ctx).await?.indexed.value;
-    let first = spaces.iter().find(|space| !space.is_archived());
-    let to = first.map_or("/admin/spaces".to_owned(), |space| {
-        format!("/admin/spaces/{}/statistics", space.details.slug)
-    });
-    Err(crate::PageError::Redirect(to))
-}
-
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,

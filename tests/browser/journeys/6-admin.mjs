@@ -479,6 +479,7 @@ const managing = {
 const pages = {
   spaces: "/admin/spaces",
   space: "/admin/spaces/nevsky",
+  places: "/admin/spaces/nevsky/places",
   "new-hall": "/admin/spaces/nevsky/new-hall",
   blocks: "/admin/spaces/nevsky/blocks",
   codes: "/admin/spaces/nevsky/codes",

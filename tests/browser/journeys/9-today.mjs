@@ -117,7 +117,8 @@ export const alone = {
     await page.getByRole("link", { name: "Tomorrow" }).click();
     await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
     await page.click(".manage-menu summary");
-    await page.locator(".sections").getByRole("link", { name: "Requests" }).click();
+    await page.locator(".sections").getByRole("link", { name: "Bookings" }).click();
+    await page.locator(".entry-tabs").getByRole("link", { name: "Requests" }).click();
     await page.waitForURL(/\/admin\/requests/);
     await space.remove();
   },

@@ -19,6 +19,7 @@ const PAGES: &[&str] = &[
     "/admin/exports/bookings",
     "/admin/spaces",
     "/admin/spaces/nevsky",
+    "/admin/spaces/nevsky/places",
     "/admin/spaces/nevsky/new-hall",
     "/admin/spaces/nevsky/halls/{hall}",
     "/admin/spaces/nevsky/halls/{hall}/floor.json",

@@ -25,6 +25,7 @@ pub(crate) mod mail;
 mod members;
 mod membership_dates;
 mod memberships;
+mod menu;
 mod messages;
 mod names;
 mod open_pages;

@@ -67,7 +67,7 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         (format!("/spaces/nevsky?{day}&view=timeline"), &[&desks]),
         (format!("/spaces/nevsky/together?{ends}"), &[&["Floor 9</legend>", "Floor 10</legend>"]]),
         (format!("/spaces/nevsky/wait?{ends}"), &[&["Zone 9, Floor 10", "Zone 10, Floor 10"]]),
-        (of_space(""), &[&halls]),
+        (of_space("/places"), &[&halls]),
         (of_space("/blocks"), &[&desks, &halls]),
         (of_space("/book"), &[&desks]),
         (of_space("/clear"), &[&halls]),

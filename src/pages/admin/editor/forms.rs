@@ -240,7 +240,7 @@ async fn desk_page(
     };
 
     let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Spaces, title, &main)
+    Ok(page(ctx, Section::Places, title, &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))

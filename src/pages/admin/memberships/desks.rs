@@ -127,7 +127,7 @@ async fn list_page(
     };
 
     let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Spaces, locale.t("assignments"), &main)
+    Ok(page(ctx, Section::Assignments, locale.t("assignments"), &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
@@ -218,7 +218,7 @@ async fn set_owner(
     let with_label = |id| ctx.locale.t_with(id, &[("desk", stored.label.to_string().into())]);
     match review::run(admin_ctx, form, change).await? {
         Reviewed::Pending { review, .. } => {
-            let heading = Heading::new(Section::Spaces, with_label("terms-assignment-of"));
+            let heading = Heading::new(Section::Assignments, with_label("terms-assignment-of"));
             review::page(admin_ctx, form, heading, &review).await
         }
         Reviewed::Saved { undo, .. } => {

@@ -49,6 +49,7 @@ space-counts = { $halls ->
 space-open = Buchbar
 space-shut = Nicht buchbar
 space-as-member = Als Mitglied ansehen
+space-all = Alle Standorte
 space-settings = Zeiten und Regeln
 space-takes-bookings = Buchbar
 space-visibility = Wer diesen Standort sieht

@@ -1,9 +1,12 @@
 ## The menu and the overview
 
 menu = Menü
-menu-daily = Tagesgeschäft
 menu-reports = Berichte
+menu-set-up = Einrichten
 menu-space = Standort
+menu-places = Räume und Plätze
+menu-floor-plans = Grundrisse
+menu-general = Allgemein
 menu-system = System
 overview = Übersicht
 overview-occupancy = Heute gebuchte oder feste Plätze

@@ -49,6 +49,7 @@ space-counts = { $halls ->
 space-open = Open for bookings
 space-shut = Closed for bookings
 space-as-member = View as member
+space-all = All spaces
 space-settings = Hours and rules
 space-takes-bookings = Open for bookings
 space-visibility = Who can see this space

@@ -1,9 +1,12 @@
 ## The menu and the overview
 
 menu = Menu
-menu-daily = Daily work
 menu-reports = Reports
-menu-space = The space
+menu-set-up = Set up
+menu-space = Space
+menu-places = Rooms and desks
+menu-floor-plans = Floor plans
+menu-general = General
 menu-system = System
 overview = Overview
 overview-occupancy = Desks booked or assigned today

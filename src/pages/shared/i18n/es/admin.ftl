@@ -49,6 +49,7 @@ space-counts = { $halls ->
 space-open = Admite reservas
 space-shut = No admite reservas
 space-as-member = Ver como miembro
+space-all = Todos los espacios
 space-settings = Horario y normas
 space-takes-bookings = Admite reservas
 space-visibility = Quién puede ver este espacio

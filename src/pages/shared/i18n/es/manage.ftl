@@ -1,9 +1,12 @@
 ## The menu and the overview
 
 menu = Menú
-menu-daily = Día a día
 menu-reports = Informes
-menu-space = El espacio
+menu-set-up = Configurar
+menu-space = Espacio
+menu-places = Salas y puestos
+menu-floor-plans = Planos
+menu-general = General
 menu-system = Sistema
 overview = Resumen
 overview-occupancy = Puestos reservados o asignados hoy

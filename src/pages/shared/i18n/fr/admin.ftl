@@ -49,6 +49,7 @@ space-counts = { $halls ->
 space-open = Ouvert aux réservations
 space-shut = Fermé aux réservations
 space-as-member = Voir comme un membre
+space-all = Tous les espaces
 space-settings = Horaires et règles
 space-takes-bookings = Ouvert aux réservations
 space-visibility = Qui peut voir cet espace

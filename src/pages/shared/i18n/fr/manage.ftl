@@ -1,9 +1,12 @@
 ## The menu and the overview
 
 menu = Menu
-menu-daily = Au quotidien
 menu-reports = Rapports
-menu-space = L’espace
+menu-set-up = Configurer
+menu-space = Espace
+menu-places = Salles et postes
+menu-floor-plans = Plans des salles
+menu-general = Général
 menu-system = Système
 overview = Vue d’ensemble
 overview-occupancy = Postes réservés ou attribués aujourd’hui

@@ -51,6 +51,7 @@ space-counts = { $halls ->
 space-open = Бронирование открыто
 space-shut = Бронирование закрыто
 space-as-member = Глазами участника
+space-all = Все пространства
 space-settings = Часы и правила
 space-takes-bookings = Бронирование открыто
 space-visibility = Кто видит пространство

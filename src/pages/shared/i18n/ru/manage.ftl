@@ -1,9 +1,12 @@
 ## The menu and the overview
 
 menu = Меню
-menu-daily = Каждый день
 menu-reports = Отчёты
-menu-space = Коворкинг
+menu-set-up = Настройка
+menu-space = Пространство
+menu-places = Комнаты и столы
+menu-floor-plans = Планы залов
+menu-general = Общие
 menu-system = Система
 overview = Обзор
 overview-occupancy = Занято или закреплено столов сегодня
