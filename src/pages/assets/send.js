@@ -154,7 +154,10 @@ async function show(response, typed) {
   const heading = document.querySelector("#main h1");
   // The same form with other choices stays where it is.
   const stays = ["day", "apply"].find((name) => typed.has(name) && response.ok);
-  if (stays) return document.querySelector(`#main [name=${stays}][value="${CSS.escape(typed.get(stays))}"]`)?.focus({ preventScroll: true });
+  if (stays) {
+    const button = document.querySelector(`#main [name=${stays}][value="${CSS.escape(typed.get(stays))}"]`);
+    return (button ?? document.querySelector("#main [autofocus]"))?.focus({ preventScroll: true });
+  }
   scrollTo(0, 0);
   (putBack(typed) ?? document.querySelector("#main .alert[autofocus]") ?? heading)?.focus();
   sendAgain();

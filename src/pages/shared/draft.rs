@@ -13,18 +13,23 @@ use super::{context::PageContext, field::Field, form::Form};
 #[derive(Clone, Copy)]
 pub(crate) struct Draft<'a> {
     ctx: &'a PageContext,
-    sent: Option<(&'a Form, &'a Problem)>,
+    sent: Option<(&'a Form, Option<&'a Problem>)>,
 }
 
 impl<'a> Draft<'a> {
-    pub(crate) const fn new(ctx: &'a PageContext, sent: Option<(&'a Form, &'a Problem)>) -> Self {
-        Self { ctx, sent }
+    pub(crate) fn new(ctx: &'a PageContext, sent: Option<(&'a Form, &'a Problem)>) -> Self {
+        Self { ctx, sent: sent.map(|(form, problem)| (form, Some(problem))) }
+    }
+
+    /// A form that comes back unsaved, because its button only asked for other fields.
+    pub(crate) const fn unsaved(ctx: &'a PageContext, form: &'a Form) -> Self {
+        Self { ctx, sent: Some((form, None)) }
     }
 
     /// The form that was sent, if it was refused because another user had changed the data.
     fn conflicting_form(self) -> Option<&'a Form> {
         let (form, problem) = self.sent?;
-        (problem.code() == Code::VersionMismatch).then_some(form)
+        (problem?.code() == Code::VersionMismatch).then_some(form)
     }
 
     /// Renders the form's version: the one that its sender saw, or the current one after the form
@@ -163,7 +168,7 @@ impl<'a> Draft<'a> {
 
     /// Why the form was refused, if it was.
     pub(crate) fn problem(self) -> Option<&'a Problem> {
-        self.sent.map(|(_, problem)| problem)
+        self.sent.and_then(|(_, problem)| problem)
     }
 }
 

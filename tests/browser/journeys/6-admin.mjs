@@ -479,6 +479,9 @@ const managing = {
 const pages = {
   spaces: "/admin/spaces",
   space: "/admin/spaces/nevsky",
+  "space-rules": "/admin/spaces/nevsky?tab=rules",
+  "space-questions": "/admin/spaces/nevsky?tab=questions",
+  "space-details": "/admin/spaces/nevsky?tab=details",
   places: "/admin/spaces/nevsky/places",
   "new-hall": "/admin/spaces/nevsky/new-hall",
   blocks: "/admin/spaces/nevsky/blocks",

@@ -73,7 +73,7 @@ export const journeys = {
     await signIn(admin, ADMIN);
     await admin.goto(`/spaces/nights?date=${day(2)}&from=22:00&to=02:00&view=timeline`);
     await looked(admin, desktop, "night-timeline");
-    await admin.goto("/admin/spaces/nights");
+    await admin.goto("/admin/spaces/nights?tab=details");
     await admin.fill("[name=time_zone]", "Europe/Istanbul");
     await admin.locator("form.settings button.main").click();
     await admin.locator(".alert button").waitFor();

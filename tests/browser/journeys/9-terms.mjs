@@ -30,18 +30,46 @@ export const journeys = {
 
     const staff = await person();
     await signIn(staff, ADMIN);
-    await staff.goto("/admin/spaces/terms");
-    await staff.fill("[name=closures]", `${day(6)} Painting`);
-    await staff.locator("form:has([name=closures]) button.main").first().click();
+    // From Today, a holiday takes six clicks even among several spaces, and with a booking on it.
+    await staff.goto("/admin/today");
+    await staff.locator(".sections").getByRole("link", { name: "Space" }).click();
+    await staff.locator(".page-head").getByRole("link", { name: "Space terms" }).click();
+    await staff.waitForURL("**/admin/spaces/terms");
+    await staff.click("#add-holiday summary");
+    await staff.locator("#add-holiday").getByLabel("First day").fill(day(6));
+    await staff.locator("#add-holiday").getByLabel("Name").fill("Painting");
+    await staff.click("#add-holiday button.main");
     await staff.locator("#affected li", { hasText: "T-1" }).waitFor();
     await pictured(staff, "terms-affected");
     await staff.locator("#affected button.main").click();
-    await staff.locator("[name=closures]").waitFor();
+    await staff.locator("#holidays summary", { hasText: /Painting.*1 still booked/ }).waitFor();
     await page.reload();
     assert.match(await page.innerText("main"), /Closed at this time/);
     await pictured(page, "terms-closed");
     clean(page);
     clean(staff);
+  },
+
+  "gives the week a break by keyboard, with and without scripts": async () => {
+    for (const scripts of [true, false]) {
+      const slug = scripts ? "breaks" : "breaks-plain";
+      await makeSpace(slug, {});
+      const staff = await person({ scripts });
+      await signIn(staff, ADMIN);
+      await staff.goto(`/admin/spaces/${slug}`);
+
+      await staff.getByRole("switch", { name: "Sunday" }).press("Space");
+      await staff.getByRole("group", { name: "Monday" }).getByRole("button", { name: "Break" }).press("Enter");
+      await staff.locator("#unsaved").waitFor();
+      await staff.getByRole("button", { name: "Copy Monday" }).press("Enter");
+      await staff.getByRole("group", { name: "Friday" }).getByRole("button", { name: "Remove the break" }).waitFor();
+      await staff.getByRole("button", { name: "Save hours" }).press("Enter");
+      await staff.waitForURL(/done=saved/);
+
+      const { opening_hours: hours } = await api("GET", `/spaces/${slug}`, { token: await token(ADMIN) });
+      assert.deepEqual([hours.fri.length, hours.sat.length, hours.sun.length], [2, 1, 0]);
+      clean(staff);
+    }
   },
 
   "sees whose booking an edit of the floor plan affects, and saves it": async () => {

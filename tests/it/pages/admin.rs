@@ -19,6 +19,9 @@ const PAGES: &[&str] = &[
     "/admin/exports/bookings",
     "/admin/spaces",
     "/admin/spaces/nevsky",
+    "/admin/spaces/nevsky?tab=rules",
+    "/admin/spaces/nevsky?tab=questions",
+    "/admin/spaces/nevsky?tab=details",
     "/admin/spaces/nevsky/places",
     "/admin/spaces/nevsky/new-hall",
     "/admin/spaces/nevsky/halls/{hall}",
@@ -298,8 +301,7 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
     let good = form.fill("name", "Moika").fill("slug", "moika");
     let made = root.submit(&good).await;
     assert_eq!(made.header("location"), "/admin/spaces/moika/new-hall");
-    let page = root.open("/admin/spaces/moika").await;
-    let form = page.form("/admin/spaces/moika");
+    let form = super::space_forms::earlier_form(&mut root, "/admin/spaces/moika").await;
     assert_eq!(form.value("opening_hours/mon"), "08:00–20:00");
     let wrong = form.clone().fill("opening_hours/mon", "noon");
     let wrong = root.submit(&wrong).await;

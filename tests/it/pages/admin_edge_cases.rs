@@ -4,14 +4,18 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
-use super::{admin::admin, browser::Browser, times_and_places::says};
+use super::{
+    admin::admin,
+    browser::Browser,
+    space_forms::{earlier_form, form_with, ticked_forms},
+    times_and_places::says,
+};
 use crate::api::{
     accounts::credentials::turn_on,
     fixture::{Fixture, OPERATOR, Response, TOMORROW, at, get, nevsky, patch, post, put},
 };
 
 const NEVSKY: &str = "/admin/spaces/nevsky";
-const CLOSURES: &str = "2026-03-06 Repairs";
 const HOUR_MS: u64 = 3_600_000;
 
 /// Makes a concurrent change as another user.
@@ -32,8 +36,7 @@ fn is_chosen(page: &Response, value: &str) -> bool {
 async fn a_limit_that_is_left_empty_limits_nothing() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    let form = root.open(NEVSKY).await.form(NEVSKY);
-    let form = form.fill("open", "yes").fill("closures", CLOSURES);
+    let form = form_with(&mut root, NEVSKY, "rules/days_ahead").await;
     let saved = root.submit(&form.fill("rules/days_ahead", "")).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
@@ -44,14 +47,10 @@ async fn a_limit_that_is_left_empty_limits_nothing() {
 async fn edit_conflict_takes_the_other_editors_values_for_untouched_fields() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    let form = root.open(NEVSKY).await.form(NEVSKY);
+    let form = form_with(&mut root, NEVSKY, "name").await;
     let change = json!({"open": false, "name": "Theirs", "slot_minutes": 30});
     theirs(&app, "/api/v1/admin/spaces/nevsky", &change).await;
-    let mine = form
-        .fill("open", "yes")
-        .fill("closures", CLOSURES)
-        .fill("slot_minutes", "120")
-        .fill("rules/longest_slots", "4");
+    let mine = form.fill("open", "yes").fill("slot_minutes", "120").fill("address", "Nevsky 1");
     let late = root.submit(&mine).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
     assert!(!is_chosen(&late, "yes"), "the space is shut: {}", late.text);
@@ -61,20 +60,20 @@ async fn edit_conflict_takes_the_other_editors_values_for_untouched_fields() {
     assert!(late.text.contains("Current value: 30"), "{}", late.text);
     assert_eq!(late.text.matches("Current value").count(), 1, "{}", late.text);
     // After another mistake, the form still remembers the values that it first showed.
-    let bad = form.fill("closures", CLOSURES).fill("slug", "Not A Slug");
+    let bad = form.fill("slug", "Not A Slug");
     let bad = root.submit(&bad).await;
     assert_eq!(bad.status, StatusCode::UNPROCESSABLE_ENTITY);
     theirs(&app, "/api/v1/admin/spaces/nevsky", &json!({"name": "Anew"})).await;
-    let form = bad.form(NEVSKY).fill("closures", CLOSURES);
+    let form = bad.form(NEVSKY);
     let late = root.submit(&form.fill("slug", "nevsky")).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
-    let form = late.form(NEVSKY).fill("closures", CLOSURES);
+    let form = late.form(NEVSKY);
     let saved = root.submit(&form).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let now = [&space["open"], &space["name"], &space["slot_minutes"]];
     assert_eq!(now, [&json!(false), &json!("Anew"), &json!(120)]);
-    assert_eq!(space["rules"]["longest_slots"], 4);
+    assert_eq!(space["address"], "Nevsky 1");
 }
 
 #[tokio::test]
@@ -289,8 +288,7 @@ async fn closing_a_day_reports_its_bookings() {
     let page = root.open(NEVSKY).await;
     assert!(!page.text.contains("on a closed day"), "{}", page.text);
     // Closing earlier keeps the bookings that end after the new closing time.
-    let form = page.form(NEVSKY).fill("open", "yes");
-    let early = form.fill("opening_hours/tue", "08:00–19:00");
+    let early = ticked_forms(&page, NEVSKY).remove(0).fill("hours/tue/0/closes", "19:00");
     let warning = root.submit(&early).await;
     let saved = root.submit(&warning.form(NEVSKY)).await;
     let page = root.follow(&saved).await;
@@ -299,8 +297,7 @@ async fn closing_a_day_reports_its_bookings() {
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
     assert!(page.links(&format!("{NEVSKY}/clear?date=")).is_empty());
     // Closed all day, there is nothing left of it.
-    let form = page.form(NEVSKY).fill("open", "yes");
-    let closed = form.fill("closures", &format!("{TOMORROW} Repairs"));
+    let closed = page.form_with(NEVSKY, "holiday/date").fill("holiday/date", TOMORROW);
     let warning = root.submit(&closed).await;
     let saved = root.submit(&warning.form(NEVSKY)).await;
     let page = root.follow(&saved).await;
@@ -342,7 +339,7 @@ async fn booking_list_names_its_order_and_each_space() {
 async fn space_errors_are_shown_at_the_field_by_name() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    let form = root.open(NEVSKY).await.form(NEVSKY);
+    let form = earlier_form(&mut root, NEVSKY).await;
     let wrong = form
         .fill("slug", "Not A Slug")
         .fill("opening_hours/fri", "20:00-20:00")
@@ -354,7 +351,7 @@ async fn space_errors_are_shown_at_the_field_by_name() {
         "Periods must not be empty or overlap",
         ">URL slug</a>",
         "Use only lowercase letters",
-        ">Closures</a>",
+        ">Holidays</a>",
         "Line 2: Start with a date",
         // The hint stays: it says how to fix it.
         "Used in links. Lowercase letters",

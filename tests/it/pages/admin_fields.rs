@@ -7,6 +7,7 @@ use super::{
     admin::admin,
     branding::with_file,
     browser::{Browser, Form},
+    space_forms::{earlier_form, form_with},
     times_and_places::says,
 };
 use crate::api::{
@@ -105,7 +106,7 @@ async fn mistakes_in_a_space_stand_at_their_fields() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
 
-    let form = valid_form(&mut root, SPACE, SPACE, &[("rules/longest_slots", "2")]).await;
+    let form = earlier_form(&mut root, SPACE).await.fill("rules/longest_slots", "2");
     let of_rules_and_zones = [
         ("opening_hours/tue", "mornings", "08:00–20:00"),
         ("opening_hours/wed", "08:00-12:00, 11:00-14:00", "overlap"),
@@ -126,13 +127,22 @@ async fn mistakes_in_a_space_stand_at_their_fields() {
         ("rules/guests_per_member", "101", "from 0 to 100"),
     ];
     check(&mut root, &form, &mistakes).await;
+    for mistake in mistakes.iter().filter(|(name, ..)| *name != "closures") {
+        let form = form_with(&mut root, SPACE, mistake.0).await;
+        check(&mut root, &form, &[*mistake]).await;
+    }
 
+    let form = form_with(&mut root, SPACE, "rules/shortest_slots").await;
+    check(&mut root, &form.fill("rules/longest_slots", "2"), &of_rules_and_zones[2..3]).await;
+
+    let form = form_with(&mut root, SPACE, "rules/questions/0/label").await;
+    check(&mut root, &form, &[("rules/questions/0/label", LONG, "at most")]).await;
     let choice =
         form.fill("rules/questions/1/label", "Lunch").fill("rules/questions/1/type", "choice");
     check(&mut root, &choice, &[("rules/questions/1/options", LONG, "at most")]).await;
     check_group(&mut root, &choice, "rules-questions", "1 to 20").await;
 
-    let zone = root.open(SPACE).await.links(&format!("{SPACE}/halls/"));
+    let zone = root.open(&format!("{SPACE}?tab=rules")).await.links(&format!("{SPACE}/halls/"));
     let zone = zone.iter().find(|link| link.contains("/zones/")).expect("a zone");
     let needs = [("own_hours", "yes"), ("rules/longest_slots", "2")];
     let form = valid_form(&mut root, zone, zone, &needs).await;
@@ -338,7 +348,7 @@ async fn the_alert_takes_the_focus_and_links_to_the_wrong_fields_in_order() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
 
-    let form = valid_form(&mut root, SPACE, SPACE, &[("slug", "A B"), ("name", "")]).await;
+    let form = form_with(&mut root, SPACE, "slug").await.fill("slug", "A B").fill("name", "");
     let refused = root.submit(&form).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(alert_of(&refused).contains(" autofocus"), "{}", alert_of(&refused));

@@ -46,6 +46,8 @@ mod sessions;
 pub(crate) mod setup;
 mod setup_choices;
 mod sheet;
+pub(crate) mod space_forms;
+mod space_tabs;
 mod space_times;
 pub(crate) mod sso;
 mod staff_waitlist;

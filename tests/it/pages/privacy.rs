@@ -27,7 +27,7 @@ async fn a_space_made_on_the_pages_is_private_and_its_link_leads_through_sign_in
     assert_eq!(signed_in.header("location"), format!("/spaces/moika?date={TOMORROW}"));
     assert!(anna.follow(&signed_in).await.text.contains("Moika"));
 
-    let form = root.open("/admin/spaces/moika").await.form("/admin/spaces/moika");
+    let form = root.open("/admin/spaces/moika?tab=details").await.form("/admin/spaces/moika");
     let saved = root.submit(&form.fill("visibility", "public")).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     assert_eq!(app.send(get("/api/v1/spaces/moika")).await.status, StatusCode::OK);

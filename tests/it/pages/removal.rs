@@ -39,7 +39,7 @@ async fn a_space_made_by_mistake_is_deleted() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let path = "/admin/spaces/nevsky/remove";
-    assert_eq!(root.open("/admin/spaces/nevsky").await.links(path).len(), 1);
+    assert_eq!(root.open("/admin/spaces/nevsky?tab=details").await.links(path).len(), 1);
     let form = root.open(path).await.form(path);
     for _ in 0..2 {
         let removed = root.submit(&form).await;

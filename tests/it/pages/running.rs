@@ -149,7 +149,7 @@ async fn a_week_is_not_offered_in_a_zone_whose_bookings_are_shorter() {
     let app = Fixture::with_space().await;
     let mut admin = super::admin::admin(&app).await;
     let desks = app.desks().await;
-    let space = admin.open("/admin/spaces/nevsky").await;
+    let space = admin.open("/admin/spaces/nevsky?tab=rules").await;
     let mut zones = space.links("/admin/spaces/nevsky/halls/").into_iter();
     let zone = zones.find(|link| link.contains("/zones/")).expect("a zone");
     let before = offered_for_a_week(&mut admin, &desks[0]).await;

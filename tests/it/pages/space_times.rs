@@ -1,9 +1,15 @@
-//! Tests of the form of a space: opening hours, closures and the time zone.
+//! Tests of the form of a space that earlier releases showed: typed opening hours and closures, and
+//! the time zone.
 
 use axum::http::StatusCode;
 use serde_json::Value;
 
-use super::{admin::admin, browser::Browser, times_and_places::says};
+use super::{
+    admin::admin,
+    browser::Browser,
+    space_forms::{earlier_form, form_with},
+    times_and_places::says,
+};
 use crate::api::{
     bookings::intervals::{always_open, book},
     fixture::{Fixture, Response, get},
@@ -17,8 +23,18 @@ async fn space(app: &Fixture) -> Value {
 }
 
 async fn save(root: &mut Browser<'_>, name: &str, value: &str) -> Response {
-    let form = root.open(PAGE).await.form(PAGE).fill("open", "yes");
+    let form = earlier_form(root, PAGE).await;
     root.submit(&form.fill(name, value)).await
+}
+
+/// The first holiday that a page lists, as one line.
+fn holiday(page: &Response) -> String {
+    let form = page.form_with(PAGE, "old/date");
+    let dates = match form.value("holiday/until") {
+        "" => form.value("holiday/date").to_owned(),
+        last => format!("{} – {last}", form.value("holiday/date")),
+    };
+    format!("{dates} {}", form.value("holiday/reason")).trim_end().to_owned()
 }
 
 #[tokio::test]
@@ -27,7 +43,7 @@ async fn hours_are_understood_as_people_type_them() {
     always_open(&app, "UTC", 60).await;
     let mut root = admin(&app).await;
     for (typed, meant) in TYPED {
-        let mut form = root.open(PAGE).await.form(PAGE);
+        let mut form = earlier_form(&mut root, PAGE).await;
         for day in ["mon", "tue", "wed", "thu", "fri", "sat"] {
             form = form.fill(&format!("opening_hours/{day}"), " ");
         }
@@ -48,8 +64,7 @@ async fn a_range_of_closures_closes_all_its_days() {
     for between in [" - ", "–", "-", " — ", "..", "/", " to ", " по "] {
         let line = format!("2027-01-01{between}2027-01-08 Holidays");
         let saved = save(&mut root, "closures", &line).await;
-        let shown = ">2027-01-01 – 2027-01-08 Holidays</textarea>";
-        says(&root.follow(&saved).await, shown);
+        assert_eq!(holiday(&root.follow(&saved).await), "2027-01-01 – 2027-01-08 Holidays");
         let closures = &space(&app).await["closures"];
         assert_eq!(closures.as_array().map(Vec::len), Some(8), "{line}");
         assert_eq!(closures[7]["date"], "2027-01-08");
@@ -83,7 +98,7 @@ async fn closures_are_understood_as_people_type_them() {
         root.language = language;
         let saved = save(&mut root, "closures", typed).await;
         assert_eq!(saved.status, StatusCode::SEE_OTHER, "{typed}");
-        says(&root.follow(&saved).await, &format!(">{meant}</textarea>"));
+        assert_eq!(holiday(&root.follow(&saved).await), meant);
     }
 }
 
@@ -103,7 +118,7 @@ async fn hours_and_months_are_understood_in_each_language() {
     ] {
         let saved = save(&mut root, "opening_hours/mon", typed).await;
         assert_eq!(saved.status, StatusCode::SEE_OTHER, "{typed}");
-        assert_eq!(root.follow(&saved).await.form(PAGE).value("opening_hours/mon"), meant);
+        assert_eq!(root.follow(&saved).await.form(PAGE).value("first/opening_hours/mon"), meant);
     }
 
     for typed in ["2026-2", "02.2026", "2/2026", "February+2026", "f%C3%A9vrier+2026"] {
@@ -172,6 +187,13 @@ async fn a_change_of_time_zone_first_says_what_happens_to_bookings() {
     says(&root.submit(&another).await, "17:00–\u{2060}18:00");
     assert_eq!(root.submit(&form).await.status, StatusCode::SEE_OTHER);
     assert_eq!(space(&app).await["time_zone"], "Europe/Moscow");
+
+    // The Details tab asks in the same way.
+    let details = form_with(&mut root, PAGE, "time_zone").await;
+    let asked = root.submit(&details.fill("time_zone", "Asia/Tokyo")).await;
+    says(&asked, "17:00–\u{2060}18:00");
+    assert_eq!(root.submit(&asked.form(PAGE)).await.status, StatusCode::SEE_OTHER);
+    assert_eq!(space(&app).await["time_zone"], "Asia/Tokyo");
 }
 
 #[tokio::test]

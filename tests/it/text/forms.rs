@@ -3,7 +3,10 @@
 
 use crate::{
     api::fixture::{Fixture, TOMORROW, get},
-    pages::admin::admin,
+    pages::{
+        admin::admin,
+        space_forms::{earlier_form, form_with},
+    },
 };
 
 const SPACE: &str = "/admin/spaces/nevsky";
@@ -12,7 +15,7 @@ const SPACE: &str = "/admin/spaces/nevsky";
 async fn invalid_value_is_refused_with_the_accepted_form() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    let form = root.open(SPACE).await.form(SPACE);
+    let form = earlier_form(&mut root, SPACE).await;
     let before = app.state();
     let long = "n".repeat(61);
     for (name, typed, words) in [
@@ -26,9 +29,11 @@ async fn invalid_value_is_refused_with_the_accepted_form() {
         ("name", "a\u{7}b", "one line"),
         ("time_zone", "+03:00", "Europe/Berlin"),
     ] {
-        let page = root.submit(&form.clone().fill(name, typed)).await;
-        assert_eq!(page.status, 422, "{name}");
-        assert!(page.text.contains(words), "{name}: {}", page.text);
+        for form in [form.clone(), form_with(&mut root, SPACE, name).await] {
+            let page = root.submit(&form.fill(name, typed)).await;
+            assert_eq!(page.status, 422, "{name}");
+            assert!(page.text.contains(words), "{name}: {}", page.text);
+        }
     }
     assert_eq!(app.state(), before);
 

@@ -1,4 +1,4 @@
-//! The editor of a space's or zone's questions, within its form of rules.
+//! The editor of a space's or zone's questions.
 
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::question::QuestionBody, problem::Problem};
@@ -14,13 +14,45 @@ fn name(number: usize, part: &str) -> String {
     format!("rules/questions/{number}/{part}")
 }
 
-/// The editor, with `MAX_QUESTIONS` rows, of which the unused ones are blank. `first` goes above
-/// them.
+/// The editor as a fold, with `MAX_QUESTIONS` rows, of which the unused ones are blank. `first` goes
+/// above them.
 pub(in crate::admin) fn fields(
     ctx: &PageContext,
     questions: &[Question],
     sent: Option<(&Form, &Problem)>,
     first: &Markup,
+) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        details #questions {
+            summary {
+                (locale.t("questions"))
+                @if !questions.is_empty() { " (" (questions.len()) ")" }
+            }
+            p.hint { (locale.t("questions-hint")) }
+            (first)
+            (rows(ctx, questions, sent, MAX_QUESTIONS))
+        }
+    }
+}
+
+/// The rows that have a question, and a blank one for the next.
+pub(in crate::admin) fn used_rows(
+    ctx: &PageContext,
+    questions: &[Question],
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    // A refused form keeps its rows, even if somebody else has removed questions since.
+    let was_sent = |row: usize| sent.is_some_and(|(form, _)| form.has(&name(row, "label")));
+    let last = (0..MAX_QUESTIONS).rfind(|row| *row <= questions.len() || was_sent(*row));
+    rows(ctx, questions, sent, last.unwrap_or_default() + 1)
+}
+
+fn rows(
+    ctx: &PageContext,
+    questions: &[Question],
+    sent: Option<(&Form, &Problem)>,
+    count: usize,
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
@@ -60,20 +92,9 @@ pub(in crate::admin) fn fields(
         }
     };
 
-    let rows = html! { @for number in 0..MAX_QUESTIONS { (row(number, questions.get(number))) } };
+    let rows = html! { @for number in 0..count { (row(number, questions.get(number))) } };
     let all = Field::group("rules/questions", locale.t("questions"), rows).hide_label();
-
-    html! {
-        details #questions {
-            summary {
-                (locale.t("questions"))
-                @if !questions.is_empty() { " (" (questions.len()) ")" }
-            }
-            p.hint { (locale.t("questions-hint")) }
-            (first)
-            (all.show(ctx, draft.problem()))
-        }
-    }
+    all.show(ctx, draft.problem())
 }
 
 /// An error names a question by its place in the list, which leaves out the blank rows. This makes

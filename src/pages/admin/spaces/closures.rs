@@ -1,4 +1,5 @@
-//! Closures in the form of a space: one a line, as a date or a range of dates, and then a reason.
+//! Reads the field `closures` of the [earlier form](super::earlier_form) of a space: one on each
+//! line, as a date or a range of dates, and then a reason.
 
 use mesto_api::spaces::wire::ClosureBody;
 use mesto_booking::values::calendar::LocalDate;
@@ -21,26 +22,6 @@ const RANGE_OPENERS: [&str; 6] = ["from ", "vom ", "von ", "desde ", "du ", "с 
 
 /// How the names of the months begin.
 const MONTHS: &str = "jan feb mar apr may jun jul aug sep oct nov dec янв фев мар апр мая июн июл авг сен окт ноя дек";
-
-/// Closures as lines. Consecutive dates with one reason are one range.
-pub(super) fn show(closures: &[ClosureBody]) -> String {
-    let follows = |one: &ClosureBody, next: &ClosureBody| {
-        let after = one.date.parse().ok().and_then(|date: LocalDate| date.plus_days(1));
-        one.reason == next.reason && after == next.date.parse().ok()
-    };
-
-    let lines = closures.chunk_by(follows).map(|run| {
-        let dates = match run {
-            [first, .., last] => format!("{} – {}", first.date, last.date),
-            _ => run[0].date.clone(),
-        };
-        match &run[0].reason {
-            Some(reason) => format!("{dates} {reason}"),
-            None => dates,
-        }
-    });
-    lines.collect::<Vec<_>>().join("\n")
-}
 
 /// The closures of a form. A line whose reason looks like a part of its time is noted in `wrong`,
 /// since it would close more or less than was meant; one that the form was shown with is left

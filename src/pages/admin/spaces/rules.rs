@@ -7,22 +7,18 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_api::{
-    problem::Problem,
-    spaces::wire::{CheckInBody, RulesBody},
-};
+use mesto_api::spaces::wire::{CheckInBody, RulesBody};
 use mesto_booking::model::spaces::layout::{
     MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_NOTICE_MINUTES, Rules, SpaceDetails,
 };
 use mesto_booking::model::spaces::rules::{MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_MEMBER};
 use mesto_booking::values::instant::MINUTE_MS;
 use mesto_service::FieldError;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
 
+use super::{change::has_field, tabs::SpaceView};
 use crate::{
     admin::{inputs::number, meetings::questions},
     shared::{
-        context::PageContext,
         draft::{Draft, first},
         field::Field,
         form::Form,
@@ -196,43 +192,51 @@ pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Mark
     }
 }
 
-/// Renders the fields of a space's rules, and links to those of its zones.
-pub(super) fn space_fields(
-    ctx: &PageContext,
-    whole: &WholeSpace,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
-    let locale = &ctx.locale;
-    let details = &whole.space.details;
-    let draft = Draft::new(ctx, sent);
-    let rules = &details.rules;
-    let slot_minutes = details.slot_minutes;
-    let switches = [
+/// A rule that is on or off: its field, its message, and whether it is on.
+pub(super) type Switch = (&'static str, &'static str, bool);
+
+pub(super) fn switches(rules: &Rules) -> [Switch; 4] {
+    [
         (RUNNING_SLOT, "rule-book-running-slot", rules.book_running_slot.get() == Some(true)),
         (CHARGE_NO_SHOWS, "rule-charge-no-shows", rules.charge_no_shows.is_some()),
         (APPROVAL, "rule-approval", rules.approval.is_some()),
         (PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.is_some()),
-    ];
-    let halls_path = format!("/admin/spaces/{}/halls", details.slug);
-    let zones =
-        whole.halls.iter().flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));
+    ]
+}
+
+/// Renders the form of a space's rules, and links to those of its zones.
+pub(super) fn card(view: &SpaceView<'_>) -> Markup {
+    let locale = &view.ctx.locale;
+    let details = &view.whole.space.details;
+    let draft = view.draft("rules");
+    let content = html! {
+        (meaning(locale, &details.rules, details.slot_minutes))
+        @for (name, label, is_on) in switches(&details.rules) {
+            (draft.checkbox(name, locale.t(label), is_on))
+        }
+        div.columns { @for rule in &RULES { (rule_field(locale, draft, rule, details)) } }
+        button.main { (locale.t("save")) }
+    };
 
     html! {
-        fieldset #rules {
-            legend { h3 { (locale.t("space-rules")) } }
-            (meaning(locale, rules, slot_minutes))
+        section.card #rules { (view.form("rules", &content)) }
+        (zone_links(view))
+    }
+}
 
-            @for (name, label, is_on) in switches { (draft.checkbox(name, locale.t(label), is_on)) }
+fn zone_links(view: &SpaceView<'_>) -> Markup {
+    let halls = view.whole.halls.iter();
+    let zones: Vec<_> =
+        halls.flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone))).collect();
+    let halls_path = format!("/admin/spaces/{}/halls", view.whole.space.details.slug);
 
-            div.columns { @for rule in &RULES { (rule_field(ctx, rule, details, sent)) } }
-            (questions::fields(ctx, details.questions(), sent, &html! {}))
-            @if zones.clone().next().is_some() {
-                h3.zones-title { (locale.t("zone-rules")) }
-                p.links {
-                    @for (hall, zone) in zones {
-                        a href={ (halls_path) "/" (hall.id) "/zones/" (zone.id) } {
-                            (zone.name) ", " (hall.name)
-                        }
+    html! {
+        @if !zones.is_empty() {
+            h2.after-card { (view.ctx.locale.t("zone-rules")) }
+            p.links {
+                @for (hall, zone) in zones {
+                    a href={ (halls_path) "/" (hall.id) "/zones/" (zone.id) } {
+                        (zone.name) ", " (hall.name)
                     }
                 }
             }
@@ -241,14 +245,12 @@ pub(super) fn space_fields(
 }
 
 /// Renders one rule of a space: a count as a number field, and a length of time as a choice.
-fn rule_field(
-    ctx: &PageContext,
+pub(super) fn rule_field(
+    locale: &Locale,
+    draft: Draft<'_>,
     rule: &Rule,
     details: &SpaceDetails,
-    sent: Option<(&Form, &Problem)>,
 ) -> Markup {
-    let locale = &ctx.locale;
-    let draft = Draft::new(ctx, sent);
     let name = rule.field();
     let value = (rule.value)(&details.rules);
     let current = value.map(|value| value.to_string()).unwrap_or_default();
@@ -264,8 +266,32 @@ fn rule_field(
     draft.choice(&name, &rule.label(locale), options, &current)
 }
 
-/// Parses a space's rules from its form, and adds their errors to `wrong`.
-pub(super) fn of_space(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
+/// A space's rules after this form, or `None` if it has no field of theirs. Their errors are added
+/// to `wrong`.
+pub(super) fn after(form: &Form, stored: &Rules, wrong: &mut Vec<FieldError>) -> Option<RulesBody> {
+    let has_rules = RULES.iter().any(|rule| has_field(form, &rule.field()))
+        || switches(stored).iter().any(|(name, ..)| has_field(form, name))
+        || questions::of_form(form).is_some();
+    if !has_rules {
+        return None;
+    }
+
+    // A change replaces all rules at once, so those that the form lacks are sent as they are stored.
+    let mut complete = form.clone();
+    for rule in RULES.iter().filter(|rule| !has_field(form, &rule.field())) {
+        let value = (rule.value)(stored).map(|value| value.to_string());
+        complete.set(&rule.field(), value.unwrap_or_default());
+    }
+    for (name, _, is_on) in switches(stored) {
+        if is_on && !has_field(form, name) {
+            complete.set(name, "yes");
+        }
+    }
+    Some(parse(&complete, wrong))
+}
+
+/// Parses a form that has a field for every rule.
+fn parse(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
     const OPENS: &str = "rules/check_in/opens_minutes_before";
     const RELEASE: &str = "rules/check_in/release_minutes_after";
 

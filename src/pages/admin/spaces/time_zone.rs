@@ -24,6 +24,10 @@ pub(super) async fn warning(
     space: &str,
     form: &Form,
 ) -> Result<Option<Markup>, Failure> {
+    if !form.has("time_zone") {
+        return Ok(None);
+    }
+
     let locale = &admin_ctx.ctx.locale;
     let service = admin_ctx.ctx.service();
     let whole =

@@ -17,6 +17,7 @@ use mesto_booking::values::format::Added;
 use mesto_service::{Failure, FieldError};
 
 use super::rules::{APPROVAL, OPENS_MINUTES, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Rule, meaning};
+use super::typed_hours;
 use crate::{
     PageResult,
     admin::{
@@ -109,7 +110,7 @@ async fn zone_page(
         div.page-head {
             h1 {
                 (title) " "
-                small { a href={ (home) "#rules" } { (space.details.name) } ", " (floor.hall.name) }
+                small { a href={ (home) "?tab=rules" } { (space.details.name) } ", " (floor.hall.name) }
             }
         }
 
@@ -253,7 +254,8 @@ impl ZoneFields<'_> {
                     if own.opening_hours.is_some() { "yes" } else { "" },
                 ))
 
-                (super::hours_fields(ctx, draft, &hours))
+                (typed_hours::fields(ctx, draft, &hours))
+                p.hint.hours { (locale.t("space-hours-hint")) }
             }
         }
     }
@@ -292,7 +294,7 @@ fn apply(
     if form.has(OWN_HOURS) {
         let mut fields = Fields::new();
         let own = if form.optional(OWN_HOURS).is_some() {
-            parse_hours(&mut fields, "/opening_hours", &super::hours_of(form))
+            parse_hours(&mut fields, "/opening_hours", &typed_hours::read(form))
         } else {
             None
         };
@@ -425,5 +427,6 @@ fn point_at_field(error: &mut FieldError, form: &Form) {
         error.pointer = format!("/rules/{rule}");
     }
 
-    super::point_at_field(error, form);
+    typed_hours::point_at_day(error);
+    questions::point_at_row(error, form);
 }

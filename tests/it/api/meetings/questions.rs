@@ -149,7 +149,7 @@ async fn the_pages_never_give_a_key_twice() {
     let mut keys = std::collections::BTreeSet::new();
     for label in ["Purpose", "", "Purpose"] {
         let form = browser
-            .open("/admin/spaces/berlin")
+            .open("/admin/spaces/berlin?tab=questions")
             .await
             .form_with("/admin/spaces/berlin", "rules/questions/0/label");
         let saved = browser.submit(&form.fill("rules/questions/0/label", label)).await;

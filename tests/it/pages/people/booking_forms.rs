@@ -157,7 +157,8 @@ async fn any_free_desk_is_booked_once_and_fits_the_allowance() {
 async fn a_zones_rules_are_set_in_hours_and_stated_in_sentences() {
     let app = Fixture::with_space().await;
     let mut admin = office(&app).await;
-    let links = admin.open("/admin/spaces/nevsky").await.links("/admin/spaces/nevsky/halls/");
+    let links =
+        admin.open("/admin/spaces/nevsky?tab=rules").await.links("/admin/spaces/nevsky/halls/");
     let path = links.iter().find(|link| link.contains("/zones/")).expect("a zone");
     let form = admin.open(path).await.form(path).fill("rules/book_running_slot", "");
     let saved = admin.submit(&form.fill("rules/longest_slots", "3")).await;

@@ -1,0 +1,256 @@
+//! A space's holidays, as a list in which each row opens its own form.
+//!
+//! A space stores single closed dates. Those that follow each other with one reason are one holiday.
+//! A form changes only the dates that it names, so it needs no revision and undoes nobody's edit.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use maud::{Markup, html};
+use mesto_api::{problem::Problem, spaces::wire::ClosureBody};
+use mesto_booking::Instant;
+use mesto_booking::values::calendar::{Closure, LocalDate};
+use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
+use mesto_service::{Failure, FieldError};
+
+use super::tabs::{self, SpaceView, Tab};
+use crate::shared::{
+    alert::alert, context::PageContext, dates::local_date, field::Field, form::Form, layout::icon,
+    notice::Notice,
+};
+
+pub(super) const PART: &str = "holiday";
+
+const FIRST_DAY: &str = "holiday/date";
+const LAST_DAY: &str = "holiday/until";
+const REASON: &str = "holiday/reason";
+/// The holiday as it was saved. The form that adds one lacks these fields.
+const OLD_FIRST_DAY: &str = "old/date";
+const OLD_LAST_DAY: &str = "old/until";
+const OLD_REASON: &str = "old/reason";
+/// The name of the button that removes a holiday.
+const REMOVE: &str = "remove";
+
+/// The most holidays that are listed outside a fold.
+const MAX_UNFOLDED: usize = 7;
+
+struct Holiday {
+    first: LocalDate,
+    last: LocalDate,
+    reason: String,
+}
+
+fn holidays_of(closures: &[Closure]) -> Vec<Holiday> {
+    let follows = |one: &Closure, next: &Closure| {
+        one.reason == next.reason && one.date.plus_days(1) == Some(next.date)
+    };
+    let holiday = |run: &[Closure]| Holiday {
+        first: run[0].date,
+        last: run[run.len() - 1].date,
+        reason: run[0].reason.as_ref().map(ToString::to_string).unwrap_or_default(),
+    };
+    closures.chunk_by(follows).map(holiday).collect()
+}
+
+pub(super) fn card(view: &SpaceView<'_>, outside: &OutsideHours) -> Markup {
+    let locale = &view.ctx.locale;
+    let details = &view.whole.space.details;
+    let today = local_date(Instant::from_ms(view.ctx.service().now_ms()), &details.time_zone);
+
+    let all = holidays_of(&details.closures);
+    let (past, ahead) = all.split_at(all.partition_point(|holiday| holiday.last < today));
+    let (next, later) = ahead.split_at(ahead.len().min(MAX_UNFOLDED));
+
+    // If somebody else has removed the holiday of a refused form, its input stays under Add.
+    let has_row = |form: &Form| all.iter().any(|holiday| is_form_of(form, holiday));
+    let refused_new = view.refused(PART).filter(|(form, _)| !has_row(form));
+
+    html! {
+        section.card #holidays {
+            h2 { (locale.t("holidays")) }
+            details #add-holiday name="holiday" open[refused_new.is_some()] {
+                summary { (icon("plus")) (locale.t("holiday-add")) }
+                (form(view, None, refused_new))
+            }
+
+            @if ahead.is_empty() { p.fine { (locale.t("holidays-none")) } }
+            @for holiday in next { (row(view, holiday, outside)) }
+            (fold(view, "holidays-later", later, outside))
+            (fold(view, "holidays-past", past, outside))
+        }
+    }
+}
+
+fn is_form_of(form: &Form, holiday: &Holiday) -> bool {
+    form.text(OLD_FIRST_DAY) == holiday.first.to_string()
+}
+
+fn refused_form<'a>(view: &SpaceView<'a>, holiday: &Holiday) -> Option<(&'a Form, &'a Problem)> {
+    view.refused(PART).filter(|(form, _)| is_form_of(form, holiday))
+}
+
+fn fold(
+    view: &SpaceView<'_>,
+    message: &str,
+    holidays: &[Holiday],
+    outside: &OutsideHours,
+) -> Markup {
+    let has_refusal = holidays.iter().any(|holiday| refused_form(view, holiday).is_some());
+    html! {
+        @if !holidays.is_empty() {
+            details.more-holidays open[has_refusal] {
+                summary { (view.ctx.locale.t_with(message, &[("count", holidays.len().into())])) }
+                @for holiday in holidays { (row(view, holiday, outside)) }
+            }
+        }
+    }
+}
+
+fn row(view: &SpaceView<'_>, holiday: &Holiday, outside: &OutsideHours) -> Markup {
+    let locale = &view.ctx.locale;
+    let Holiday { first, last, reason } = holiday;
+    let refused = refused_form(view, holiday);
+    let booked: usize = outside.days.range(first..=last).map(|(_, day)| day.bookings).sum();
+
+    html! {
+        details.fold-row name="holiday" open[refused.is_some()] {
+            summary {
+                span.leaf aria-hidden="true" {
+                    b { (first.day()) } (locale.t(&format!("month-{}-short", first.month())))
+                }
+                span.what {
+                    b.user-text {
+                        @if reason.is_empty() { (locale.t("hours-closed")) } @else { (reason) }
+                    }
+                    span.fine {
+                        @if first == last {
+                            (locale.date(*first))
+                        } @else {
+                            (locale.short_date(*first)) " – " (locale.short_date(*last))
+                        }
+                    }
+                    @if booked > 0 {
+                        span.tag.waiting {
+                            (locale.t_with("holiday-booked", &[("count", booked.into())]))
+                        }
+                    }
+                }
+                (icon("down"))
+            }
+            (form(view, Some(holiday), refused))
+        }
+    }
+}
+
+/// Renders the form that changes the holiday `saved`, or else adds one.
+fn form(
+    view: &SpaceView<'_>,
+    saved: Option<&Holiday>,
+    refused: Option<(&Form, &Problem)>,
+) -> Markup {
+    let ctx = view.ctx;
+    let locale = &ctx.locale;
+    let problem = refused.map(|(_, problem)| problem);
+    let [first, last, reason] = match (refused, saved) {
+        (Some((form, _)), _) => [FIRST_DAY, LAST_DAY, REASON].map(|name| form.text(name)),
+        (None, Some(saved)) => {
+            // A single day has no last day, so that moving it takes one field.
+            let last =
+                if saved.last > saved.first { saved.last.to_string() } else { String::new() };
+            [saved.first.to_string(), last, saved.reason.clone()]
+        }
+        (None, None) => Default::default(),
+    };
+
+    let first = Field::input("date", FIRST_DAY, locale.t("first-day")).value(first).required(true);
+    let last = Field::input("date", LAST_DAY, locale.t("holiday-last-day")).value(last);
+    let reason = Field::text(REASON, locale.t("holiday-reason")).value(reason);
+
+    html! {
+        form.stack method="post" action=(view.path(Tab::Hours)) data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name=(tabs::PART) value=(PART);
+            @if let Some(saved) = saved {
+                input type="hidden" name=(OLD_FIRST_DAY) value=(saved.first);
+                input type="hidden" name=(OLD_LAST_DAY) value=(saved.last);
+                input type="hidden" name=(OLD_REASON) value=(saved.reason);
+            }
+
+            (alert(ctx, problem))
+            div.side-by-side { (first.show(ctx, problem)) (last.show(ctx, problem)) }
+            (reason.show(ctx, problem))
+            div.buttons {
+                button.main { (locale.t("save")) }
+                @if saved.is_some() {
+                    button.quiet name=(REMOVE) value="yes" formnovalidate { (locale.t("remove-do")) }
+                }
+            }
+        }
+    }
+}
+
+/// All closures of the space after this form.
+pub(super) fn read(form: &Form, stored: &[Closure]) -> Result<Vec<ClosureBody>, Failure> {
+    let old = dates(form, OLD_FIRST_DAY, OLD_LAST_DAY).ok();
+    let new = if form.has(REMOVE) { None } else { Some(dates(form, FIRST_DAY, LAST_DAY)?) };
+
+    // A date is closed only once, so the new holiday takes over those that it overlaps.
+    let is_replaced = |date: LocalDate| {
+        old.iter().chain(&new).any(|(first, last)| (*first..=*last).contains(&date))
+    };
+    let kept =
+        stored.iter().filter(|closure| !is_replaced(closure.date)).map(|closure| ClosureBody {
+            date: closure.date.to_string(),
+            until: None,
+            reason: closure.reason.as_ref().map(ToString::to_string),
+        });
+    let added = new.map(|(first, last)| ClosureBody {
+        date: first.to_string(),
+        until: Some(last.to_string()),
+        reason: form.optional(REASON),
+    });
+
+    Ok(kept.chain(added).collect())
+}
+
+/// The first and the last day in these fields. Without a last day, it is the first.
+fn dates(form: &Form, first: &str, last: &str) -> Result<(LocalDate, LocalDate), Failure> {
+    let parse = |name: &str| {
+        let date = form.text(name).trim().parse::<LocalDate>();
+        date.map_err(|_| Failure::field(&format!("/{name}"), "malformed", "choose a date"))
+    };
+
+    let first_day = parse(first)?;
+    let last_day = if form.optional(last).is_some() { parse(last)? } else { first_day };
+    if last_day < first_day {
+        let why = "it must not be before the first day";
+        return Err(Failure::field(&format!("/{last}"), "before_first", why));
+    }
+    Ok((first_day, last_day))
+}
+
+/// An error names a closure by its place among all. Those that were stored are valid, so this makes
+/// it name a field of the form.
+pub(super) fn point_at_field(error: &mut FieldError, form: &Form) {
+    if !error.pointer.starts_with("/closures") {
+        return;
+    }
+
+    let field = match form.optional(LAST_DAY) {
+        _ if error.pointer.ends_with("/reason") => REASON,
+        Some(_) => LAST_DAY,
+        None => FIRST_DAY,
+    };
+    error.pointer = format!("/{field}");
+}
+
+/// The message after the form has removed a holiday, whose Undo adds it again.
+pub(super) fn removal_notice(ctx: &PageContext, form: &Form) -> Option<Notice> {
+    let again = [
+        (tabs::PART, PART.to_owned()),
+        (FIRST_DAY, form.text(OLD_FIRST_DAY)),
+        (LAST_DAY, form.text(OLD_LAST_DAY)),
+        (REASON, form.text(OLD_REASON)),
+    ];
+    form.has(REMOVE)
+        .then(|| Notice::new(ctx.locale.t("holiday-removed")).undo(form.path().to_owned(), again))
+}

@@ -1,0 +1,56 @@
+//! The banner about bookings that lie in a holiday or outside the opening hours.
+
+use maud::{Markup, html};
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::text::Slug;
+use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
+
+use crate::shared::{context::PageContext, links::with_query};
+
+/// The most days that the banner lists.
+const MAX_DAYS: usize = 10;
+
+/// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports
+/// them.
+pub(super) fn banner(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Markup {
+    let locale = &ctx.locale;
+    let count = [("count", outside.count().into())];
+    let id = if outside.complete { "stranded" } else { "stranded-so-far" };
+    let day_link = |date: &LocalDate| {
+        let date = date.to_string();
+        let pairs = [
+            ("space", slug.to_string()),
+            ("status", "active".to_owned()),
+            ("from", date.clone()),
+            ("to", date),
+        ];
+        with_query("/admin/bookings", pairs)
+    };
+
+    html! {
+        @if !outside.days.is_empty() {
+            div.verdict.bad role="status" {
+                strong { (locale.t_with(id, &count)) }
+                p { (locale.t("stranded-why")) }
+                ul {
+                    @for (date, day) in outside.days.iter().take(MAX_DAYS) {
+                        li {
+                            a href=(day_link(date)) {
+                                (locale.short_date(*date)) ": "
+                                (locale
+                                    .t_with("stranded-of-day", &[("count", day.bookings.into())]))
+                            }
+                            @if day.closed {
+                                " · "
+                                a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } {
+                                    (locale.t("clear"))
+                                }
+                            }
+                        }
+                    }
+                    @if outside.days.len() > MAX_DAYS { li { "…" } }
+                }
+            }
+        }
+    }
+}
