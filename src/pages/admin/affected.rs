@@ -26,10 +26,11 @@ pub(crate) fn warning(
     affected: &AffectedBookings,
 ) -> Response<Body> {
     let locale = &ctx.locale;
+    let save = if ctx.service().has_mail_server() { "affected-save" } else { "save" };
     let main = html! {
         section.narrow #affected {
             h1 { (locale.t("affected-title")) }
-            p { (locale.t("affected-why")) }
+            p { (explanation(ctx)) }
             (list(&lines(ctx, affected)))
 
             form.actions method="post" action=(form.path()) data-send {
@@ -38,13 +39,19 @@ pub(crate) fn warning(
                     input type="hidden" name=(name) value=(value);
                 }
                 input type="hidden" name=(EDIT_CONFIRMED) value="yes";
-                button.main { (locale.t("affected-save")) }
+                button.main { (locale.t(save)) }
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
         }
     };
 
     page(ctx, Section::Spaces, locale.t("affected-title"), &main).show(ctx)
+}
+
+/// Says what saving does to the bookings, and whether their holders hear of it.
+pub(super) fn explanation(ctx: &PageContext) -> String {
+    let has_mail = ctx.service().has_mail_server();
+    ctx.locale.t(if has_mail { "affected-why" } else { "affected-why-no-mail" })
 }
 
 /// Describes each affected booking and why it is affected, and says if there are more.

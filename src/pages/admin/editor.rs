@@ -241,7 +241,7 @@ async fn put(
         }
         Ok(Err(Failure::Affects(bookings))) => {
             let body = json!({
-                "title": ctx.locale.t("affected-title"), "why": ctx.locale.t("affected-why"),
+                "title": ctx.locale.t("affected-title"), "why": affected::explanation(ctx),
                 "affected": affected::lines(ctx, &bookings),
             });
             (StatusCode::CONFLICT, Json(body)).into_response()

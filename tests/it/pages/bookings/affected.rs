@@ -1,8 +1,10 @@
 //! Staff see whom an edit affects before it is saved, and members see the result.
 
+use mesto_service::shared::replica::report::MailRoute;
+
 use crate::{
     api::club::{Club, email},
-    pages::browser::Browser,
+    pages::{browser::Browser, mail::configure},
 };
 
 #[tokio::test]
@@ -31,6 +33,27 @@ async fn taking_a_booked_desk_out_of_service_asks_first() {
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
     for page in ["/".to_owned(), "/bookings".to_owned(), format!("/bookings/{booking}")] {
         assert!(anna.open(&page).await.text.contains("Out of service"), "{page}");
+    }
+}
+
+#[tokio::test]
+async fn the_warning_promises_emails_only_with_a_mail_server() {
+    for has_server in [false, true] {
+        let club = Club::new(&["anna"]).await;
+        club.app.admin(&email("ada")).await;
+        club.book("anna", &club.desk, "03-10", (9, 12)).await;
+        if has_server {
+            configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
+        }
+
+        let mut ada = Browser::signed_in_as(&club.app, &email("ada")).await;
+        let path = "/admin/spaces/berlin";
+        let form = ada.open(path).await.form_with(path, "holiday/date");
+        let asked = ada.submit(&form.fill("holiday/date", "2026-03-10")).await.text;
+
+        assert_eq!(asked.contains("holders are emailed"), has_server);
+        assert_eq!(asked.contains("Save and tell them"), has_server);
+        assert_eq!(asked.contains("tell their holders yourself"), !has_server);
     }
 }
 

@@ -661,6 +661,7 @@ field-events-unknown-value = Wählen Sie mindestens ein Ereignis oder alle Ereig
 
 affected-title = Diese Änderung betrifft Buchungen
 affected-why = Noch ist nichts gespeichert. Wenn Sie speichern, bleiben diese Buchungen bestehen, und die Betroffenen erhalten eine E-Mail. Wer seine Buchung nicht nutzen kann, darf sie auch nach der Frist verschieben oder stornieren.
+affected-why-no-mail = Noch ist nichts gespeichert. Wenn Sie speichern, bleiben diese Buchungen bestehen, bis sie storniert werden. E-Mail ist nicht eingerichtet, informieren Sie die Betroffenen also selbst. Wer seine Buchung nicht nutzen kann, darf sie auch nach der Frist verschieben oder stornieren.
 affected-save = Speichern und benachrichtigen
 affected-renamed = Erhält einen anderen Namen oder Typ
 affected-more = … und möglicherweise weitere
