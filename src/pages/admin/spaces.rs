@@ -12,6 +12,7 @@ mod hours;
 pub(super) mod new;
 mod outside_hours;
 pub(super) mod places;
+mod rule_list;
 pub(super) mod rules;
 pub(super) mod tabs;
 mod time_zone;

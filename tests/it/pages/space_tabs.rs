@@ -231,3 +231,46 @@ async fn a_box_that_is_unticked_is_switched_off() {
     assert_eq!(space["open"], false);
     assert_eq!(space["rules"]["approval"], Value::Null);
 }
+
+#[tokio::test]
+async fn saving_one_rule_leaves_the_others_as_they_are() {
+    let app = Fixture::with_space().await;
+    let rules = json!({"days_ahead": 45, "guests_per_member": 2, "approval": true});
+    change(&app, json!({"rules": rules})).await;
+    let mut root = admin(&app).await;
+    let mut expected = space(&app).await["rules"].take();
+
+    let form = form_with(&mut root, PAGE, "rules/buffer_minutes").await;
+    let page = save(&mut root, &form.fill("rules/buffer_minutes", "15")).await;
+    says(&page, "A desk stays free for 15");
+    says(&page, "Nobody has to check in.");
+    assert!(!page.text.contains("name=\"rule\" open"));
+
+    expected["buffer_minutes"] = json!(15);
+    assert_eq!(space(&app).await["rules"], expected);
+}
+
+#[tokio::test]
+async fn a_refused_rule_stays_open_under_the_sentence_of_what_is_saved() {
+    let app = Fixture::with_space().await;
+    change(&app, json!({"rules": {"days_ahead": 45}})).await;
+    let mut root = admin(&app).await;
+
+    let form = form_with(&mut root, PAGE, "rules/days_ahead").await;
+    let refused = root.submit(&form.fill("rules/days_ahead", "999")).await;
+    says(&refused, "Members can book up to 45 days ahead.");
+    assert_eq!(refused.form_with(PAGE, "rules/days_ahead").value("rules/days_ahead"), "999");
+    assert_eq!(refused.text.matches("name=\"rule\" open").count(), 1);
+}
+
+#[tokio::test]
+async fn every_rule_has_one_form() {
+    let app = Fixture::with_space().await;
+    let page = admin(&app).await.open(&format!("{PAGE}?tab=rules")).await;
+
+    // Eleven rules have a number, and four are on or off.
+    let fields = page.text.split(" name=\"rules/").skip(1);
+    let names: Vec<_> = fields.filter_map(|field| field.split('"').next()).collect();
+    assert_eq!(names.len(), 15);
+    assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 15);
+}

@@ -15,7 +15,7 @@ use mesto_booking::model::spaces::rules::{MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_M
 use mesto_booking::values::instant::MINUTE_MS;
 use mesto_service::FieldError;
 
-use super::{change::has_field, tabs::SpaceView};
+use super::change::has_field;
 use crate::{
     admin::{inputs::number, meetings::questions},
     shared::{
@@ -27,7 +27,7 @@ use crate::{
 };
 
 pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";
-const CHARGE_NO_SHOWS: &str = "rules/charge_no_shows";
+pub(super) const CHARGE_NO_SHOWS: &str = "rules/charge_no_shows";
 pub(super) const APPROVAL: &str = "rules/approval";
 pub(super) const PUBLIC_REQUESTS: &str = "rules/public_requests";
 /// How long before the start check-in opens, unless that is set.
@@ -149,6 +149,22 @@ impl Rule {
         }
     }
 
+    /// Says what the rule means in `rules`, if it limits something there.
+    pub(super) fn sentence(
+        &self,
+        locale: &Locale,
+        rules: &Rules,
+        slot_minutes: u16,
+    ) -> Option<String> {
+        let value = (self.value)(rules)
+            .filter(|value| *value > 0 || matches!(self.unit, RuleUnit::Count(_)))?;
+        let arguments = [
+            ("count", value.into()),
+            ("time", self.word(locale, slot_minutes, Some(value)).into()),
+        ];
+        Some(locale.t_with(self.meaning, &arguments))
+    }
+
     /// The usual values and those in `also`, each with its words.
     pub(super) fn options(
         &self,
@@ -175,19 +191,10 @@ impl Rule {
 
 /// A sentence for each rule that limits something.
 pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Markup {
-    let sentence = |rule: &Rule| {
-        let value = (rule.value)(rules)
-            .filter(|value| *value > 0 || matches!(rule.unit, RuleUnit::Count(_)))?;
-        let arguments = [
-            ("count", value.into()),
-            ("time", rule.word(locale, slot_minutes, Some(value)).into()),
-        ];
-        Some(locale.t_with(rule.meaning, &arguments))
-    };
-
+    let sentences = RULES.iter().filter_map(|rule| rule.sentence(locale, rules, slot_minutes));
     html! {
         ul.rules-meaning {
-            @for sentence in RULES.iter().filter_map(sentence) { li { (sentence) } }
+            @for sentence in sentences { li { (sentence) } }
         }
     }
 }
@@ -202,46 +209,6 @@ pub(super) fn switches(rules: &Rules) -> [Switch; 4] {
         (APPROVAL, "rule-approval", rules.approval.is_some()),
         (PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.is_some()),
     ]
-}
-
-/// Renders the form of a space's rules, and links to those of its zones.
-pub(super) fn card(view: &SpaceView<'_>) -> Markup {
-    let locale = &view.ctx.locale;
-    let details = &view.whole.space.details;
-    let draft = view.draft("rules");
-    let content = html! {
-        (meaning(locale, &details.rules, details.slot_minutes))
-        @for (name, label, is_on) in switches(&details.rules) {
-            (draft.checkbox(name, locale.t(label), is_on))
-        }
-        div.columns { @for rule in &RULES { (rule_field(locale, draft, rule, details)) } }
-        button.main { (locale.t("save")) }
-    };
-
-    html! {
-        section.card #rules { (view.form("rules", &content)) }
-        (zone_links(view))
-    }
-}
-
-fn zone_links(view: &SpaceView<'_>) -> Markup {
-    let halls = view.whole.halls.iter();
-    let zones: Vec<_> =
-        halls.flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone))).collect();
-    let halls_path = format!("/admin/spaces/{}/halls", view.whole.space.details.slug);
-
-    html! {
-        @if !zones.is_empty() {
-            h2.after-card { (view.ctx.locale.t("zone-rules")) }
-            p.links {
-                @for (hall, zone) in zones {
-                    a href={ (halls_path) "/" (hall.id) "/zones/" (zone.id) } {
-                        (zone.name) ", " (hall.name)
-                    }
-                }
-            }
-        }
-    }
 }
 
 /// Renders one rule of a space: a count as a number field, and a length of time as a choice.

@@ -8,7 +8,7 @@ use mesto_api::problem::Problem;
 use mesto_service::Staff;
 use mesto_service::use_cases::spaces::layout::WholeSpace;
 
-use super::{details, holidays, hours, outside_hours, rules};
+use super::{details, holidays, hours, outside_hours, rule_list};
 use crate::{
     PageResult,
     admin::{
@@ -181,7 +181,7 @@ pub(super) async fn render(
 
         @match tab {
             Tab::Hours => div.opening { (hours::card(&view)) (holidays::card(&view, outside)) },
-            Tab::Rules => (rules::card(&view)),
+            Tab::Rules => (rule_list::card(&view)),
             Tab::Questions => (questions_card(&view)),
             Tab::Details => (details::card(&view)),
         }

@@ -1,0 +1,172 @@
+//! The Rules tab of a space: a sentence for each topic, which opens a form with its own Save.
+
+use maud::{Markup, html};
+use mesto_booking::model::spaces::layout::SpaceDetails;
+
+use super::{
+    rules::{
+        APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Rule, Switch, rule_field,
+        switches,
+    },
+    tabs::{SpaceView, Tab},
+};
+use crate::shared::{layout::icon, locale::Locale};
+
+/// Rules that are read and saved together.
+struct Topic {
+    /// The message of its name, which also names its form.
+    name: &'static str,
+    /// The names of its rules that have a number.
+    rules: &'static [&'static str],
+    /// The field of its rule that is on or off.
+    switch: Option<&'static str>,
+    /// The message for when nothing is set.
+    when_unset: Option<&'static str>,
+}
+
+const TOPICS: [Topic; 9] = [
+    Topic {
+        name: "rules-ahead",
+        rules: &["days_ahead", "minimum_notice_minutes"],
+        switch: Some(RUNNING_SLOT),
+        when_unset: None,
+    },
+    Topic {
+        name: "rules-length",
+        rules: &["shortest_slots", "longest_slots"],
+        switch: None,
+        when_unset: Some("rules-length-unset"),
+    },
+    Topic {
+        name: "rules-cancelling",
+        rules: &["cancel_notice_minutes"],
+        switch: None,
+        when_unset: Some("rules-cancelling-unset"),
+    },
+    Topic {
+        name: "rules-check-in",
+        rules: &["check_in/release_minutes_after", "check_in/opens_minutes_before"],
+        switch: Some(CHARGE_NO_SHOWS),
+        when_unset: Some("rules-check-in-unset"),
+    },
+    Topic {
+        name: "rules-gap",
+        rules: &["buffer_minutes"],
+        switch: None,
+        when_unset: Some("rules-gap-unset"),
+    },
+    Topic {
+        name: "rules-limits",
+        rules: &["open_bookings_per_user", "hours_per_week"],
+        switch: None,
+        when_unset: Some("rules-limits-unset"),
+    },
+    Topic {
+        name: "rules-guests",
+        rules: &["guests_per_member"],
+        switch: None,
+        when_unset: Some("rules-guests-unset"),
+    },
+    Topic {
+        name: "rules-approval",
+        rules: &[],
+        switch: Some(APPROVAL),
+        when_unset: Some("rules-approval-unset"),
+    },
+    Topic {
+        name: "rules-public",
+        rules: &[],
+        switch: Some(PUBLIC_REQUESTS),
+        when_unset: Some("rules-public-unset"),
+    },
+];
+
+impl Topic {
+    fn rules(&self) -> impl Iterator<Item = &'static Rule> {
+        RULES.iter().filter(|rule| self.rules.contains(&rule.name))
+    }
+
+    fn switch(&self, details: &SpaceDetails) -> Option<Switch> {
+        switches(&details.rules).into_iter().find(|(field, ..)| Some(*field) == self.switch)
+    }
+
+    /// Says what is saved.
+    fn sentences(&self, locale: &Locale, details: &SpaceDetails) -> Vec<String> {
+        let SpaceDetails { rules, slot_minutes, .. } = details;
+        let switched_on = self.switch(details).filter(|(.., is_on)| *is_on);
+
+        // Zero is a setting only of a rule that can also be left out, such as a quota.
+        let has_value =
+            |rule: &Rule| (rule.value)(rules).is_some_and(|value| value > 0 || rule.off.is_some());
+        let is_set =
+            if self.rules.is_empty() { switched_on.is_some() } else { self.rules().any(has_value) };
+
+        let mut sentences: Vec<String> = match self.when_unset {
+            Some(message) if !is_set => vec![locale.t(message)],
+            _ => self
+                .rules()
+                .filter_map(|rule| rule.sentence(locale, rules, *slot_minutes))
+                .collect(),
+        };
+        sentences.extend(switched_on.map(|(_, label, _)| format!("{}.", locale.t(label))));
+        sentences
+    }
+}
+
+pub(super) fn card(view: &SpaceView<'_>) -> Markup {
+    html! {
+        section.card.space-part #rules { @for topic in &TOPICS { (row(view, topic)) } }
+        (zone_links(view))
+    }
+}
+
+fn row(view: &SpaceView<'_>, topic: &Topic) -> Markup {
+    let locale = &view.ctx.locale;
+    let details = &view.whole.space.details;
+    let draft = view.draft(topic.name);
+
+    let content = html! {
+        @if !topic.rules.is_empty() {
+            div.columns { @for rule in topic.rules() { (rule_field(locale, draft, rule, details)) } }
+        }
+        @if let Some((field, label, is_on)) = topic.switch(details) {
+            (draft.checkbox(field, locale.t(label), is_on))
+        }
+        div.buttons {
+            button.main { (locale.t("save")) }
+            a.button href=(view.path(Tab::Rules)) { (locale.t("rules-discard")) }
+        }
+    };
+
+    // Of the folds that share a name, a browser keeps only one open.
+    html! {
+        details.fold-row id=(topic.name) name="rule" open[view.returned(topic.name).is_some()] {
+            summary {
+                span.topic { (locale.t(topic.name)) }
+                span.what { (topic.sentences(locale, details).join(" ")) }
+                (icon("down"))
+            }
+            (view.form(topic.name, &content))
+        }
+    }
+}
+
+fn zone_links(view: &SpaceView<'_>) -> Markup {
+    let halls = view.whole.halls.iter();
+    let zones: Vec<_> =
+        halls.flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone))).collect();
+    let halls_path = format!("/admin/spaces/{}/halls", view.whole.space.details.slug);
+
+    html! {
+        @if !zones.is_empty() {
+            h2.after-card { (view.ctx.locale.t("zone-rules")) }
+            p.links {
+                @for (hall, zone) in zones {
+                    a href={ (halls_path) "/" (hall.id) "/zones/" (zone.id) } {
+                        (zone.name) ", " (hall.name)
+                    }
+                }
+            }
+        }
+    }
+}
