@@ -97,6 +97,7 @@ fn table() -> Vec<Operation> {
 
         // Administrators.
         spaces::admin { list, create_space, put_space, change, export }
+        spaces::messages { show, change }
         spaces::removal { remove_space, remove_hall, remove_desk }
         spaces::removal { restore_space, restore_hall, restore_desk, archived }
         reports::analytics { show }

@@ -274,7 +274,13 @@ pub(crate) async fn show(
         }
         own => own?,
     };
-    Ok(shown(result))
+
+    let instructions = app.service.instructions_for(&caller, &result.value.details.booking);
+    let body = |shown| BookingBody {
+        arrival_instructions: instructions.map(String::from),
+        ..BookingBody::show(&shown)
+    };
+    Ok(JsonResponse::ok(result, body).version(|body| body.version))
 }
 
 /// Move a booking

@@ -4,6 +4,7 @@ pub(crate) mod admin;
 pub(crate) mod availability;
 pub(crate) mod blocks;
 pub mod events;
+pub mod messages;
 pub(crate) mod people;
 pub(crate) mod removal;
 pub(crate) mod space;

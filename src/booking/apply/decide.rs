@@ -166,6 +166,9 @@ impl Applier<'_> {
                 self.put_desks(hall, desks)
             }
             Command::SetDeskActive { desk, active } => self.set_desk_active(desk, active),
+            Command::SetArrivalInstructions { space, text, .. } => {
+                self.set_arrival_instructions(space, text)
+            }
             Command::ChangeRoom { desk, change, code, .. } => {
                 self.change_room(desk, change, code.into_inner())
             }

@@ -22,6 +22,7 @@ mod listing;
 mod mail;
 pub(crate) mod meetings;
 mod memberships;
+mod messages;
 mod people;
 mod presence;
 mod public;
@@ -77,6 +78,7 @@ pub use memberships::{
     invitations_of_team, members_at_any_time, members_of_team, membership_plan, membership_plans,
     pass, passes, plan_in_month, plan_of_user, team, team_invitation, team_invitations_to, teams,
 };
+pub use messages::{arrival_instructions, instructions_for};
 pub use people::{Presence, people};
 pub use presence::is_present_beside;
 pub use public::PublicStore;

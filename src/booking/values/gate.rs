@@ -346,3 +346,5 @@ pub const OVERRIDES_RULES: Gate = Gate(11);
 pub const HAS_ROOM_LIMITS: Gate = Gate(11);
 /// Whether a change of a series can leave out the dates that have texts of their own.
 pub const KEEPS_TEXTS_OF_DATES: Gate = Gate(11);
+/// Whether a space can have [arrival instructions](crate::model::spaces::messages).
+pub const HAS_ARRIVAL_INSTRUCTIONS: Gate = Gate(11);

@@ -155,6 +155,8 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/admin/spaces", "----xx--x"),
     ("PUT", "/api/v1/admin/spaces/{slug}", "----xx--x"),
     ("PATCH", "/api/v1/admin/spaces/{slug}", "----xx--x"),
+    ("GET", "/api/v1/admin/spaces/{slug}/messages", "----xx--x"),
+    ("PATCH", "/api/v1/admin/spaces/{slug}/messages", "----xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/export", "----xx--x"),
     ("POST", "/api/v1/admin/spaces/{slug}/halls", "----xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/halls/{hall}", "----xx--x"),

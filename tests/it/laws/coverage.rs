@@ -39,6 +39,8 @@ const UNRELATED: &[&str] = &[
     "AppendImage",
     "SetHallImage",
     "ChangeBranding",
+    // Law 7 has these, in its own space.
+    "SetArrivalInstructions",
     // Other ways to sign in and out.
     "Sso",
     "Access SetUpSecondFactor",

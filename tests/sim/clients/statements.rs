@@ -22,6 +22,10 @@ impl Client {
         let role = json!({"role": "front_desk", "space": annex.slug});
         self.order(call("PATCH", &format!("admin/users/{clerk}")).body(role)).await?;
 
+        let messages = json!({"arrival_instructions": "Ring twice"});
+        let path = format!("admin/spaces/{}/messages", annex.slug);
+        self.order(call("PATCH", &path).body(messages)).await?;
+
         let week_ends = SLOT + 7 * 24;
         let until_then = |first: u64| {
             let body = json!({

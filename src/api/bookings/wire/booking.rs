@@ -150,6 +150,9 @@ pub struct BookingBody {
     /// Its description; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
+    /// How to get in. Only in `GET /bookings/{id}`, for the user and staff, while the booking is confirmed and not over.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub arrival_instructions: Option<String>,
     /// The guest, if it is for one.
     pub guest: Option<GuestBody>,
     /// From when, in the space's local time.
@@ -455,6 +458,7 @@ impl BookingBody {
             anonymous: booking.is_anonymous(),
             title: details.title.as_ref().map(ToString::to_string),
             description: details.description.clone().map(String::from),
+            arrival_instructions: None,
             guest: GuestBody::show(details),
             starts_at: local(booking.interval.starts()),
             ends_at: local(booking.interval.ends()),

@@ -67,6 +67,9 @@ impl Applier<'_> {
         keys::pending_work::delete_stale(self.store, space.id);
         keys::SPACE_BY_SLUG.delete(self.store, &space.details.slug);
         keys::SPACE.delete(self.store, space.id);
+        if keys::SPACE_MESSAGES.get(self.store, space.id).is_some() {
+            keys::SPACE_MESSAGES.delete(self.store, space.id);
+        }
         self.totals().spaces -= 1;
         self.record(space.id, EventKind::SpaceChanged);
         true

@@ -5,5 +5,6 @@ mod deletion;
 mod floors;
 mod former_layouts;
 mod layout;
+mod messages;
 mod removal;
 mod rooms;

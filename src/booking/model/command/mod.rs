@@ -53,7 +53,7 @@ use crate::values::ids::{
 use crate::values::instant::{Instant, Interval, MINUTE_MS};
 use crate::values::month::Month;
 use crate::values::secret::{KeySecret, PasswordHash, TokenHash};
-use crate::values::text::{ClientLabel, Code, DisplayName, Email, Notice, Title};
+use crate::values::text::{ClientLabel, Code, Description, DisplayName, Email, Notice, Title};
 use serde::{Deserialize, Serialize};
 
 /// The most desks in one [`Command::PutDesks`].
@@ -507,6 +507,8 @@ pub enum Command {
     /// [Shifts](crate::model::bookings::shift) bookings after a change of their time zone's rules.
     /// System only.
     ShiftBookings { since: Since<11>, shifts: Vec<Shift> },
+    /// Sets or removes a space's [arrival instructions](crate::model::spaces::messages).
+    SetArrivalInstructions { since: Since<11>, space: SpaceId, text: Option<Description> },
 }
 
 impl Command {

@@ -103,8 +103,9 @@ pub fn mark(key: &[u8]) -> Option<&[u8]> {
 
 /// The space that a stored pair belongs to, if it belongs to one.
 pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<SpaceId> {
-    const START_WITH_SPACE: [u8; 8] = [
+    const START_WITH_SPACE: [u8; 9] = [
         SPACE.kind,
+        SPACE_MESSAGES.kind,
         HALL.kind,
         DESK_OF_SPACE.kind,
         zone_rules::TABLE.kind,

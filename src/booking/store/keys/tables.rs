@@ -44,6 +44,7 @@ use crate::model::settings::Settings;
 use crate::model::spaces::block::Block;
 use crate::model::spaces::former::FormerLayout;
 use crate::model::spaces::layout::{Desk, Hall, Space};
+use crate::model::spaces::messages::SpaceMessages;
 use crate::model::statements::closed::ClosedMonths;
 use crate::model::statements::customer::Customer;
 use crate::model::statements::itemised::Row;
@@ -104,6 +105,7 @@ pub(crate) const LOCKOUT_ENDED: Table<UserId, u64> = Table::new(0xd0);
 pub(crate) const SPACE: Table<SpaceId, Space> = Table::new(0x10);
 /// Keeps slugs unique.
 pub(crate) const SPACE_BY_SLUG: Table<Slug, SpaceId> = Table::new(0x11);
+pub(crate) const SPACE_MESSAGES: Table<SpaceId, SpaceMessages> = Table::new(0x18);
 pub(crate) const HALL: Table<(SpaceId, HallId), Hall> = Table::new(0x12);
 /// A hall never moves to another space.
 pub(crate) const HALL_BY_ID: Table<HallId, SpaceId> = Table::new(0x13);

@@ -133,6 +133,7 @@ pub(super) enum EmailDetail {
     Title(Quoted),
     Description(Quoted),
     Address(String),
+    ArrivalInstructions(Quoted),
     /// How many attendees the daily limit has kept from being emailed.
     AttendeesNotEmailed(usize),
     /// The desk and the time that stay reserved.

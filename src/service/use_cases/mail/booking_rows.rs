@@ -90,6 +90,10 @@ pub(super) fn rows(
     if !is_removal {
         rows.extend(date.description.clone().map(EmailDetail::Description));
     }
+    if !is_removal && (to_user || viewer.addressee == Addressee::Guest) {
+        let text = query::instructions_for(store, booking, viewer.view.now);
+        rows.extend(text.map(|text| EmailDetail::ArrivalInstructions(Quoted::trusted(text))));
+    }
 
     rows
 }

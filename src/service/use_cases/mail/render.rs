@@ -137,6 +137,7 @@ impl BookingEmail {
         match row {
             EmailDetail::Title(text) => ("row-title", text.as_str().to_owned()),
             EmailDetail::Description(text) => ("row-description", text.as_str().to_owned()),
+            EmailDetail::ArrivalInstructions(text) => ("row-arrival", text.as_str().to_owned()),
             EmailDetail::Address(text) => ("row-address", text.clone()),
             EmailDetail::AttendeesNotEmailed(count) => {
                 ("row-note", counted(texts, "attendees-not-emailed", *count))

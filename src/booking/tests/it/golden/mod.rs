@@ -33,6 +33,7 @@ mod room_limits;
 mod rooms;
 mod running;
 mod series;
+mod space_messages;
 pub(crate) mod sso;
 mod statements;
 mod suspensions;

@@ -36,7 +36,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 17] {
+pub(super) fn worlds() -> [(String, World); 18] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -55,6 +55,7 @@ pub(super) fn worlds() -> [(String, World); 17] {
         ("membership dates", super::dates::world_with_pauses()),
         ("changes of a rolling series", super::series::world()),
         ("new rules of a time zone", shifts()),
+        ("arrival instructions", arrival_instructions()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -514,5 +515,16 @@ fn shifts() -> World {
     let command = Command::ShiftBookings { since: Since, shifts: shifts.into() };
     world.submit(Actor::Member(anna), command.clone()).result.unwrap_err();
     world.must(Actor::System, command);
+    world
+}
+
+fn arrival_instructions() -> World {
+    let (mut world, desks, anna) = office(None);
+    let space = query::desk(&world.store, desks[0]).unwrap().space;
+
+    let text = "Ring twice".parse().ok();
+    let command = Command::SetArrivalInstructions { since: Since, space, text };
+    world.submit(Actor::Member(anna), command.clone()).result.unwrap_err();
+    world.must(Actor::Operator, command);
     world
 }

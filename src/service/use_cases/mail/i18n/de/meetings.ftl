@@ -38,6 +38,7 @@ open-invitation = Zusagen, absagen oder einchecken
 footer-to-outsider = Sie erhalten diese E-Mail, weil Sie zu einer Besprechung bei { $brand } eingeladen wurden. Über denselben Link können Sie solche E-Mails abbestellen.
 row-description = Beschreibung
 row-address = Anschrift
+row-arrival = Bei der Ankunft
 row-approved-as = Weiter reserviert
 row-affected = Gilt für
 row-series = Serie

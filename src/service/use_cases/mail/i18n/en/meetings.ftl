@@ -38,6 +38,7 @@ open-invitation = Accept, decline or check in
 footer-to-outsider = You get this email because you were invited to a meeting at { $brand }. The same link lets you stop such emails.
 row-description = Description
 row-address = Address
+row-arrival = When you arrive
 row-approved-as = Still reserved
 row-affected = Applies to
 row-series = Series

@@ -38,6 +38,7 @@ open-invitation = Aceptar, rechazar o registrar la llegada
 footer-to-outsider = Recibe este correo porque le invitaron a una reunión en { $brand }. Con el mismo enlace puede dejar de recibirlos.
 row-description = Descripción
 row-address = Dirección
+row-arrival = Al llegar
 row-approved-as = Sigue reservado
 row-affected = Se aplica a
 row-series = Serie

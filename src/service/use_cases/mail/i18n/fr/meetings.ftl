@@ -38,6 +38,7 @@ open-invitation = Accepter, refuser ou signaler votre arrivée
 footer-to-outsider = Vous recevez cet e-mail parce que vous avez été invité à une réunion chez { $brand }. Le même lien permet de ne plus en recevoir.
 row-description = Description
 row-address = Adresse
+row-arrival = À votre arrivée
 row-approved-as = Toujours réservé
 row-affected = Concerne
 row-series = Série

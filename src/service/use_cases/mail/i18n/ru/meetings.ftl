@@ -38,6 +38,7 @@ open-invitation = Принять, отклонить или отметиться
 footer-to-outsider = Вы получили это письмо, потому что вас пригласили на встречу в { $brand }. По той же ссылке можно отказаться от таких писем.
 row-description = Описание
 row-address = Адрес
+row-arrival = Как попасть внутрь
 row-approved-as = Остаётся за вами
 row-affected = Относится к
 row-series = Серия

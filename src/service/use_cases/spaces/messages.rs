@@ -1,0 +1,59 @@
+//! A space's arrival instructions: setting them, and showing them with a booking.
+
+use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::values::format::Since;
+use mesto_booking::values::text::Description;
+use mesto_booking::{Command, query};
+
+use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
+use crate::use_cases::Service;
+
+impl Service {
+    /// The arrival instructions of a space, which is named by id or slug.
+    #[boxed]
+    pub async fn arrival_instructions(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        space: &str,
+    ) -> Result<Indexed<Option<Description>>, Failure> {
+        let read = |view: &ReadView<'_>| {
+            let space = query::space_by_id_or_slug(view.store, space)?;
+            Some(query::arrival_instructions(view.store, space.id))
+        };
+        self.read_as_admin_at(admin, consistency, read).await?.found_or(Failure::NotFound("space"))
+    }
+
+    /// Sets or removes them. Nobody is emailed about that.
+    ///
+    /// # Errors
+    /// Fails if there is no such space, or it is archived.
+    #[boxed]
+    pub async fn set_arrival_instructions(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        space: &str,
+        text: Option<Description>,
+    ) -> Result<Indexed<Option<Description>>, Failure> {
+        let space = self.space_of(&Staff::from(*admin), space).await?.id;
+        let command = Command::SetArrivalInstructions { since: Since, space, text: text.clone() };
+        let index = self.propose(admin.actor(), write, command).await?.index;
+        Ok(Indexed { value: text, index })
+    }
+
+    /// The instructions that come with a booking, if the caller is its user or staff. An attendee
+    /// comes in with the organiser.
+    #[must_use]
+    pub fn instructions_for(&self, caller: &Caller, booking: &Booking) -> Option<Description> {
+        let is_holder = booking.user == caller.user || caller.manages(booking.space);
+        is_holder.then(|| self.instructions_for_guest(booking)).flatten()
+    }
+
+    /// As [`Self::instructions_for`], for a reader who has proven by a token to be its guest.
+    #[must_use]
+    pub fn instructions_for_guest(&self, booking: &Booking) -> Option<Description> {
+        let read = self.read_local(|view| query::instructions_for(view.store, booking, view.now));
+        read.ok()?.value
+    }
+}
