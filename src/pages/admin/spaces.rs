@@ -2,6 +2,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+mod arrival;
 pub(super) mod change;
 mod closures;
 mod details;

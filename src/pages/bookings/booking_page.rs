@@ -9,8 +9,8 @@ use mesto_service::use_cases::spaces::day::{Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::{
-    actions, is_anothers, late_check_in, overrides, picture, running, series, sheet, status_label,
-    terms, title, unavailable_id, undo, waitlist, whose,
+    actions, arrival, is_anothers, late_check_in, overrides, picture, running, series, sheet,
+    status_label, terms, title, unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -168,6 +168,8 @@ impl BookingView<'_> {
         let booking = self.booking();
         let traits = traits(ctx, &placed.desk);
         let zone = &placed.shown.details.time_zone;
+        let instructions =
+            ctx.caller().and_then(|caller| ctx.service().instructions_for(caller, booking));
 
         html! {
             dl.facts {
@@ -199,6 +201,7 @@ impl BookingView<'_> {
                     dd { (traits.join(", ")) }
                 }
                 (details::facts(ctx, &placed.shown.details))
+                (arrival::facts(ctx, instructions))
             }
         }
     }

@@ -3,6 +3,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+pub(crate) mod arrival;
 mod booking_page;
 pub(crate) mod check_in;
 pub(crate) mod groups;

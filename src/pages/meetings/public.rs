@@ -373,6 +373,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             let all = &shown.details;
             let booking = &shown.details.booking;
             let now = Instant::from_ms(ctx.service().now_ms());
+            let instructions = ctx.service().instructions_for_guest(booking);
             let may_check_in = booking.is_active()
                 && !booking.is_pending()
                 && booking.check_in.is_some_and(|window| window.contains(now));
@@ -385,6 +386,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
                     h1 { (all.desk_label) }
                     dl.facts {
                         (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all))
+                        (crate::bookings::arrival::facts(&ctx, instructions))
                     }
                     @if booking.is_pending() { p { (locale.t("pending-why")) } }
                     @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }

@@ -8,7 +8,7 @@ use mesto_booking::values::text::Slug;
 use mesto_service::{Failure, FieldError};
 
 use super::{
-    closures, earlier_form, holidays, hours, rules,
+    arrival, closures, earlier_form, holidays, hours, rules,
     tabs::{self, PART, Returned, Tab},
     time_zone, typed_hours,
 };
@@ -28,6 +28,11 @@ pub(in crate::admin) async fn submit(
     Path(space): Path<String>,
     sent: Form,
 ) -> PageResult {
+    // The instructions are no part of the space's own record.
+    if sent.text(PART) == arrival::PART {
+        return arrival::save(&admin_ctx, &space, &sent).await;
+    }
+
     let ctx = &admin_ctx.ctx;
     let tab = Tab::of(&sent);
     let mut form = hours::with_texts(&sent);

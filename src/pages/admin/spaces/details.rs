@@ -7,15 +7,16 @@ use mesto_api::{
 };
 use mesto_booking::values::gate;
 
-use super::tabs::SpaceView;
+use super::{arrival, tabs::SpaceView};
 use crate::shared::field::Field;
 
 pub(super) const PART: &str = "details";
 
-pub(super) fn card(view: &SpaceView<'_>) -> Markup {
+pub(super) fn card(view: &SpaceView<'_>, instructions: &str) -> Markup {
     let space = &view.whole.space;
     html! {
         section.card.space-part { (view.form(PART, &fields(view))) }
+        (arrival::card(view, instructions))
         @if !space.is_archived() {
             p.actions {
                 a.button href={ "/admin/spaces/" (space.details.slug) "/remove" } {

@@ -8,7 +8,7 @@ use mesto_api::problem::Problem;
 use mesto_service::Staff;
 use mesto_service::use_cases::spaces::layout::WholeSpace;
 
-use super::{details, holidays, hours, outside_hours, rule_list};
+use super::{arrival, details, holidays, hours, outside_hours, rule_list};
 use crate::{
     PageResult,
     admin::{
@@ -47,7 +47,7 @@ impl Tab {
         match form.text(PART).as_str() {
             "" | hours::PART | holidays::PART => Self::Hours,
             QUESTIONS => Self::Questions,
-            details::PART => Self::Details,
+            details::PART | arrival::PART => Self::Details,
             _ => Self::Rules,
         }
     }
@@ -154,6 +154,9 @@ pub(super) async fn render(
     let staff = Staff::User(*caller);
     let found = read(|consistency| service.exported_space(admin, consistency, space)).await?;
     let outside = read(|consistency| service.outside_hours(&staff, consistency, space)).await?;
+    let instructions =
+        read(|consistency| service.arrival_instructions(admin, consistency, space)).await?;
+    let instructions = instructions.indexed.value.map(String::from).unwrap_or_default();
     let spaces = all_spaces(ctx).await?.indexed.value;
 
     let locale = &ctx.locale;
@@ -183,7 +186,7 @@ pub(super) async fn render(
             Tab::Hours => div.opening { (hours::card(&view)) (holidays::card(&view, outside)) },
             Tab::Rules => (rule_list::card(&view)),
             Tab::Questions => (questions_card(&view)),
-            Tab::Details => (details::card(&view)),
+            Tab::Details => (details::card(&view, &instructions)),
         }
     };
 

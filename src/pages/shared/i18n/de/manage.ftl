@@ -92,3 +92,5 @@ rules-discard = Abbrechen
 zone-as-space = Wie der Standort: { $value }
 zone-yes = Ja
 zone-no = Nein
+arrival-title = Hinweise zur Ankunft
+arrival-who = Alle Mitglieder, Gäste und externen Kunden mit bestätigter Buchung erhalten dies per E-Mail und auf deren Seite. Teilnehmende und Kalender nicht.

@@ -239,3 +239,4 @@ field-user-no-successor = Wählen Sie ein Mitglied Ihres Teams oder jemanden, de
 field-user-untrusted-successor = Externe Teilnehmende würden Titel und Agenda verlieren. Dieses Mitglied braucht zuerst eine bestätigte E-Mail-Adresse und einen Tarif oder ein Team.
 unavailable-running-why = Das hat sich nach der Buchung geändert. Verschieben Sie sie, oder beenden Sie sie jetzt.
 undo-move-done = Zurückverschoben
+arrival = Bei der Ankunft

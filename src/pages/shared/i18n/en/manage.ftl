@@ -92,3 +92,5 @@ rules-discard = Cancel
 zone-as-space = As the space: { $value }
 zone-yes = Yes
 zone-no = No
+arrival-title = Arrival instructions
+arrival-who = Every member, guest and outside customer with a confirmed booking gets this, by email and on its page. Attendees and calendars do not.

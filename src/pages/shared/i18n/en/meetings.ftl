@@ -243,3 +243,4 @@ field-user-no-successor = Choose a member of your team, or an attendee who has a
 field-user-untrusted-successor = Outside attendees would lose the title and the agenda. This member must first verify their email address, and have a plan or a team.
 unavailable-running-why = This changed after the booking was made. Move it, or end it now.
 undo-move-done = Moved back
+arrival = When you arrive

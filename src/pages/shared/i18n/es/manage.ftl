@@ -92,3 +92,5 @@ rules-discard = Cancelar
 zone-as-space = Como el espacio: { $value }
 zone-yes = Sí
 zone-no = No
+arrival-title = Instrucciones de llegada
+arrival-who = Lo recibe todo miembro, invitado o cliente externo con una reserva confirmada, por correo y en su página. Los asistentes y los calendarios, no.

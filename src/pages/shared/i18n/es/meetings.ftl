@@ -239,3 +239,4 @@ field-user-no-successor = Elija a un miembro de su equipo o a un asistente que h
 field-user-untrusted-successor = Los asistentes externos perderían el título y el orden del día. Este miembro necesita antes un correo verificado, y un plan o un equipo.
 unavailable-running-why = Esto cambió después de reservar. Mueva la reserva o termínela ahora.
 undo-move-done = Se ha devuelto a su lugar
+arrival = Al llegar

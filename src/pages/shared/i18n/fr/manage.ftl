@@ -92,3 +92,5 @@ rules-discard = Annuler
 zone-as-space = Comme l’espace : { $value }
 zone-yes = Oui
 zone-no = Non
+arrival-title = Consignes d’arrivée
+arrival-who = Tout membre, invité ou client externe dont la réservation est confirmée les reçoit, par e-mail et sur sa page. Pas les participants ni les agendas.

@@ -240,3 +240,4 @@ field-user-no-successor = Choisissez un membre de votre équipe, ou un participa
 field-user-untrusted-successor = Les participants externes perdraient le titre et l’ordre du jour. Ce membre doit d’abord confirmer son adresse e-mail, et avoir une formule ou une équipe.
 unavailable-running-why = Cela a changé après la réservation. Déplacez-la, ou terminez-la maintenant.
 undo-move-done = Déplacement annulé
+arrival = À votre arrivée
