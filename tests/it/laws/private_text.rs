@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// Each mark, and who may read it beside Ann and the staff of her space.
-const MARKS: [(&str, &[&str]); 13] = [
+const MARKS: [(&str, &[&str]); 14] = [
     // Ann is in a team, so her outside attendee gets her text.
     ("qtitle", &["attendee", "qclientbox"]),
     ("qagenda", &["attendee", "qclientbox"]),
@@ -28,6 +28,8 @@ const MARKS: [(&str, &[&str]); 13] = [
     ("qguestname", &["qguestbox"]),
     ("qguestbox", &["qguestbox"]),
     ("qreason", &[]),
+    // The others who have a confirmed booking in that space.
+    ("qdoorcode", &["member", "organiser", "qguestbox"]),
     ("qvisitorname", &[]),
     ("qvisitorbox", &[]),
     // Nobody is told of a waitlist entry.
@@ -60,6 +62,7 @@ impl Marked {
         club.team(&["manager", "ann"], &[]).await;
         let questions = json!([{"key": "purpose", "label": "Purpose", "type": "text"}]);
         club.rules(json!({"guests_per_member": 5, "questions": questions})).await;
+        club.change("spaces/berlin/messages", json!({"arrival_instructions": "qdoorcode"})).await;
         let (ids, writes) = Default::default();
         let mut marked = Self { club, ids, writes };
         marked.write_texts().await;

@@ -1,6 +1,7 @@
 //! Tests of rooms and meetings.
 
 mod approval;
+mod arrival;
 mod attendees;
 mod devices;
 mod far_dates;
