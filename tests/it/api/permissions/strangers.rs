@@ -194,6 +194,7 @@ fn request(
         ("{list}", "members"),
         ("{zone}", "x"),
         ("{action}", "x"),
+        ("{page}", "places"),
         ("{number}", "1"),
         ("{month}", "2026-03"),
     ] {
