@@ -459,9 +459,15 @@ impl Applier<'_> {
 impl Admitted {
     /// A booking with the fields that follow from this desk's zone and this placement.
     pub(in crate::apply) fn place(&self, booking: &Booking) -> Booking {
-        // The time that it keeps is not judged again, so its overrides stay with that time.
-        let keeps_time = booking.desk == self.desk.id && booking.interval.overlaps(self.occupied);
-        let kept = if keeps_time { booking.overrides() } else { Overrides::NONE };
+        // The time that it keeps is not judged again, so its overrides stay with that time. They
+        // also hold when it is restored, so a booking that grows keeps only those that cannot grow.
+        let kept = if booking.desk != self.desk.id || !booking.interval.overlaps(self.occupied) {
+            Overrides::NONE
+        } else if booking.charged().covers(self.placement.interval) {
+            booking.overrides()
+        } else {
+            booking.overrides().of_closed_time()
+        };
 
         let mut placed = Booking {
             overrides: Added(self.overrides.union(kept).unless_empty()),

@@ -31,11 +31,10 @@ impl Schedule<'_> {
 
     /// As [`Self::slot_at`], for a booking that may have been made in closed time.
     pub(crate) fn slot_of_booking(&self, booking: &Booking, at: Instant) -> Option<Interval> {
-        let overrides = booking.overrides();
-        if overrides.contains(Rule::OpeningHours) || overrides.contains(Rule::Closures) {
-            self.slot_at_any_hour(at)
-        } else {
+        if booking.overrides().of_closed_time().is_empty() {
             self.slot_at(at)
+        } else {
+            self.slot_at_any_hour(at)
         }
     }
 

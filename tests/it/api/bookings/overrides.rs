@@ -249,3 +249,19 @@ async fn an_older_format_waits_for_the_upgrade() {
 
     assert_eq!(refused.body["code"], "upgrade_pending");
 }
+
+#[tokio::test]
+async fn an_hour_over_the_quota_does_not_grow_by_extending_and_restoring() {
+    let club = club().await;
+    club.rules(json!({"hours_per_week": 4})).await;
+    let usual = club.book("anna", &club.room, "03-09", (9, 13)).await;
+    let extra = succeeded(anyway(&club, "anna", "03-10", (9, 10)).await);
+    let id = extra["id"].as_str().expect("an id");
+
+    club.cancel("anna", &usual).await;
+    succeeded(club.try_move("anna", id, "03-10", (9, 13)).await);
+    club.cancel("anna", id).await;
+    club.book("anna", &club.room, "03-11", (9, 13)).await;
+
+    club.call("anna", post(&path(&extra, "/restore"))).await.is_problem(409, "quota_exceeded");
+}

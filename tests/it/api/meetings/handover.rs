@@ -9,7 +9,7 @@ use super::{
     weekly::{club, series_path},
 };
 use crate::api::{
-    club::{Club, email, hours, succeeded, with_overage},
+    club::{Club, email, hours, local, succeeded, with_overage},
     fixture::{Response, get, patch, post},
 };
 use crate::pages::mail::configure;
@@ -97,6 +97,17 @@ async fn a_handover_that_would_blank_an_outsiders_event_waits_for_a_verified_add
 
     club.verify("m2").await;
     succeeded(hand_over(&club, &series, "m2").await);
+}
+
+#[tokio::test]
+async fn an_exception_from_a_quota_is_not_handed_over() {
+    let (club, series) = meeting().await;
+    club.two_weeks_ahead(json!({"hours_per_week": 2})).await;
+    let date = club.active("anna").await.pop().expect("a date");
+    let longer = json!({"ends_at": local("03-10", 12), "override_rules": true});
+    succeeded(club.call("desk", patch(&path(&date, "")).json(&longer)).await);
+
+    hand_over(&club, &series, "m1").await.is_problem(409, "conflicts");
 }
 
 #[tokio::test]

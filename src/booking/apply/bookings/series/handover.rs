@@ -55,10 +55,7 @@ impl Applier<'_> {
 
         // A cancelled date that is restored must be the new user's too.
         for cancelled in upcoming.iter().filter(|booking| !booking.is_active()) {
-            self.commit_handover(
-                cancelled,
-                &mut Booking { user: series.user, ..cancelled.clone() },
-            );
+            self.commit_handover(cancelled, &mut given_to(series.user, cancelled));
         }
 
         self.tell_of_handover(&series, &intent, &upcoming);
@@ -152,9 +149,10 @@ impl Applier<'_> {
 
         // The notice and the length were judged when it was booked.
         let admission = Admission::new(self.view(), Origin::Undo, series.user);
-        let admitted = admission.returning_to(&old).admit(old.desk, placement)?;
+        let given = given_to(series.user, &old);
+        let admitted = admission.returning_to(&given).admit(old.desk, placement)?;
 
-        let mut new = Booking { user: series.user, checked_in_at: None, ..admitted.place(&old) };
+        let mut new = Booking { checked_in_at: None, ..admitted.place(&given) };
         // If the rules of its time zone have just changed, the leader's search needs the old start.
         new.local = old.local;
         self.commit_handover(&old, &mut new);
@@ -206,6 +204,12 @@ impl Applier<'_> {
             self.email_user_of_series(booking, Topic::Booked);
         }
     }
+}
+
+/// A booking as another user's. An exception from the former user's quotas does not pass to them.
+fn given_to(user: UserId, booking: &Booking) -> Booking {
+    let overrides = Added(booking.overrides().without_quotas().unless_empty());
+    Booking { user, overrides, ..booking.clone() }
 }
 
 /// The active dates that calendars have as events of their own.

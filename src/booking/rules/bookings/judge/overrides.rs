@@ -41,6 +41,18 @@ impl Overrides {
         self.0 & Self::of(rule).0 != 0
     }
 
+    /// Only those about the time when the space is closed.
+    #[must_use]
+    pub fn of_closed_time(self) -> Self {
+        Self(self.0 & Self::of(Rule::OpeningHours).union(Self::of(Rule::Closures)).0)
+    }
+
+    /// Without those that were granted to one person.
+    pub(crate) fn without_quotas(self) -> Self {
+        let of_place = self.rules().filter(|rule| !Rule::OF_PEOPLE.contains(rule));
+        of_place.map(Self::of).fold(Self::NONE, Self::union)
+    }
+
     /// Its rules, in order of precedence.
     pub fn rules(self) -> impl Iterator<Item = Rule> {
         OVERRIDABLE.into_iter().filter(move |rule| self.contains(*rule))
