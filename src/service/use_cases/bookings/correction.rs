@@ -64,8 +64,8 @@ fn correction(
     let time = real_time(&booking, wanted)?;
 
     let space = space_at(view, desk)?;
-    let (placement, occupied) =
-        place_visit(view, &Schedule::of(&space)?, time, wanted.overrides_rules)?;
+    let in_closed_time = wanted.overrides_rules || !booking.overrides().of_closed_time().is_empty();
+    let (placement, occupied) = place_visit(view, &Schedule::of(&space)?, time, in_closed_time)?;
     let correction = Correction {
         booking: booking.id,
         user,
@@ -83,9 +83,9 @@ pub(super) fn place_visit(
     view: &ReadView<'_>,
     schedule: &Schedule<'_>,
     time: Interval,
-    overrides_rules: bool,
+    in_closed_time: bool,
 ) -> Result<(Placement, Option<Interval>), Failure> {
-    let (starts, ends) = if overrides_rules {
+    let (starts, ends) = if in_closed_time {
         schedule.whole_slots_at_any_hour(time)
     } else {
         schedule.whole_slots(time)

@@ -265,3 +265,16 @@ async fn an_hour_over_the_quota_does_not_grow_by_extending_and_restoring() {
 
     club.call("anna", post(&path(&extra, "/restore"))).await.is_problem(409, "quota_exceeded");
 }
+
+#[tokio::test]
+async fn a_corrected_evening_is_still_charged_in_whole_slots() {
+    let club = club().await;
+    club.plan("anna", &[hours(10, "room")]).await;
+    let booking = succeeded(anyway(&club, "anna", "03-10", (18, 22)).await);
+    club.go_to("03-11", 9).await;
+
+    let left = json!({"ends_at": "2026-03-10T19:20:00+01:00"});
+    succeeded(club.call("desk", patch(&path(&booking, "")).json(&left)).await);
+
+    assert_eq!(club.balances("anna", "03").await, "plan 2/10");
+}
