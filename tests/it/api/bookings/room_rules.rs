@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::api::{
-    club::{Club, succeeded},
-    fixture::{OPERATOR, Response, get},
+    club::{Club, local, succeeded},
+    fixture::{OPERATOR, Response, get, post},
 };
 
 async fn set_rules(club: &Club, rules: Value) -> Response {
@@ -112,4 +112,21 @@ async fn a_lifted_limit_outlasts_an_export_and_its_import() {
 
     assert!(toml.contains("longest_slots = \"unlimited\""), "{toml}");
     club.book("anna", &club.room, "03-04", (9, 12)).await;
+}
+
+#[tokio::test]
+async fn a_waitlist_for_any_room_judges_each_by_its_own_limits() {
+    let club = Club::new(&["anna", "ben"]).await;
+    succeeded(set_rules(&club, json!({"longest_slots": 1})).await);
+    let other = json!({"label": "S", "x": 600, "y": 500, "kind": "room"});
+    let add =
+        |space: &mut Value| space["halls"][0]["desks"].as_array_mut().expect("desks").push(other);
+    let hall = club.edit_space(add).await["halls"][0].take();
+    club.book("ben", hall["desks"][2]["id"].as_str().expect("an id"), "03-04", (9, 11)).await;
+
+    let wait = json!({
+        "hall": hall["id"], "kind": "room", "starts_at": local("03-04", 9), "ends_at": local("03-04", 11),
+    });
+
+    succeeded(club.call("anna", post("/api/v1/waitlist").json(&wait)).await);
 }

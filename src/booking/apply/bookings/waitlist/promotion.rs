@@ -254,14 +254,16 @@ impl Applier<'_> {
         };
 
         // Look for a free desk. Desks of one zone, kind and owner share the verdict of the rules
-        // that must hold even for waiting.
+        // that must hold even for waiting, unless a room has limits of its own.
         let mut verdicts: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
         let mut refused_for_user = Vec::new();
         for desk in desks {
             let context = layout.context(self.view(), desk);
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
+            let has_limits = desk.room().is_some_and(|room| room.limits.is_some());
+            let own_limits = has_limits.then_some(desk.id);
             let broken = verdicts
-                .entry((desk.zone, desk.kind(), desk.owner() == Some(seeker.user)))
+                .entry((desk.zone, own_limits, desk.kind(), desk.owner() == Some(seeker.user)))
                 .or_insert_with(|| case.broken(Rule::OF_WAITING));
             if let Some(refusal) = broken {
                 search.refusal.get_or_insert_with(|| refusal.clone());
