@@ -2,13 +2,15 @@
 
 use maud::{Markup, html};
 use mesto_api::spaces::messages::parse_instructions;
+use mesto_booking::Refusal;
 use mesto_booking::values::gate;
+use mesto_service::{Consistency, Failure};
 
 use super::tabs::{self, Returned, SpaceView, Tab};
 use crate::{
     PageResult,
     admin::{context::AdminContext, done, form_problem},
-    shared::{calls::with_retries, field::Field, form::Form},
+    shared::{calls::with_retries, draft::first, field::Field, form::Form},
 };
 
 pub(super) const PART: &str = "arrival";
@@ -36,6 +38,15 @@ pub(super) async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> 
 
     let saved = async {
         let text = parse_instructions(Some(&form.text(TEXT)))?;
+
+        // An old form must not bring back a door code that somebody has changed since.
+        let shown = parse_instructions(Some(&form.text(&first(TEXT))))?;
+        let stored = ctx.service().arrival_instructions(admin, Consistency::Linearizable, space);
+        let stored = stored.await?.value;
+        if stored != shown && stored != text {
+            return Err(Failure::refused(Refusal::VersionMismatch { current: 0 }, 0));
+        }
+
         with_retries(|| ctx.service().set_arrival_instructions(admin, &write, space, text.clone()))
             .await
     };
