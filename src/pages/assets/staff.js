@@ -12,14 +12,23 @@ const contentTop = () => scrollY + (document.querySelector("#main > :not(.toast)
 
 /** The fields whose edits outlast the sending of another form, each with a key that the next page has too. */
 function keptFields() {
-  const selector = "main form[method=post] :is(textarea, select, input:not([type=hidden], [type=password], [type=file], [type=checkbox], [type=radio], [readonly], [name*=secret], [name*=code]))";
+  const selector = "main form[method=post] :is(textarea, select, input:not([type=hidden], [type=password], [type=file], [type=checkbox], [type=radio], [readonly], [name*=secret], [name*=code])), main form.settings [type=checkbox]";
   const fields = /** @type {(HTMLInputElement | HTMLSelectElement)[]} */ ([...document.querySelectorAll(selector)]);
   const keys = fields.map(({ form, name }) => `${form?.getAttribute("action")} ${name}`);
   return fields.map((field, number) => ({ field, key: keys[number] })).filter(({ key }) => keys.indexOf(key) === keys.lastIndexOf(key));
 }
 
+/**
+ * @param {HTMLInputElement | HTMLSelectElement} field
+ * @returns {field is HTMLInputElement & { type: "checkbox" }}
+ */
+const isCheckbox = (field) => field.type === "checkbox";
+
 /** @param {HTMLInputElement | HTMLSelectElement} field */
-const isEdited = (field) => field.value !== (field instanceof HTMLSelectElement ? ([...field.options].find((it) => it.defaultSelected) ?? field.options[0])?.value : field.defaultValue);
+function isEdited(field) {
+  if (isCheckbox(field)) return field.checked !== field.defaultChecked;
+  return field.value !== (field instanceof HTMLSelectElement ? ([...field.options].find((it) => it.defaultSelected) ?? field.options[0])?.value : field.defaultValue);
+}
 
 /** The edits outlast a question that replaces the page for a moment. @type {Map<string, string>} */
 const edits = new Map();
@@ -28,7 +37,7 @@ document.addEventListener("submit", ({ target }) => {
   if (!(target instanceof HTMLFormElement) || target.method !== "post") return;
   const inner = scrollers().map(({ id, scrollLeft, scrollTop }) => [id, scrollLeft, scrollTop]);
   for (const { field, key } of keptFields()) {
-    if (field.form !== target && isEdited(field)) edits.set(key, field.value);
+    if (field.form !== target && isEdited(field)) edits.set(key, isCheckbox(field) ? String(field.checked) : field.value);
     else edits.delete(key);
   }
   sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, content: contentTop(), inner, typed: [...edits] }));
@@ -54,7 +63,8 @@ function restorePlace() {
   for (const { field, key } of keptFields()) {
     const value = typed.get(key);
     if (value === undefined || (field instanceof HTMLSelectElement && [...field.options].every((it) => it.value !== value))) continue;
-    field.value = value;
+    if (isCheckbox(field)) field.checked = value === "true";
+    else field.value = value;
     if (isEdited(field)) markUnsaved(field);
   }
   const message = document.querySelector(".toast");

@@ -53,8 +53,13 @@ export const journeys = {
 
     await owner.goto("/admin/spaces/phoned");
     await owner.getByRole("switch", { name: "Friday" }).press("Space");
+    await owner.click("#add-holiday summary");
+    await owner.locator("#add-holiday").getByLabel("First day").fill("2099-01-01");
+    await owner.click("#add-holiday button.main");
+    await owner.locator("#hours").getByText("Not saved yet").waitFor();
+    assert.equal(await owner.getByRole("switch", { name: "Friday" }).isChecked(), false);
     await owner.getByRole("button", { name: "Save hours" }).click();
-    await owner.waitForURL(/done=saved/);
+    await owner.locator("#hours").getByText("Not saved yet").waitFor({ state: "detached" });
     await api("DELETE", `/admin/users/${receptionist[0]}`, { token: admin });
 
     await owner.goto(`/spaces/phoned/calendar?date=${saturday}`);

@@ -12,6 +12,7 @@ use mesto_booking::values::calendar::{Closure, LocalDate};
 use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
 use mesto_service::{Failure, FieldError};
 
+use super::hours;
 use super::tabs::{self, SpaceView, Tab};
 use crate::shared::{
     alert::alert, context::PageContext, dates::local_date, field::Field, form::Form, layout::icon,
@@ -53,6 +54,17 @@ fn holidays_of(closures: &[Closure]) -> Vec<Holiday> {
 
 pub(super) fn card(view: &SpaceView<'_>, outside: &OutsideHours) -> Markup {
     let locale = &view.ctx.locale;
+
+    // Saving a holiday loads the page anew, which would drop the hours that wait to be saved.
+    if view.returned(hours::PART).is_some() {
+        return html! {
+            section.card #holidays {
+                h2 { (locale.t("holidays")) }
+                p.fine { (locale.t("holidays-after-hours")) }
+            }
+        };
+    }
+
     let details = &view.whole.space.details;
     let today = local_date(Instant::from_ms(view.ctx.service().now_ms()), &details.time_zone);
 

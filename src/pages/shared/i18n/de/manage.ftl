@@ -94,3 +94,4 @@ zone-yes = Ja
 zone-no = Nein
 arrival-title = Hinweise zur Ankunft
 arrival-who = Alle Mitglieder, Gäste und externen Kunden mit bestätigter Buchung erhalten dies per E-Mail und auf deren Seite. Teilnehmende und Kalender nicht.
+holidays-after-hours = Speichern Sie zuerst die Zeiten, dann die freien Tage.

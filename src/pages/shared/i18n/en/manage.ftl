@@ -94,3 +94,4 @@ zone-yes = Yes
 zone-no = No
 arrival-title = Arrival instructions
 arrival-who = Every member, guest and outside customer with a confirmed booking gets this, by email and on its page. Attendees and calendars do not.
+holidays-after-hours = Save the hours first, then edit the holidays.

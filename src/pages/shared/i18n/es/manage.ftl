@@ -94,3 +94,4 @@ zone-yes = Sí
 zone-no = No
 arrival-title = Instrucciones de llegada
 arrival-who = Lo recibe todo miembro, invitado o cliente externo con una reserva confirmada, por correo y en su página. Los asistentes y los calendarios, no.
+holidays-after-hours = Guarda primero el horario y luego edita los festivos.

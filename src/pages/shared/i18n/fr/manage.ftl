@@ -94,3 +94,4 @@ zone-yes = Oui
 zone-no = Non
 arrival-title = Consignes d’arrivée
 arrival-who = Tout membre, invité ou client externe dont la réservation est confirmée les reçoit, par e-mail et sur sa page. Pas les participants ni les agendas.
+holidays-after-hours = Enregistrez d’abord les horaires, puis modifiez les fermetures.
