@@ -32,7 +32,10 @@ pub(super) fn check(
             event.actor == Actor::System
                 && matches!(event.kind, EventKind::Booked { booking: id, .. } if id == booking.id)
         };
-        let had_user = !(booking.is_guest() && records.iter().any(is_by_system));
+        // Nor had the outside customers, for whom alone the clients override rules.
+        let is_of_customer = !booking.overrides().is_empty();
+        let had_user =
+            !(booking.is_guest() && (is_of_customer || records.iter().any(is_by_system)));
         if had_user && booking.interval.ends().as_ms() + DAYS.start() * DAY_MS > now_ms {
             return Err(format!("{} is anonymous too early", booking.id));
         }
