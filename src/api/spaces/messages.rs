@@ -1,4 +1,4 @@
-//! Endpoints for what a space tells those who have booked.
+//! Endpoints for a space's messages to those who have booked.
 
 use std::sync::Arc;
 
@@ -28,7 +28,7 @@ pub struct SpaceMessagesChange {
     pub arrival_instructions: Option<Option<String>>,
 }
 
-/// What a space tells those who have booked.
+/// A space's messages to those who have booked.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SpaceMessagesBody {
     /// How to get in. The user and the guest of a confirmed booking get it, until that is over.

@@ -121,7 +121,8 @@ impl Applier<'_> {
     /// Whether a placement has the time of a cancelled booking. New rules of its time zone may have
     /// given that local time other instants.
     fn is_own_time(&self, cancelled: &Booking, placement: &Placement) -> bool {
-        let (old, new) = (cancelled.local, placement.local);
+        let old = cancelled.local;
+        let new = placement.local;
         let has_same_start = (old.date, old.minute) == (new.date, new.minute);
         placement.interval == cancelled.charged()
             || (has_same_start && self.is_enabled(gate::KEEPS_LOCAL_TIMES))

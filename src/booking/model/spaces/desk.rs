@@ -97,7 +97,7 @@ pub struct DeskSpec {
     pub room: Added<9, Box<RoomChange>>,
 }
 
-/// What decides a desk's rules within its space. Desks with equal keys have the same rules.
+/// The source of a desk's rules within its space. Desks with equal keys have the same rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RulesKey {
     pub zone: Option<ZoneId>,

@@ -1,4 +1,4 @@
-//! What a space tells those who have booked.
+//! A space's messages to those who have booked.
 //!
 //! The arrival instructions may hold a door code. So they are no part of the space's own record,
 //! which every visitor, feed and export can read.

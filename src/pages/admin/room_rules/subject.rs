@@ -18,7 +18,7 @@ const USUAL_MINUTES: [u32; 16] =
 /// How early check-in opens at a room that is the first to require it.
 const CHECK_IN_OPENS_MINUTES: u16 = 15;
 
-/// What one sentence is about.
+/// The subject of one sentence.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Subject {
     Length,

@@ -24,7 +24,7 @@ type Times = [u16; 2];
 const HOUR: u16 = 60;
 /// The minutes between the times that are offered.
 const STEP: u16 = 15;
-/// What a closed day offers when it is switched on.
+/// The hours that a closed day gets when it is switched on.
 const USUAL_DAY: Times = [8 * HOUR, 20 * HOUR];
 const LUNCH: Times = [12 * HOUR, 13 * HOUR];
 

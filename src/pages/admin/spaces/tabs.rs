@@ -87,7 +87,7 @@ pub(super) struct Returned<'a> {
     pub(super) warning: Option<Markup>,
 }
 
-/// What the forms of the page are rendered from.
+/// The data of the page's forms.
 pub(super) struct SpaceView<'a> {
     pub(super) ctx: &'a PageContext,
     pub(super) whole: &'a WholeSpace,

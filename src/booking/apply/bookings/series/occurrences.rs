@@ -131,7 +131,7 @@ impl Applier<'_> {
         let details = Details {
             answers: answers.cloned(),
             attendees: self.attendees_after(change, id),
-            description: change.description.cloned().filter(|_| !keeps_description),
+            description: if keeps_description { None } else { change.description.cloned() },
             is_silent: false,
         };
         let has_details =
@@ -139,7 +139,7 @@ impl Applier<'_> {
 
         Patch {
             to: Some(to.into()),
-            title: change.title.clone().filter(|_| !keeps_title),
+            title: if keeps_title { None } else { change.title.clone() },
             details: has_details.then_some(details),
             expected_version: None,
         }

@@ -50,7 +50,8 @@ impl Service {
 
             // Only somebody who may choose this member learns anything about their account.
             let is_allowed = || {
-                let (state, trial) = (view.judged(), command.clone());
+                let state = view.judged();
+                let trial = command.clone();
                 mesto_booking::read_after(state, view.index, caller.actor(), trial, |_| ())
                     .is_some()
             };

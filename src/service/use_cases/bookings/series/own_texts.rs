@@ -17,8 +17,9 @@ pub(super) fn own_texts(
     reached: &[Booking],
     edit: &SeriesEdit,
 ) -> Option<OwnTexts> {
-    let shown = edit.shown_date.filter(|_| gate::KEEPS_TEXTS_OF_DATES.is_enabled(view.format))?;
-    if edit.title.is_none() && edit.description.is_none() {
+    let shown = edit.shown_date?;
+    let has_text = edit.title.is_some() || edit.description.is_some();
+    if !has_text || !gate::KEEPS_TEXTS_OF_DATES.is_enabled(view.format) {
         return None;
     }
 
