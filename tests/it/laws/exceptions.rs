@@ -52,7 +52,9 @@ pub(super) async fn book_anyway(world: &mut World) -> Checked {
 
     let desk = world.pick_desk().id.to_string();
     let body = merged(json!({"desk": desk, "override_rules": true}), span(interval));
-    let moving = world.pick_open_booking().filter(|_| world.rng.one_in(3));
+    let open = world.pick_open_booking();
+    let is_move = open.is_some() && world.rng.one_in(3);
+    let moving = if is_move { open } else { None };
     let response = if let Some((booking, _)) = moving {
         world.call("ada", format!("PATCH /bookings/{}", booking.id), body).await?
     } else {
