@@ -6,7 +6,7 @@
 import { dropDraft, findDraft, newDraftId, saveDraft } from "./drafts.js";
 import { fetchWithin } from "./request.js";
 import { answer, fieldsOf, say, words } from "./send.js";
-import { enhance, focusReason, pageOf, sheetIn } from "./sheet.js";
+import { enhance, focusReason, pageOf, sheetIn, snapshot } from "./sheet.js";
 
 /** @typedef {{ id: string, action: string, body: string, isEdited: boolean }} Draft */
 
@@ -194,11 +194,13 @@ async function watchPage(form) {
     return;
   }
 
-  // The fields hold the address's values until the draft is back, so they must not be used.
+  // The fields hold the address's values until the draft is back, so they must not be used. An older browser ignores `inert`,
+  // and there a field that is changed meanwhile keeps its value.
   form.setAttribute("inert", "");
+  const before = snapshot(form);
   const restored = await load(draft);
   form.removeAttribute("inert");
-  if (restored) update(restored);
+  if (restored) update(restored, before);
 }
 
 /** @param {MouseEvent} event */

@@ -75,6 +75,12 @@ export function focusReason(form) {
 }
 
 /**
+ * The present state of each control.
+ * @param {HTMLFormElement} form
+ */
+export const snapshot = (form) => new Map([...form.elements].filter(isControl).map((control) => [control, stateOf(control)]));
+
+/**
  * Takes over a sheet. Returns the function that shows a newer version of it.
  * @param {HTMLFormElement} form
  * @param {Listener} listener
@@ -86,7 +92,6 @@ export function enhance(form, listener) {
   let isUpdating = false;
 
   const mark = () => form.toggleAttribute("data-current", ![...form.elements].some(isChanged));
-  const snapshot = () => new Map([...form.elements].filter(isControl).map((control) => [control, stateOf(control)]));
 
   /**
    * @param {HTMLFormElement} next
@@ -114,7 +119,7 @@ export function enhance(form, listener) {
     const body = fieldsOf(form);
     if (typing) body.set(typing.name, "");
     body.set("apply", "yes");
-    const sent = snapshot();
+    const sent = snapshot(form);
     form.setAttribute("aria-busy", "true");
     const { response } = await answer(form, body);
     const next = sheetIn(await pageOf(response));
@@ -133,7 +138,7 @@ export function enhance(form, listener) {
     isSending = true;
     commitTyped(form);
     const body = fieldsOf(form, button);
-    const sent = snapshot();
+    const sent = snapshot(form);
     form.setAttribute("aria-busy", "true");
     button?.setAttribute("aria-busy", "true");
 

@@ -271,6 +271,9 @@ export const journeys = {
       await page.waitForURL(/bookings$/);
       await page.goBack();
       await until(async () => (await page.inputValue("#sheet [name=title]")) === "Sync", "the title is back");
+      // The browser puts the title back before the script has restored its draft.
+      const hasScript = script !== null && (await page.evaluate("Boolean(window.SubmitEvent)"));
+      if (hasScript) await page.locator("#sheet[data-enhanced]:not([inert])").waitFor();
       assert.deepEqual(await bookings(bearer), [], "a choice books nothing");
 
       await page.selectOption("#sheet [name=every]", "once");
@@ -281,6 +284,36 @@ export const journeys = {
       clean(page);
     }
     await removeSpace("plain");
+  },
+
+  async "a field that is changed while the draft comes back keeps its value"() {
+    const [room] = await addSpace("slow-draft");
+    const page = await person();
+    await register(page);
+    await page.goto(`/spaces/slow-draft/book?desk=${room.id}&local_start=${day(4)}T09:00`);
+    await settled(page);
+    await page.fill("#sheet [name=title]", "Sync");
+    await page.selectOption("#sheet [name=every]", "week");
+    await settled(page);
+
+    let release;
+    const held = new Promise((resolve) => (release = resolve));
+    await page.route(/slow-draft\/book/, async (route) => {
+      if (route.request().method() === "POST") await held;
+      await route.continue();
+    });
+    await page.reload();
+    await page.locator("#sheet[inert]").waitFor();
+    // Playwright chooses as a browser without `inert` lets people do.
+    await page.selectOption("#sheet [name=ends_at]", "12:00");
+    release();
+
+    await until(async () => (await page.inputValue("#sheet [name=title]")) === "Sync", "the draft is back");
+    await page.locator("#sheet:not([aria-busy], [inert])").waitFor();
+    assert.equal(await page.inputValue("#sheet [name=every]"), "week");
+    assert.equal(await page.inputValue("#sheet [name=ends_at]"), "12:00");
+    clean(page);
+    await removeSpace("slow-draft");
   },
 
   async "a field that is changed before the script has loaded is taken over"() {
