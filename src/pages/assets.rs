@@ -71,6 +71,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("sheet.css", STYLE, include_bytes!("assets/sheet.css")),
     ("today.css", STYLE, include_bytes!("assets/today.css")),
     ("terms.css", STYLE, include_bytes!("assets/terms.css")),
+    ("settings.css", STYLE, include_bytes!("assets/settings.css")),
     ("mesto.css", STYLE, include_bytes!("assets/mesto.css")),
     ("admin.css", STYLE, include_bytes!("assets/admin.css")),
     ("request.js", SCRIPT, include_bytes!("assets/request.js")),

@@ -7,7 +7,7 @@ use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::values::ids::SpaceId;
 
-use super::spaces::first::ANY_SPACE;
+use super::{settings, spaces::first::ANY_SPACE};
 use crate::shared::{
     context::PageContext,
     field::Field,
@@ -17,7 +17,6 @@ use crate::shared::{
 /// A section of the admin pages. It is one tab of an entry of the menu.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Section {
-    Overview,
     Today,
     Requests,
     Bookings,
@@ -34,12 +33,7 @@ pub(super) enum Section {
     Codes,
     Plans,
     Teams,
-    Devices,
-    Imports,
-    Branding,
     Settings,
-    Emails,
-    Sso,
     Webhooks,
     Cluster,
 }
@@ -58,10 +52,7 @@ const DAILY_WORK: [Entry; 5] = [
     Entry {
         message: "admin-today",
         icon: "clock",
-        tabs: &[
-            (Section::Today, "/admin/today", "admin-today"),
-            (Section::Overview, "/admin", "overview"),
-        ],
+        tabs: &[(Section::Today, "/admin/today", "admin-today")],
     },
     Entry {
         message: "admin-bookings",
@@ -120,14 +111,7 @@ const SET_UP: [Entry; 5] = [
     Entry {
         message: "admin-settings",
         icon: "tools",
-        tabs: &[
-            (Section::Settings, "/admin/settings", "menu-general"),
-            (Section::Sso, "/admin/identity-providers", "sso"),
-            (Section::Branding, "/admin/branding", "branding"),
-            (Section::Emails, "/admin/letters", "letters"),
-            (Section::Devices, "/admin/devices", "devices"),
-            (Section::Imports, "/admin/imports", "imports"),
-        ],
+        tabs: &[(Section::Settings, "/admin/settings", "admin-settings")],
     },
     Entry {
         message: "menu-system",
@@ -173,7 +157,7 @@ pub(super) fn page(
     let main = html! {
         div.manage {
             (menu(ctx, section))
-            div.manage-page { (entry_tabs(ctx, section)) (main) }
+            div.manage-page { (entry_tabs(ctx, section)) (way_up(ctx, section)) (main) }
         }
     };
     Page::new(title, NavItem::Admin, main).wide()
@@ -217,7 +201,24 @@ fn entry_links(ctx: &PageContext, entries: &[Entry], current: Section) -> Markup
                     aria-current=[entry.has(current).then_some("true")]
                 {
                     (icon(entry.icon)) (ctx.locale.t(entry.message))
+                    @if entry.has(Section::Requests) { (request_count(ctx)) }
                 }
+            }
+        }
+    }
+}
+
+/// The number of requests that await a decision, if there are any.
+fn request_count(ctx: &PageContext) -> Markup {
+    const MAX_COUNTED: usize = 99;
+    let count_for = |caller| ctx.service().count_requests(caller, MAX_COUNTED + 1);
+    let count = ctx.caller().map_or(0, count_for);
+
+    html! {
+        @if count > 0 {
+            span.tag.waiting #request-count {
+                span.vh { " " (ctx.locale.t("requests")) ": " }
+                @if count > MAX_COUNTED { (MAX_COUNTED) "+" } @else { (count) }
             }
         }
     }
@@ -238,6 +239,15 @@ fn entry_tabs(ctx: &PageContext, current: Section) -> Markup {
     html! {
         @if is_first_page && tabs.len() > 1 {
             div.entry-tabs { (sub_pages(ctx, &ctx.locale.t(entry.message), tabs)) }
+        }
+    }
+}
+
+/// The link back to the list of settings, on the pages that its rows lead to.
+fn way_up(ctx: &PageContext, current: Section) -> Markup {
+    html! {
+        @if current == Section::Settings && this_path(ctx) != settings::PATH {
+            a.way-up href=(settings::PATH) { (icon("left")) (ctx.locale.t("admin-settings")) }
         }
     }
 }

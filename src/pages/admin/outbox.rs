@@ -92,7 +92,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
     };
 
-    Ok(page(ctx, Section::Emails, locale.t("letters"), &main)
+    Ok(page(ctx, Section::Settings, locale.t("letters"), &main)
         .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }

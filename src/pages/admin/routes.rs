@@ -7,15 +7,15 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
-    imports, invites, mail, meetings, memberships, outbox, overview, people, removal, review,
-    settings, setup, spaces, statements, statistics, today, undo, webhooks,
+    imports, invites, mail, meetings, memberships, outbox, people, removal, review, settings,
+    setup, spaces, statements, statistics, today, undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
 /// The route table of these pages.
 pub(crate) fn routes() -> Router<Arc<App>> {
     RouteTable::default()
-        .get("/admin", overview::show)
+        .get("/admin", today::open)
         // The setup guide, imports and exports.
         .get("/admin/setup", setup::overview)
         .get("/admin/setup/brand", setup::brand::show)

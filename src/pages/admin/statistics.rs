@@ -1,5 +1,7 @@
 //! The usage statistics page: bar charts, each with a table and a CSV download.
 
+mod recent_days;
+
 use axum::{
     extract::{Path, RawQuery},
     http::{HeaderValue, header},
@@ -108,6 +110,8 @@ pub(crate) async fn show(
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);
 
+    let recent_days = recent_days::card(&admin_ctx, &analytics.space).await?;
+
     let kind_option =
         |kind: &DeskKind| (kind.name().to_owned(), locale.t_of("desk-kinds", *kind, &[]));
     let all_kinds = (String::new(), locale.t("desk-kinds-all"));
@@ -125,6 +129,8 @@ pub(crate) async fn show(
                 format!("/admin/spaces/{slug}/statistics")
             }))
         }
+
+        (recent_days)
 
         form.filter method="get" action=(path) {
             (typed_dates::month_field("from", locale.t("month-from"), wanted.from).show(ctx, None))

@@ -8,7 +8,7 @@ use super::{
 };
 
 /// The staff's pages that speak of today. Their others hold settings, and work that is not saved.
-const STAFF_PATHS: [&str; 3] = ["/admin", "/admin/today", "/admin/requests"];
+const STAFF_PATHS: [&str; 2] = ["/admin/today", "/admin/requests"];
 
 /// Returns the node's time if the page speaks of today or now, and loading it again is harmless.
 pub(super) fn rendered_at_ms(ctx: &PageContext, page: &Page) -> Option<u64> {

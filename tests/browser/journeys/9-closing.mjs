@@ -63,7 +63,8 @@ export const alone = {
     const total = (month) => used[month].reduce((sum, hours) => sum + hours, 0);
 
     await owner.goto("/admin");
-    await owner.getByRole("link", { name: "review and close it" }).waitFor();
+    // A problem of the cluster would come first, and move this link into the fold.
+    await owner.locator("#attention a", { hasText: "review and close it" }).waitFor({ state: "attached" });
     await close(owner, FIRST);
     const [closed, sent] = [await download(owner, FIRST), divided(total(FIRST))];
     assert.deepEqual(invoiced(closed, id, "plan_allowance"), sent);

@@ -15,6 +15,7 @@ const PHONE = { language: "en", phone: true };
  */
 async function add(admin, issuer) {
   await admin.goto("/admin/identity-providers");
+  await admin.click("#new > summary");
   assert.equal(await admin.inputValue("#redirect-uri"), `${node(1)}/sign-in/providers/1/callback`);
   await admin.click("main form summary");
   const fields = { name: NAME, issuer: `${issuer}/wrong`, ...CLIENT, domains: "sso.example", role_claim: "realm_access.roles", role_value: "boss" };

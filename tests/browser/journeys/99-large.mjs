@@ -305,7 +305,7 @@ export const alone = {
 
   async "staff pages are accessible and fit both screens"() {
     const { items } = await api("GET", "/admin/users?q=fischer", { token: await token(ADMIN) });
-    const pages = { overview: "/admin", today: TODAY, people: "/admin/users", member: `/admin/users/${items[0].id}`, book: "/admin/spaces/foundry/book", audit: "/admin/audit" };
+    const pages = { today: TODAY, people: "/admin/users", member: `/admin/users/${items[0].id}`, book: "/admin/spaces/foundry/book", audit: "/admin/audit" };
     for (const how of [{ language: "en", phone: false }, { language: "ru", phone: true }]) {
       const page = await open(ADMIN, how);
       for (const [name, path] of Object.entries(pages)) {

@@ -4,6 +4,7 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
+use super::settings::whole_form;
 use super::{
     admin::admin,
     browser::Browser,
@@ -81,7 +82,7 @@ async fn edit_conflict_takes_or_names_the_other_editors_choices() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let path = "/admin/settings";
-    let form = root.open(path).await.form(path).fill("policy", "open");
+    let form = whole_form(&root.open(path).await).fill("policy", "open");
     let change = json!({"registration": {"policy": "invitation"}, "verify_email": true});
     theirs(&app, "/api/v1/admin/settings", &change).await;
     let late = root.submit(&form.clone().fill("language", "ru")).await;

@@ -116,11 +116,11 @@ async fn the_settings_page_sets_a_link_and_keeps_a_refused_one_at_its_field() {
     let page = root.open("/admin/settings").await;
     assert!(!page.text.contains("class=\"legal\""));
 
-    let form = page.form("/admin/settings").fill("privacy_url", PRIVACY);
+    let form = page.form_with("/admin/settings", "privacy_url").fill("privacy_url", PRIVACY);
     let refused = root.submit(&form.fill("imprint_url", "owner.example")).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(refused.text.contains("id=\"about-imprint_url\""), "{}", refused.text);
-    let form = refused.form("/admin/settings");
+    let form = refused.form_with("/admin/settings", "privacy_url");
     assert_eq!(form.value("imprint_url"), "owner.example");
 
     let saved = root.submit(&form.fill("imprint_url", "")).await;

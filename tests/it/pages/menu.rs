@@ -6,9 +6,10 @@ use axum::http::StatusCode;
 use serde_json::json;
 
 use super::{admin::admin, browser::Browser};
-use crate::api::fixture::{Fixture, OPERATOR, Response, nevsky, put};
+use crate::api::fixture::{Fixture, OPERATOR, Response, nevsky, patch, post, put};
 
 const MENU: &str = "<nav class=\"sections\"";
+const OTHER_SETTINGS: &str = "id=\"other-settings\"";
 const TABS: &str = "<div class=\"entry-tabs\"";
 
 /// The links of the navigation that begins with `start`.
@@ -34,6 +35,7 @@ async fn walk(browser: &mut Browser<'_>) -> BTreeSet<String> {
         assert_eq!(page.status, StatusCode::OK, "{path}");
         if reached.insert(path) {
             to_open.extend(links_of(&page, TABS));
+            to_open.extend(links_of(&page, OTHER_SETTINGS));
         }
     }
     reached
@@ -43,14 +45,14 @@ async fn walk(browser: &mut Browser<'_>) -> BTreeSet<String> {
 async fn ten_entries_lead_to_every_section() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    assert_eq!(links_of(&root.open("/admin").await, MENU).len(), 10);
+    assert_eq!(links_of(&root.open("/admin/today").await, MENU).len(), 10);
 
     let sections = "today bookings requests users teams invites statement usage audit plans \
         settings identity-providers branding letters devices imports cluster webhooks \
         spaces/nevsky spaces/nevsky/statistics spaces/nevsky/places spaces/nevsky/blocks \
         spaces/nevsky/assignments spaces/nevsky/codes";
     let paths = sections.split(' ').map(|section| format!("/admin/{section}"));
-    assert_eq!(walk(&mut root).await, paths.chain(["/admin".to_owned()]).collect());
+    assert_eq!(walk(&mut root).await, paths.collect());
 }
 
 #[tokio::test]
@@ -84,4 +86,40 @@ async fn without_a_space_its_entries_lead_to_the_form_that_creates_one() {
     for path in ["/admin/space", "/admin/space/places", "/admin/statistics"] {
         assert_eq!(root.open(path).await.header("location"), "/admin/spaces");
     }
+}
+
+#[tokio::test]
+async fn the_menu_counts_the_requests_of_the_spaces_that_staff_manage() {
+    let app = Fixture::with_space().await;
+    let mut other = nevsky();
+    other["slug"] = json!("zenith");
+    other["name"] = json!("Zenith");
+    app.succeeds(put("/api/v1/admin/spaces/zenith").token(OPERATOR).json(&other)).await;
+    app.front_desk("desk@example.com", "zenith").await;
+    let mut desk = Browser::signed_in_as(&app, "desk@example.com").await;
+    let mut root = admin(&app).await;
+    assert!(!root.open("/admin/users").await.text.contains("request-count"));
+
+    let approval = json!({"rules": {"approval": true}});
+    app.succeeds(patch("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&approval)).await;
+    let anna = app.member("anna@example.com").await;
+    app.book(&anna, &app.desks().await[0], "10:00", "11:00").await;
+
+    assert!(root.open("/admin/users").await.text.contains("Requests: </span>1<"));
+    assert!(!desk.open("/admin/bookings").await.text.contains("request-count"));
+}
+
+#[tokio::test]
+async fn today_tells_only_administrators_what_needs_attention() {
+    let app = Fixture::with_space().await;
+    app.register("anna@example.com").await;
+    app.succeeds(post("/api/v1/admin/plans").token(OPERATOR).json(&json!({"name": "Flex"}))).await;
+    app.front_desk("desk@example.com", "nevsky").await;
+    let mut desk = Browser::signed_in_as(&app, "desk@example.com").await;
+    let mut root = admin(&app).await;
+
+    let first_page = root.open("/admin?space=nevsky").await;
+    assert_eq!(first_page.header("location"), "/admin/today?space=nevsky");
+    assert_eq!(root.follow(&first_page).await.links("/admin/users?plan=none").len(), 1);
+    assert!(!desk.open("/admin/today").await.text.contains("id=\"attention\""));
 }

@@ -44,6 +44,7 @@ mod running;
 mod series;
 mod series_page;
 mod sessions;
+mod settings;
 pub(crate) mod setup;
 mod setup_choices;
 mod sheet;

@@ -142,7 +142,7 @@ async fn new_allowances_and_a_default_plan_can_begin_with_the_next_month() {
     for (path, field, value) in
         [(page.as_str(), "allowances/0/amount", "1"), ("/admin/settings", "default_plan", &plan)]
     {
-        let form = root.open(path).await.form(path);
+        let form = root.open(path).await.form_with(path, field);
         let asked = root.submit(&form.fill(field, value)).await;
         assert!(asked.words().contains("Start in Apr 2026"), "{}", asked.text);
         root.save(&asked.review_form("terms_from")).await;
@@ -170,13 +170,13 @@ async fn the_owner_closes_a_month_and_puts_a_mistake_right() {
     club.go_to("04-02", 9).await;
     let mut root = admin(&club.app).await;
     let march = "/admin/statement?month=2026-03";
-    assert_eq!(root.open("/admin").await.links("/admin/statement?"), [march]);
+    assert_eq!(root.open("/admin/today").await.links("/admin/statement?"), [march]);
     let own = page_of(&club, "anna").await.replace("users", "statement") + "?month=2026-03";
     assert!(root.open(&own).await.text.contains("Desks + Rooms: 1 day"));
     let open = root.open(march).await;
     assert!(open.text.contains("gil@example.com"));
     root.submit(&open.form("/admin/statements/2026-03/close")).await;
-    assert_eq!(root.open("/admin").await.links("/admin/statement?"), [""; 0]);
+    assert_eq!(root.open("/admin/today").await.links("/admin/statement?"), [""; 0]);
     let table = |page: Response| {
         page.text
             .split_once("<table")

@@ -48,7 +48,7 @@ async fn branding_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>
     };
 
     let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Branding, title, &main)
+    Ok(page(ctx, Section::Settings, title, &main)
         .at_index(read.indexed.index, read.stale)
         .status(status.unwrap_or_default())
         .show(ctx))

@@ -44,7 +44,7 @@ pub(crate) async fn show(AdminContext { ctx, admin, .. }: AdminContext) -> PageR
             p.links { a href="/admin/users" { (locale.t("import-see-members")) } }
         }
     };
-    Ok(page(&ctx, Section::Imports, title, &main).show(&ctx))
+    Ok(page(&ctx, Section::Settings, title, &main).show(&ctx))
 }
 
 pub(crate) async fn send(AdminContext { ctx, admin, .. }: AdminContext, form: Form) -> PageResult {

@@ -105,7 +105,7 @@ impl ImportTarget {
             setup::page(admin_ctx, self.step(), &self.space, title, main).await?
         } else {
             let main = html! { div.guide { h1 { (title) } (main) } };
-            page(ctx, Section::Imports, title, &main)
+            page(ctx, Section::Settings, title, &main)
         };
         Ok(page.status(status).show(ctx))
     }
@@ -136,7 +136,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
         }
     };
 
-    Ok(page(ctx, Section::Imports, locale.t("imports"), &main).show(ctx))
+    Ok(page(ctx, Section::Settings, locale.t("imports"), &main).show(ctx))
 }
 
 const fn columns_message(kind: FileKind) -> &'static str {

@@ -190,7 +190,7 @@ async fn render(admin_ctx: &AdminContext, trigger: Trigger<'_>) -> PageResult {
     };
 
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(page(ctx, Section::Emails, locale.t("mail-settings"), &main)
+    Ok(page(ctx, Section::Settings, locale.t("mail-settings"), &main)
         .at_index(found.indexed.index, found.stale)
         .status(status)
         .show(ctx))

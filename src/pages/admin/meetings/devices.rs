@@ -82,7 +82,7 @@ async fn devices_page(
     };
 
     let status = sent.map(|(_, problem)| problem.code().status()).unwrap_or_default();
-    Ok(page(ctx, Section::Devices, locale.t("devices"), &main)
+    Ok(page(ctx, Section::Settings, locale.t("devices"), &main)
         .status(status)
         .once(secret.is_some())
         .at_index(devices.indexed.index, devices.stale)

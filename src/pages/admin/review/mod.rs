@@ -127,7 +127,7 @@ pub(super) fn contents(ctx: &PageContext, review: &Review) -> Markup {
         @if is_anybody_unlimited(review) {
             p.banner {
                 span { (ctx.locale.t("review-unlimited-why")) }
-                a href="/admin/settings#default-plan" target="_blank" {
+                a href=(super::settings::default_plan_url()) target="_blank" {
                     (ctx.locale.t("default-plan"))
                 }
             }

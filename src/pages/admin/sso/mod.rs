@@ -65,16 +65,18 @@ async fn list_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageResul
         }
 
         @if let Some(fields) = fields {
-            form.card.stack.settings method="post" action="/admin/identity-providers" {
-                h2 { (locale.t("sso-add")) }
-                (fields)
-                button.main { (locale.t("sso-add")) }
-            }
+            @let form = html! {
+                form.card.stack.settings method="post" action=(PATH) {
+                    (fields)
+                    button.main { (locale.t("save")) }
+                }
+            };
+            (super::rows::add(ctx, &locale.t("sso-add"), sent.is_some(), &form))
         }
     };
 
     let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Sso, locale.t("sso"), &main)
+    Ok(page(ctx, Section::Settings, locale.t("sso"), &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
@@ -153,7 +155,7 @@ async fn provider_page(
 
     let problem = sent.map(|(_, problem)| problem).or(not_deleted);
     let status = problem.map(|problem| problem.code().status());
-    let page = page(ctx, Section::Sso, provider.settings.name.to_string(), &main);
+    let page = page(ctx, Section::Settings, provider.settings.name.to_string(), &main);
     Ok(page.at_index(found.indexed.index, found.stale).status(status.unwrap_or_default()).show(ctx))
 }
 

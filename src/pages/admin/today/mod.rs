@@ -6,6 +6,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `live.js`.
 
+mod attention;
 mod groups;
 mod head;
 mod lists;
@@ -33,15 +34,15 @@ use mesto_service::use_cases::accounts::directory::SuggestedPerson;
 use mesto_service::use_cases::bookings::today::{Arrival, Today};
 use serde_json::json;
 
-use self::groups::Tab;
-pub(super) use self::{groups::Group, walk_in::seat_walk_in};
+use self::groups::{Group, Tab};
+pub(super) use self::walk_in::seat_walk_in;
 use super::{
     context::StaffContext,
     layout::{Section, page, sees_members},
     undo::{self, StaffAction},
 };
 use crate::{
-    PageResult,
+    PageError, PageResult,
     bookings::late_check_in,
     shared::{
         calls::{Read, read, with_retries},
@@ -158,8 +159,14 @@ pub(super) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     whole_page(&staff_ctx, Params::parse(&query.unwrap_or_default())?, None).await
 }
 
+/// The admin pages open with Today.
+pub(super) async fn open(_: StaffContext, RawQuery(query): RawQuery) -> PageResult {
+    let params = Params::parse(&query.unwrap_or_default())?;
+    Err(PageError::Redirect(params.url()))
+}
+
 /// The space in use that has this slug or id, or else the first.
-pub(super) fn space_named<'a>(
+fn space_named<'a>(
     spaces: &'a [Space],
     name: &str,
     ignored: &mut IgnoredParams,
@@ -182,7 +189,8 @@ async fn whole_page(
     let spaces = staff_ctx.spaces().await?;
     let mut ignored = IgnoredParams::default();
     let Some(space) = space_named(&spaces, &params.space, &mut ignored) else {
-        let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) };
+        let attention = attention::show(staff_ctx).await?;
+        let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) (attention) };
         return Ok(page(ctx, Section::Today, locale.t("admin-today"), &main).show(ctx));
     };
 
@@ -191,6 +199,7 @@ async fn whole_page(
     let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
     let screen = &indexed.value;
     let today = &indexed.value.today;
+    let attention = attention::show(staff_ctx).await?;
 
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
@@ -200,6 +209,7 @@ async fn whole_page(
                     (head::day_and_space(screen, &title, &spaces))
                     (head::add(screen, sent))
                 }
+                (attention)
                 (ignored.show(locale))
                 @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
             }

@@ -111,6 +111,23 @@ pub struct BulkCancelled {
 }
 
 impl Service {
+    /// Counts the requests that await the caller's decision, up to `limit`, in this node's state.
+    #[must_use]
+    pub fn count_requests(&self, caller: &Caller, limit: usize) -> usize {
+        let space = match caller.role {
+            Role::Admin => None,
+            Role::FrontDesk(space) => Some(space),
+            Role::Member => return 0,
+        };
+        let filter =
+            BookingFilter { space, approval: Some(Approval::Pending), ..BookingFilter::default() };
+
+        let count = self.read_local(|view| {
+            query::bookings_newest(view.store, &filter, None, limit, view.now).items.len()
+        });
+        count.map_or(0, |count| count.value)
+    }
+
     /// Returns a page of the bookings that match the filter, with their users, and the cursor of
     /// the next page.
     ///

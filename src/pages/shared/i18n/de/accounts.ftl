@@ -100,7 +100,6 @@ only-admin-add = Ernennen Sie zuerst jemand anderen
 legal-privacy = Datenschutzerklärung
 legal-imprint = Impressum
 legal-house-rules = Hausordnung
-legal-links = Links zu Ihrer eigenen Website
 legal-links-hint = Optional. Ausgefüllte Links erscheinen auf jeder Seite, in jeder E-Mail und neben der Schaltfläche zum Registrieren.
 field-privacy-url-malformed = Geben Sie einen vollständigen Link ein, der mit https:// oder http:// beginnt, ohne Leerzeichen und Passwort.
 field-imprint-url-malformed = Geben Sie einen vollständigen Link ein, der mit https:// oder http:// beginnt, ohne Leerzeichen und Passwort.

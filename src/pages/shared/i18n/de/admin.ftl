@@ -534,7 +534,6 @@ invites = Einladungen
 invites-none = Keine Einladungen.
 invite-make-title = Jemanden einladen
 invite-make = Einladung erstellen
-invite-email-hint = Die Einladung geht per E-Mail an diese Adresse. Leer lassen für einen Code, den jeder verwenden kann.
 invite-days = Gültig für (Tage)
 invite-days-hint = 1 bis 90.
 invite-new = Einladungscode

@@ -6,20 +6,7 @@ menu-set-up = Einrichten
 menu-space = Standort
 menu-places = Räume und Plätze
 menu-floor-plans = Grundrisse
-menu-general = Allgemein
 menu-system = System
-overview = Übersicht
-overview-occupancy = Heute gebuchte oder feste Plätze
-overview-share = { $share } % · { $taken } von { $all }
-overview-trend = Gebuchte Plätze und Räume pro Tag
-overview-attention = Zu erledigen
-overview-nothing = Zurzeit nichts.
-overview-failed-emails = Einige E-Mails konnten nicht gesendet werden
-overview-failed-webhooks = Ein Webhook schlägt fehl
-overview-without-plan = { $count ->
-        [one] { $count } Person hat
-       *[other] { $count } Personen haben
-    } keinen Tarif und kein Monatslimit
 
 ## Today
 

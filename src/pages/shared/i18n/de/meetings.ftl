@@ -81,7 +81,6 @@ requests-why = Jede hält ihre Zeit frei und verfällt zu ihrem Beginn, wenn Sie
 requests-none = Keine Anfrage wartet. Die Bestätigung ist eine Regel eines Space oder einer Zone.
 requests-more = Spätere Anfragen: { $count }. Sie erscheinen, wenn Sie diese entscheiden.
 requests-public = Die Seite für Ihre Website:
-overview-requests = Offene Anfragen: { $count }
 approve = Annehmen
 decline-reason = Grund (optional)
 notice-approved = { $desk } für { $name } bestätigt: { $when }.

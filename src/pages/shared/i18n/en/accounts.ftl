@@ -100,7 +100,6 @@ only-admin-add = Make somebody else an administrator first
 legal-privacy = Privacy notice
 legal-imprint = Imprint
 legal-house-rules = House rules
-legal-links = Links to your own site
 legal-links-hint = Optional. Those that you fill in are shown on every page, in every email and beside the button to register.
 field-privacy-url-malformed = Enter a full link that starts with https:// or http://, without spaces or a password.
 field-imprint-url-malformed = Enter a full link that starts with https:// or http://, without spaces or a password.

@@ -535,7 +535,6 @@ invites = Invitations
 invites-none = No invitations.
 invite-make-title = Invite someone
 invite-make = Create invitation
-invite-email-hint = The invitation is emailed to this address. Leave blank for a code that anyone can use.
 invite-days = Expires after (days)
 invite-days-hint = 1 to 90.
 invite-new = Invitation code

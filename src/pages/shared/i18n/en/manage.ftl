@@ -6,20 +6,7 @@ menu-set-up = Set up
 menu-space = Space
 menu-places = Rooms and desks
 menu-floor-plans = Floor plans
-menu-general = General
 menu-system = System
-overview = Overview
-overview-occupancy = Desks booked or assigned today
-overview-share = { $share }% · { $taken } of { $all }
-overview-trend = Desks and rooms booked each day
-overview-attention = Needs attention
-overview-nothing = Nothing at the moment.
-overview-failed-emails = Some emails could not be sent
-overview-failed-webhooks = A webhook is failing
-overview-without-plan = { $count ->
-        [one] { $count } person has no plan, and no monthly limit
-       *[other] { $count } people have no plan, and no monthly limit
-    }
 
 ## Today
 

@@ -85,7 +85,6 @@ requests-why = Each holds its time, and expires at its start unless you approve 
 requests-none = No request awaits a decision. Approval is a rule of a space or zone.
 requests-more = Later requests: { $count }. They appear as you decide these.
 requests-public = The page for your website:
-overview-requests = Requests that await a decision: { $count }
 approve = Approve
 decline-reason = Reason (optional)
 notice-approved = { $desk } approved for { $name }: { $when }.

@@ -100,7 +100,6 @@ only-admin-add = Nombre antes a otro administrador
 legal-privacy = Política de privacidad
 legal-imprint = Aviso legal
 legal-house-rules = Normas del espacio
-legal-links = Enlaces a su propio sitio web
 legal-links-hint = Opcional. Los que rellene aparecen en cada página, en cada correo y junto al botón de registro.
 field-privacy-url-malformed = Introduzca un enlace completo que empiece por https:// o http://, sin espacios ni contraseña.
 field-imprint-url-malformed = Introduzca un enlace completo que empiece por https:// o http://, sin espacios ni contraseña.

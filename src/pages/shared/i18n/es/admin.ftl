@@ -534,7 +534,6 @@ invites = Invitaciones
 invites-none = No hay invitaciones.
 invite-make-title = Invitar a alguien
 invite-make = Crear invitación
-invite-email-hint = La invitación se envía a esta dirección. Déjala en blanco para obtener un código que cualquiera pueda usar.
 invite-days = Caduca tras (días)
 invite-days-hint = De 1 a 90.
 invite-new = Código de invitación

@@ -6,20 +6,7 @@ menu-set-up = Configurar
 menu-space = Espacio
 menu-places = Salas y puestos
 menu-floor-plans = Planos
-menu-general = General
 menu-system = Sistema
-overview = Resumen
-overview-occupancy = Puestos reservados o asignados hoy
-overview-share = { $share } % · { $taken } de { $all }
-overview-trend = Puestos y salas reservados cada día
-overview-attention = Requiere atención
-overview-nothing = Nada por ahora.
-overview-failed-emails = No se han podido enviar algunos correos
-overview-failed-webhooks = Un webhook está fallando
-overview-without-plan = { $count ->
-        [one] { $count } persona no tiene
-       *[other] { $count } personas no tienen
-    } plan ni límite mensual
 
 ## Today
 

@@ -81,7 +81,6 @@ requests-why = Cada una retiene su horario y caduca a su inicio si no la aprueba
 requests-none = No hay solicitudes pendientes. La aprobación es una regla del espacio o de la zona.
 requests-more = Solicitudes posteriores: { $count }. Aparecen al decidir estas.
 requests-public = La página para su sitio web:
-overview-requests = Solicitudes pendientes: { $count }
 approve = Aprobar
 decline-reason = Motivo (opcional)
 notice-approved = { $desk } aprobada para { $name }: { $when }.

@@ -100,7 +100,6 @@ only-admin-add = Nommez d’abord un autre administrateur
 legal-privacy = Politique de confidentialité
 legal-imprint = Mentions légales
 legal-house-rules = Règlement intérieur
-legal-links = Liens vers votre propre site
 legal-links-hint = Facultatif. Ceux que vous renseignez figurent sur chaque page, dans chaque e-mail et à côté du bouton d’inscription.
 field-privacy-url-malformed = Saisissez un lien complet commençant par https:// ou http://, sans espace ni mot de passe.
 field-imprint-url-malformed = Saisissez un lien complet commençant par https:// ou http://, sans espace ni mot de passe.

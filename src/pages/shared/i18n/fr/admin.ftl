@@ -534,7 +534,6 @@ invites = Invitations
 invites-none = Aucune invitation.
 invite-make-title = Inviter quelqu’un
 invite-make = Créer une invitation
-invite-email-hint = L’invitation est envoyée à cette adresse. Laissez vide pour un code que tout le monde peut utiliser.
 invite-days = Expire après (jours)
 invite-days-hint = De 1 à 90.
 invite-new = Code d’invitation

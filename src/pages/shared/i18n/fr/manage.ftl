@@ -6,20 +6,7 @@ menu-set-up = Configurer
 menu-space = Espace
 menu-places = Salles et postes
 menu-floor-plans = Plans des salles
-menu-general = Général
 menu-system = Système
-overview = Vue d’ensemble
-overview-occupancy = Postes réservés ou attribués aujourd’hui
-overview-share = { $share } % · { $taken } sur { $all }
-overview-trend = Postes et salles réservés par jour
-overview-attention = À traiter
-overview-nothing = Rien pour le moment.
-overview-failed-emails = Certains e-mails n’ont pas pu être envoyés
-overview-failed-webhooks = Un webhook échoue
-overview-without-plan = { $count ->
-        [one] { $count } personne n’a
-       *[other] { $count } personnes n’ont
-    } ni formule ni limite mensuelle
 
 ## Today
 

@@ -82,7 +82,6 @@ requests-why = Chacune retient son créneau, et expire à son début sans votre 
 requests-none = Aucune demande en attente. L’approbation est une règle de l’espace ou de la zone.
 requests-more = Demandes ultérieures : { $count }. Elles apparaissent quand vous traitez celles-ci.
 requests-public = La page pour votre site :
-overview-requests = Demandes en attente : { $count }
 approve = Approuver
 decline-reason = Motif (facultatif)
 notice-approved = { $desk } approuvée pour { $name } : { $when }.

@@ -548,7 +548,6 @@ invites = Приглашения
 invites-none = Приглашений нет.
 invite-make-title = Пригласить
 invite-make = Создать приглашение
-invite-email-hint = Приглашение придёт на этот адрес. Оставьте пустым, чтобы получить код для любого человека.
 invite-days = Сколько дней действует
 invite-days-hint = От 1 до 90.
 invite-new = Код приглашения

@@ -6,17 +6,7 @@ menu-set-up = Настройка
 menu-space = Пространство
 menu-places = Комнаты и столы
 menu-floor-plans = Планы залов
-menu-general = Общие
 menu-system = Система
-overview = Обзор
-overview-occupancy = Занято или закреплено столов сегодня
-overview-share = { $share } % · { $taken } из { $all }
-overview-trend = Забронировано столов и переговорных по дням
-overview-attention = Требует внимания
-overview-nothing = Пока ничего.
-overview-failed-emails = Некоторые письма не удалось отправить
-overview-failed-webhooks = Вебхук не доставляется
-overview-without-plan = Участников без тарифа и месячного лимита: { $count }
 
 ## Today
 

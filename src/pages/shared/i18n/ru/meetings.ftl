@@ -81,7 +81,6 @@ requests-why = Каждая удерживает своё время и исте
 requests-none = Заявок нет. Одобрение включается в правилах пространства или зоны.
 requests-more = Более поздних заявок: { $count }. Они появятся, когда вы разберёте эти.
 requests-public = Страница для вашего сайта:
-overview-requests = Заявок ждёт решения: { $count }
 approve = Одобрить
 decline-reason = Причина (необязательно)
 notice-approved = { $name }: заявка одобрена, { $desk }, { $when }.

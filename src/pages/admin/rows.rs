@@ -1,0 +1,77 @@
+//! The rows of a page of settings. Each says what is saved, and opens a form or another page.
+
+use maud::{Markup, html};
+
+use crate::shared::{context::PageContext, layout::icon, links};
+
+/// The query parameter that names the fold to open.
+const OPEN: &str = "open";
+
+/// A row that unfolds.
+pub(super) struct Fold<'a> {
+    pub(super) id: &'a str,
+    /// Of the folds that share a group, a browser keeps only one open.
+    pub(super) group: Option<&'a str>,
+    pub(super) topic: String,
+    /// The saved state, in words.
+    pub(super) state: String,
+    pub(super) is_open: bool,
+}
+
+impl Fold<'_> {
+    pub(super) fn show(self, content: &Markup) -> Markup {
+        html! {
+            details.fold-row id=(self.id) name=[self.group] open[self.is_open] {
+                summary {
+                    span.topic { (self.topic) }
+                    span.what.user-text { span { (self.state) } }
+                    (icon("down"))
+                }
+                (content)
+            }
+        }
+    }
+}
+
+/// A row that leads to a page. `warning` is for a state that needs attention.
+pub(super) fn link(path: &str, topic: &str, state: &str, warning: Option<String>) -> Markup {
+    html! {
+        a.link-row href=(path) {
+            span.topic { (topic) }
+            span.what.user-text { (state) }
+            @if let Some(warning) = warning { span.tag.waiting { (warning) } }
+            (icon("right"))
+        }
+    }
+}
+
+/// The address of a page with one of its folds open.
+pub(super) fn opened(path: &str, id: &str) -> String {
+    format!("{path}?{OPEN}={id}#{id}")
+}
+
+/// Whether the page's address asks to open this fold.
+pub(super) fn is_opened(ctx: &PageContext, id: &str) -> bool {
+    let (_, query) = ctx.locale.here.split_once('?').unwrap_or_default();
+    links::parameter(query, OPEN).is_some_and(|wanted| wanted == id)
+}
+
+/// A button that unfolds the form of a new item, so that the list of saved ones reads first.
+pub(super) fn add(ctx: &PageContext, label: &str, is_open: bool, form: &Markup) -> Markup {
+    html! {
+        details.add-fold #new open[is_open || is_opened(ctx, "new")] {
+            summary.button { (icon("plus")) (label) }
+            (form)
+        }
+    }
+}
+
+/// A button beside a heading that unfolds the rarer actions.
+pub(super) fn more(ctx: &PageContext, actions: &Markup) -> Markup {
+    html! {
+        details.head-menu data-popup {
+            summary.button.small { (ctx.locale.t("head-more")) (icon("down")) }
+            div.popup { (actions) }
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! The list of things that need an administrator's attention, each with the page that settles it.
+
+use maud::{Markup, html};
+use mesto_booking::model::accounts::account::Role;
+use mesto_service::use_cases::accounts::directory::{DirectoryRange, UserSearch};
+use mesto_service::use_cases::doctor::Severity;
+use mesto_service::{Admin, Consistency, Failure};
+
+use crate::{
+    admin::{context::StaffContext, mail},
+    memberships::month_name,
+    shared::{context::PageContext, i18n, layout::icon},
+};
+
+/// The kind of the doctor's one finding that is listed without being a problem.
+const NO_BACKUP: &str = "no_backup";
+
+struct Item {
+    text: String,
+    path: String,
+}
+
+impl Item {
+    fn new(text: String, path: impl Into<String>) -> Self {
+        Self { text, path: path.into() }
+    }
+}
+
+/// Renders the first item as a link, and the others in a fold beside it.
+pub(super) async fn show(staff_ctx: &StaffContext) -> Result<Markup, Failure> {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    if caller.role != Role::Admin {
+        return Ok(html! {});
+    }
+
+    let items = items(ctx, &Admin::User(*caller)).await?;
+    let Some((first, others)) = items.split_first() else {
+        return Ok(html! {});
+    };
+
+    let locale = &ctx.locale;
+    Ok(html! {
+        section #attention aria-label=(locale.t("attention")) {
+            a href=(first.path) { (first.text) }
+            @if !others.is_empty() {
+                details name="today-head" data-popup {
+                    summary {
+                        (locale.t_with("attention-more", &[("count", others.len().into())]))
+                        (icon("down"))
+                    }
+                    div.popup {
+                        div.other-ways { @for item in others { a href=(item.path) { (item.text) } } }
+                    }
+                }
+            }
+        }
+    })
+}
+
+/// The items, most urgent first. The page's own read has brought this node up to date.
+async fn items(ctx: &PageContext, admin: &Admin) -> Result<Vec<Item>, Failure> {
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let findings = service.diagnosis(admin).findings;
+    let mail_state = service.mail_state(admin, Consistency::LOCAL, None, 1).await?.value;
+
+    let problems = findings.iter().filter(|finding| finding.severity == Severity::Problem);
+    let mut items: Vec<_> = problems.map(|finding| finding_item(ctx, &finding.kind)).collect();
+
+    if let Some(month) = service.month_to_close(admin).await? {
+        let text = locale.t_with("statement-waits", &[("month", month_name(locale, month).into())]);
+        items.push(Item::new(text, format!("/admin/statement?month={month}")));
+    }
+    if !mail_state.failed.items.is_empty() {
+        items.push(Item::new(locale.t("attention-failed-emails"), "/admin/letters"));
+    }
+    if !mail_state.failing.is_empty() {
+        items.push(Item::new(locale.t("attention-failed-webhooks"), "/admin/webhooks"));
+    }
+
+    if !service.has_mail_server() {
+        items.push(Item::new(locale.t("mail-not-set-up"), mail::PATH));
+    }
+    if findings.iter().any(|finding| finding.kind == NO_BACKUP) {
+        items.push(finding_item(ctx, NO_BACKUP));
+    }
+
+    let without_plan = count_without_plan(ctx, admin).await?;
+    if without_plan > 0 {
+        let text = locale.t_with("attention-without-plan", &[("count", without_plan.into())]);
+        items.push(Item::new(text, "/admin/users?plan=none"));
+    }
+
+    // Several nodes may report the same problem.
+    items.dedup_by(|one, other| one.text == other.text);
+    Ok(items)
+}
+
+fn finding_item(ctx: &PageContext, kind: &str) -> Item {
+    let locale = &ctx.locale;
+    let id = format!("finding-{}", kind.replace('_', "-"));
+    let title = i18n::translate_if_known(locale.language, &id);
+    Item::new(title.unwrap_or_else(|| locale.t("finding-other")), "/admin/cluster")
+}
+
+/// Counts the accounts that book without a limit, although the owner works with plans.
+async fn count_without_plan(ctx: &PageContext, admin: &Admin) -> Result<usize, Failure> {
+    let service = ctx.service();
+    let local = Consistency::LOCAL;
+    let has_plans = !service.plans(admin, local).await?.value.is_empty();
+    let has_default = service.settings(admin, local).await?.value.default_plan.is_some();
+    if !has_plans || has_default {
+        return Ok(0);
+    }
+
+    let staff = (*admin).into();
+    let everybody = UserSearch::default();
+    let directory = service.directory(&staff, local, &everybody, DirectoryRange::default()).await?;
+    Ok(directory.value.totals.without_plan)
+}

@@ -1,0 +1,61 @@
+## The settings page
+
+subject-joining = Joining
+subject-language = Language
+subject-legal-links = Legal links
+subject-retention = Privacy
+joining-open = Anyone can create an account.
+joining-invitation = Only invited people can create an account.
+joining-domains = People with an address at { $domains } can create an account.
+joining-verified = Booking needs a verified email.
+default-plan-from = { $plan }. This holds from { $month }.
+front-desk-sees-all = Can search all members and open their pages.
+front-desk-sees-bookings = Sees only the members who book in its space.
+language-state = { $language }, for emails to those who have chosen none.
+legal-links-none = No privacy notice, imprint or house rules are linked.
+retention-guests = Guests are erased after { $days ->
+        [one] { $days } day.
+       *[other] { $days } days.
+    }
+retention-anonymized = Bookings are anonymized after { $days } days.
+retention-kept = Past bookings are kept.
+state-not-set-up = Not set up
+branding-own-logo = your logo
+branding-own-color = your color
+emails-state = Sent through your mail server
+emails-some-failed = Some failed
+devices-state = Displays and doors: { $count }
+imports-state = Members, desks and bookings, as spreadsheets
+head-more = More
+
+## The editor of a plan
+
+plan-where = Where
+plan-everywhere = Members can book everywhere.
+plan-only = Only: { $places }
+plan-guests = Guests
+plan-guests-count = Guests use their host’s days and hours.
+plan-guests-free = Guests do not use their host’s days and hours.
+plan-cap = Hard cap
+plan-cap-hours = At most { $hours } h a month in all.
+plan-cap-none = There is no cap on all hours together.
+
+## Invitations and holidays
+
+invite-emails = Email addresses
+invite-emails-hint = One or several; each is emailed an invitation. Leave blank for a code that anyone can use.
+invite-codes-hint = One or several; you get a code to pass on to each. Leave blank for a code that anyone can use.
+holiday-then-cancel = Save, then cancel them…
+
+## Today and statistics
+
+attention = Needs attention
+attention-more = { $count } more
+attention-failed-emails = Some emails could not be sent
+attention-failed-webhooks = A webhook is failing
+attention-without-plan = { $count ->
+        [one] { $count } person has no plan, and no monthly limit
+       *[other] { $count } people have no plan, and no monthly limit
+    }
+recent-days = Desks and rooms booked each day
+occupancy-today = Desks booked or assigned today: { $share }% · { $taken } of { $all }

@@ -1,0 +1,61 @@
+## The settings page
+
+subject-joining = Inscription
+subject-language = Langue
+subject-legal-links = Liens juridiques
+subject-retention = Confidentialité
+joining-open = Tout le monde peut créer un compte.
+joining-invitation = Seules les personnes invitées peuvent créer un compte.
+joining-domains = Les personnes ayant une adresse chez { $domains } peuvent créer un compte.
+joining-verified = Il faut une adresse e-mail vérifiée pour réserver.
+default-plan-from = { $plan }. Cela vaut à partir de { $month }.
+front-desk-sees-all = Peut rechercher tous les membres et ouvrir leurs pages.
+front-desk-sees-bookings = Ne voit que les membres qui réservent dans son espace.
+language-state = { $language }, pour les e-mails aux personnes qui n’en ont pas choisi.
+legal-links-none = Aucun lien vers la confidentialité, les mentions légales ou le règlement.
+retention-guests = Les invités sont effacés après { $days ->
+        [one] { $days } jour.
+       *[other] { $days } jours.
+    }
+retention-anonymized = Les réservations sont anonymisées après { $days } jours.
+retention-kept = Les réservations passées sont conservées.
+state-not-set-up = Non configuré
+branding-own-logo = votre logo
+branding-own-color = votre couleur
+emails-state = Envoyés par votre serveur de messagerie
+emails-some-failed = Des échecs
+devices-state = Écrans et portes : { $count }
+imports-state = Membres, postes et réservations, en tableurs
+head-more = Plus
+
+## The editor of a plan
+
+plan-where = Où
+plan-everywhere = Les membres peuvent réserver partout.
+plan-only = Seulement : { $places }
+plan-guests = Invités
+plan-guests-count = Les invités utilisent les jours et les heures de leur hôte.
+plan-guests-free = Les invités n’utilisent pas les jours et les heures de leur hôte.
+plan-cap = Plafond
+plan-cap-hours = Au plus { $hours } h par mois en tout.
+plan-cap-none = Il n’y a pas de plafond pour le total des heures.
+
+## Invitations and holidays
+
+invite-emails = Adresses e-mail
+invite-emails-hint = Une ou plusieurs ; chacune reçoit une invitation par e-mail. Laissez vide pour un code utilisable par n’importe qui.
+invite-codes-hint = Une ou plusieurs ; vous obtenez un code à transmettre à chacune. Laissez vide pour un code utilisable par n’importe qui.
+holiday-then-cancel = Enregistrer, puis les annuler…
+
+## Today and statistics
+
+attention = À traiter
+attention-more = { $count } de plus
+attention-failed-emails = Certains e-mails n’ont pas pu être envoyés
+attention-failed-webhooks = Un webhook échoue
+attention-without-plan = { $count ->
+        [one] { $count } personne n’a
+       *[other] { $count } personnes n’ont
+    } ni formule ni limite mensuelle
+recent-days = Postes et salles réservés par jour
+occupancy-today = Postes réservés ou attribués aujourd’hui : { $share } % · { $taken } sur { $all }
