@@ -22,14 +22,14 @@ async function addSpace(admin) {
 }
 
 async function create(page, path, name, [kinds, amount, unit], overage) {
-  await page.goto(path);
+  await page.goto(`${path}?open=new`);
   await page.fill("main [name=name]", name);
   await page.selectOption("[name='allowances/0/kinds']", kinds);
   await page.fill("[name='allowances/0/amount']", String(amount));
   await page.selectOption("[name='allowances/0/unit']", unit);
   await page.setChecked("[name='allowances/0/overage']", overage);
   await looked(page, { language: "en" }, path.split("/").at(-1));
-  await page.click("main form.card button.main");
+  await page.click("#new button.main");
   // A new team is a line of the statement, and a new plan is none yet.
   if (path === "/admin/teams") await page.click("#review button.main");
   await page.waitForURL(/done=saved/);

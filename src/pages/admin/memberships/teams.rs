@@ -23,7 +23,7 @@ use mesto_service::{Admin, Consistency, Failure, Indexed, Service, Write};
 
 use super::{
     allowances, dates,
-    plans::{checkboxes, texts},
+    plan_fields::{checkboxes, texts},
     team_page::{self, Tab},
 };
 use crate::{
@@ -35,6 +35,7 @@ use crate::{
         layout::{Section, page},
         people,
         review::{self, Heading},
+        rows,
     },
     memberships::{allowances::describe, zones},
     shared::{
@@ -70,12 +71,19 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
         .and_then(|text| text.parse::<u32>().ok())
         .map_or(0, |offset| offset as usize);
 
+    let new_form = html! {
+        form.card.stack method="post" action=(PATH) data-send {
+            (fields(ctx, None, &places.indexed.value, sent))
+            button.main { (locale.t("team-create")) }
+        }
+    };
     let main = html! {
         div.page-head {
             h1 { (locale.t("teams")) }
             a.button.small href="/admin/statement?by=team" { (locale.t("statement")) }
         }
         p.lead { (locale.t("teams-why")) }
+        (rows::add(ctx, &locale.t("team-new"), sent.is_some(), &new_form))
 
         @if !teams.is_empty() {
             div.scroll {
@@ -93,12 +101,6 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
                 }
             }
             (pager(ctx, PATH, offset, PAGE, teams.len()))
-        }
-
-        form.card.stack method="post" action=(PATH) data-send {
-            h2 { (locale.t("team-new")) }
-            (fields(ctx, None, &places.indexed.value, sent))
-            button.main { (locale.t("team-create")) }
         }
     };
 
