@@ -5,29 +5,28 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+mod addresses;
+
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{
-    accounts::wire::{account::RoleBody, settings::NewInviteBody},
-    problem::{Code, Problem},
-};
+use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::invite::{Invite, MAX_INVITE_TTL_MS};
+use mesto_booking::model::accounts::invite::Invite;
 use mesto_booking::model::memberships::plan::MembershipPlan;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::InviteId;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::{Email, TimeZoneName};
+use mesto_booking::values::text::TimeZoneName;
 use mesto_service::shared::collation::sort_by_name;
 use mesto_service::shared::limits::INVITE_DAYS_DEFAULT;
 use mesto_service::use_cases::accounts::sessions::Secret;
 use mesto_service::{Consistency, Failure};
 
+use self::addresses::Invited;
 use super::{
     context::AdminContext,
     form_problem,
-    inputs::{number, require_valid},
+    inputs::too_many,
     layout::{Section, page},
     people::role,
 };
@@ -50,8 +49,7 @@ const PAGE: usize = 50;
 /// The result of the form that was just submitted.
 #[derive(Default)]
 struct FormResult<'a> {
-    token: Option<&'a Secret>,
-    emailed_to: Option<&'a Email>,
+    created: &'a [(Invite, Secret)],
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
@@ -80,7 +78,7 @@ async fn list_page(
     let main = html! {
         div.page-head { h1 { (locale.t("invites")) } }
         (super::mail::not_set_up(ctx))
-        @if let Some(token) = result.token { (token_banner(ctx, token, result.emailed_to)) }
+        @if !result.created.is_empty() { (token_banner(ctx, result.created)) }
 
         (new_form(ctx, &spaces, &plans, result.sent))
 
@@ -120,28 +118,35 @@ async fn list_page(
 
     let status = result.sent.map(|(_, problem)| problem.code().status());
     Ok(page(ctx, Section::Invites, locale.t("invites"), &main)
-        .once(result.token.is_some())
+        .once(!result.created.is_empty())
         .at_index(invites.indexed.index, invites.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
 
-/// Shows a new invitation's token, and the address that it was sent to.
-fn token_banner(ctx: &PageContext, token: &Secret, emailed_to: Option<&Email>) -> Markup {
+/// Shows the tokens of new invitations, and the addresses that they were sent to.
+fn token_banner(ctx: &PageContext, created: &[(Invite, Secret)]) -> Markup {
     let locale = &ctx.locale;
+    let emails = created.iter().filter_map(|(invite, _)| invite.email.as_ref());
+    let emails: Vec<_> = emails.map(ToString::to_string).collect();
+    let label = |invite: &Invite| match &invite.email {
+        Some(email) => format!("{}: {email}", locale.t("invite-new")),
+        None => locale.t("invite-new"),
+    };
+
     html! {
-        div.banner.done role="status" {
-            @if let Some(to) = emailed_to && ctx.service().has_mail_server() {
+        div.banner.done #invited role="status" {
+            @if !emails.is_empty() && ctx.service().has_mail_server() {
                 p {
-                    strong {
-                        (locale.t_with("invite-emailed", &[("email", to.to_string().into())]))
-                    }
+                    strong { (locale.t_with("invite-emailed", &[("email", emails.join(", ").into())])) }
                 }
             }
-            (Field::text("token", locale.t("invite-new"))
-                .value(token.reveal())
-                .flag("readonly", true)
-                .show(ctx, None))
+            @for (invite, token) in created {
+                (Field::text("token", label(invite))
+                    .value(token.reveal())
+                    .flag("readonly", true)
+                    .show(ctx, None))
+            }
             p { (locale.t("invite-once")) }
         }
     }
@@ -247,9 +252,16 @@ fn new_form(
     });
     let roles = plain_roles.into_iter().chain(front_desk_roles);
 
-    let email = Field::email("email", locale.t("email"))
+    let people = sent.map_or(0, |(form, _)| addresses::addresses(form).len());
+    let hint =
+        if ctx.service().has_mail_server() { "invite-emails-hint" } else { "invite-codes-hint" };
+    let email = Field::textarea("email", locale.t("invite-emails"), 2)
+        .attribute("inputmode", "email")
+        .attribute("autocapitalize", "none")
+        .attribute("spellcheck", "false")
         .value(text("email", ""))
-        .hint(locale.t("invite-email-hint"));
+        .error(too_many(locale, people, addresses::MAX_PEOPLE))
+        .hint(locale.t(hint));
     let role = Field::select("role", locale.t("user-role"), roles, &text("role", "member"))
         .errors_at("/space");
     let days = Field::input("number", "expires_in_days", locale.t("invite-days"))
@@ -261,8 +273,8 @@ fn new_form(
             (ctx.hidden_fields())
             h2 { (locale.t("invite-make-title")) }
             (alert(ctx, problem))
+            (email.show(ctx, problem))
             div.columns {
-                (email.show(ctx, problem))
                 (role.show(ctx, problem))
                 (days.show(ctx, problem))
             }
@@ -272,60 +284,19 @@ fn new_form(
     }
 }
 
-/// Creates an invitation, and shows its token.
+/// Creates the invitations, and shows their tokens. Refused addresses stay in the form.
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let made = async {
-        let wanted = request_of(&form, ctx.service().sends_email())?.parse()?;
-        let write = form.write();
-        let service = ctx.service();
-        if let Some(email) = &form.optional("email")
-            && read(|consistency| service.user(admin, consistency, email)).await.is_ok()
-        {
-            return Err(super::people::has_account());
-        }
+    let Invited { created, left, failure } = addresses::invite(&admin_ctx, &form).await;
+    let problem =
+        failure.map(|failure| form_problem(failure, &admin_ctx.ctx, &form)).transpose()?;
 
-        let call = || service.create_invite(admin, &write, wanted.clone());
-        with_retries(call).await
-    };
-
-    match made.await {
-        Ok(indexed) => {
-            let (invite, token) = &indexed.value;
-            let result =
-                FormResult { token: Some(token), emailed_to: invite.email.as_ref(), sent: None };
-            list_page(&admin_ctx, None, &result).await
-        }
-        Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
-            let result = FormResult { sent: Some((&form, &problem)), ..FormResult::default() };
-            list_page(&admin_ctx, None, &result).await
-        }
+    let mut rest = form.clone();
+    if !created.is_empty() {
+        rest.set("email", left.join("\n"));
     }
-}
 
-fn request_of(form: &Form, can_send: bool) -> Result<NewInviteBody, Failure> {
-    let mut wrong = Vec::new();
-    let days_max = u16::try_from(MAX_INVITE_TTL_MS / DAY_MS).expect("a few months");
-    let days = number(form, "expires_in_days", 1..=days_max, &mut wrong);
-    require_valid(wrong)?;
-
-    let sent = form.text("role");
-    let (role, space) = match sent.split_once(':') {
-        Some((_, space)) => (RoleBody::FrontDesk, Some(space.to_owned())),
-        None if sent == "admin" => (RoleBody::Admin, None),
-        None => (RoleBody::Member, None),
-    };
-
-    Ok(NewInviteBody {
-        email: form.optional("email"),
-        role: Some(role),
-        space,
-        expires_in_days: days,
-        send_email: can_send && form.optional("email").is_some(),
-        plan: form.optional("plan"),
-        plan_from: form.optional("plan_from"),
-    })
+    let sent = problem.as_ref().map(|problem| (&rest, problem));
+    list_page(&admin_ctx, None, &FormResult { created: &created, sent }).await
 }
 
 /// Revokes an invitation.

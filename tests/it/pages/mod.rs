@@ -18,6 +18,7 @@ mod home;
 mod imports;
 mod intervals;
 mod invitations;
+mod invite_codes;
 mod later_dates;
 mod legal_links;
 mod links;

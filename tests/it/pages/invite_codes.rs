@@ -1,0 +1,90 @@
+//! Tests of inviting several people with one form.
+
+use std::collections::BTreeSet;
+
+use axum::http::StatusCode;
+
+use super::{admin::admin, times_and_places::says};
+use crate::api::fixture::{Fixture, OPERATOR, Response, get};
+
+const PAGE: &str = "/admin/invites";
+
+async fn invited(app: &Fixture) -> Vec<String> {
+    let list = app.succeeds(get("/api/v1/admin/invites").token(OPERATOR)).await;
+    let items = list["items"].as_array().expect("a list");
+    let mut emails: Vec<_> = items
+        .iter()
+        .map(|invite| invite["email"].as_str().unwrap_or("anyone").to_owned())
+        .collect();
+    emails.sort();
+    emails
+}
+
+fn codes(page: &Response) -> BTreeSet<&str> {
+    let fields = page.text.split("name=\"token\" value=\"").skip(1);
+    fields.filter_map(|rest| rest.split('"').next()).collect()
+}
+
+fn typed(page: &Response) -> &str {
+    let (_, rest) = page.text.split_once("<textarea").expect("the field");
+    let (_, rest) = rest.split_once('>').expect("its start");
+    rest.split("</textarea>").next().expect("its end").trim()
+}
+
+#[tokio::test]
+async fn three_people_get_a_code_each_also_when_the_form_is_sent_twice() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    let form = root.open(PAGE).await.form(PAGE);
+    let form =
+        form.fill("email", "Lee, Ann <a@example.com>; b@example.com\nc@example.com, B@example.com");
+    let first = root.submit(&form).await;
+    let again = root.submit(&form).await;
+
+    assert_eq!(codes(&first).len(), 3);
+    assert_eq!(codes(&again), codes(&first));
+    assert_eq!(invited(&app).await, ["a@example.com", "b@example.com", "c@example.com"]);
+}
+
+#[tokio::test]
+async fn only_the_refused_addresses_stay_in_the_form() {
+    let app = Fixture::with_space().await;
+    app.register("anna@example.com").await;
+    let mut root = admin(&app).await;
+
+    let form = root.open(PAGE).await.form(PAGE);
+    let page = root.submit(&form.fill("email", "anna@example.com\nb@example.com\nnobody")).await;
+
+    assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert_eq!(typed(&page), "anna@example.com\nnobody");
+    assert_eq!(codes(&page).len(), 1);
+    assert_eq!(invited(&app).await, ["b@example.com"]);
+}
+
+#[tokio::test]
+async fn text_without_an_address_makes_no_code_for_anyone() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    for text in ["Ann Lee", "email", ";", "@"] {
+        let form = root.open(PAGE).await.form(PAGE);
+        let page = root.submit(&form.fill("email", text)).await;
+        assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{text}");
+    }
+    assert_eq!(invited(&app).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn too_many_addresses_invite_nobody() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    let addresses: Vec<_> = (0..26).map(|number| format!("p{number}@example.com")).collect();
+    let form = root.open(PAGE).await.form(PAGE);
+    let page = root.submit(&form.fill("email", &addresses.join(" "))).await;
+
+    says(&page, "25");
+    assert_eq!(typed(&page), addresses.join(" "));
+    assert_eq!(invited(&app).await, [""; 0]);
+}
