@@ -10,6 +10,7 @@ use mesto_service::shared::shown_booking::ListedBooking;
 use super::{
     bookings::occupant_name,
     layout::{Section, page},
+    spaces::holidays,
 };
 use crate::{
     bookings::unavailable_id,
@@ -40,6 +41,7 @@ pub(crate) fn warning(
                 }
                 input type="hidden" name=(EDIT_CONFIRMED) value="yes";
                 button.main { (locale.t(save)) }
+                (holidays::cancel_button(ctx, form))
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
         }

@@ -2,6 +2,8 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+use std::ops::RangeInclusive;
+
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem, wire::show_instant};
@@ -11,7 +13,7 @@ use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::gate;
 use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::text::{Slug, TimeZoneName};
 use mesto_service::shared::shown_booking::ListedBooking;
 use mesto_service::use_cases::bookings::booking_list::{
     BookingList, BulkCancelled, ListOrder, NewBulkCancel, Next,
@@ -39,13 +41,31 @@ use crate::{
     },
 };
 
-/// The empty form, for the day in the query's `date`, or else for tomorrow.
+/// The address of the form for these whole days, which lists their bookings at once.
+pub(super) fn preview_url(slug: &Slug, days: RangeInclusive<LocalDate>, notice: String) -> String {
+    let fields = [
+        ("starts_at", days.start().to_string()),
+        ("starts_time", "00:00".to_owned()),
+        ("ends_at", days.end().to_string()),
+        ("ends_time", "23:59".to_owned()),
+        ("notice", notice),
+    ];
+    links::with_query(&format!("/admin/spaces/{slug}/clear"), fields)
+}
+
+/// The form for the period in the query, with its bookings. Otherwise the empty form, for the day
+/// in the query's `date`, or else for tomorrow.
 pub(crate) async fn form(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let day = links::parameter(&query.unwrap_or_default(), "date").and_then(|day| day.parse().ok());
+    let asked = Form::of_query(&staff_ctx.ctx, &query.unwrap_or_default());
+    if asked.has("starts_at") {
+        return preview_page(&staff_ctx, &space, &asked).await;
+    }
+
+    let day = asked.text("date").parse().ok();
     bulk_cancel_page(&staff_ctx, &space, day, FormResult::None).await
 }
 
@@ -179,37 +199,70 @@ pub(crate) async fn submit(
     Path(space): Path<String>,
     form: Form,
 ) -> PageResult {
-    let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let service = ctx.service();
-    let page = async {
-        let whole = service.managed_space(staff, Consistency::Linearizable, &space).await?;
-        let wanted = request_of(&form, &space, &whole.value.space.details.time_zone)?.parse()?;
+    if form.optional("preview").is_some() {
+        return preview_page(&staff_ctx, &space, &form).await;
+    }
 
-        if form.optional("preview").is_some() {
-            let lines = preview(&staff_ctx, &wanted, false).await?;
-            let result = FormResult::Preview(&form, &lines);
-            return Ok(bulk_cancel_page(&staff_ctx, &space, None, result).await);
+    match cancel(&staff_ctx, &space, &form).await {
+        Ok((cancelled, left)) => {
+            let result = FormResult::Cancelled(&form, &cancelled, &left);
+            bulk_cancel_page(&staff_ctx, &space, None, result).await
         }
+        Err(failure) => refused_page(&staff_ctx, &space, &form, failure).await,
+    }
+}
 
-        if form.optional("sure").is_none() {
-            return Err(Failure::field("/sure", "missing_field", "it is needed"));
-        }
-        let write = form.write();
-        let cancelled =
-            with_retries(|| service.bulk_cancel(staff, &write, wanted.clone())).await?.value;
-
-        let left = preview(&staff_ctx, &wanted, true).await.unwrap_or_default();
-        let result = FormResult::Cancelled(&form, &cancelled, &left);
-        Ok(bulk_cancel_page(&staff_ctx, &space, None, result).await)
+async fn preview_page(staff_ctx: &StaffContext, space: &str, form: &Form) -> PageResult {
+    let lines = match wanted_in(staff_ctx, space, form).await {
+        Ok(wanted) => preview(staff_ctx, &wanted, false).await,
+        Err(failure) => Err(failure),
     };
 
-    match page.await {
-        Ok(page) => page,
-        Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
-            bulk_cancel_page(&staff_ctx, &space, None, FormResult::Refused(&form, &problem)).await
+    match lines {
+        Ok(lines) => {
+            bulk_cancel_page(staff_ctx, space, None, FormResult::Preview(form, &lines)).await
         }
+        Err(failure) => refused_page(staff_ctx, space, form, failure).await,
     }
+}
+
+async fn refused_page(
+    staff_ctx: &StaffContext,
+    space: &str,
+    form: &Form,
+    failure: Failure,
+) -> PageResult {
+    let problem = form_problem(failure, &staff_ctx.ctx, form)?;
+    bulk_cancel_page(staff_ctx, space, None, FormResult::Refused(form, &problem)).await
+}
+
+/// Returns the cancelled bookings, and a line for each that remains in the period.
+async fn cancel(
+    staff_ctx: &StaffContext,
+    space: &str,
+    form: &Form,
+) -> Result<(BulkCancelled, Vec<Markup>), Failure> {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let wanted = wanted_in(staff_ctx, space, form).await?;
+    if form.optional("sure").is_none() {
+        return Err(Failure::field("/sure", "missing_field", "it is needed"));
+    }
+
+    let write = form.write();
+    let call = || ctx.service().bulk_cancel(staff, &write, wanted.clone());
+    let cancelled = with_retries(call).await?.value;
+    let left = preview(staff_ctx, &wanted, true).await.unwrap_or_default();
+    Ok((cancelled, left))
+}
+
+async fn wanted_in(
+    staff_ctx: &StaffContext,
+    space: &str,
+    form: &Form,
+) -> Result<NewBulkCancel, Failure> {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let whole = ctx.service().managed_space(staff, Consistency::Linearizable, space).await?;
+    request_of(form, space, &whole.value.space.details.time_zone)?.parse()
 }
 
 fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> Result<BulkCancelRequest, Failure> {

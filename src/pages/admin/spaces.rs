@@ -8,7 +8,7 @@ mod closures;
 mod details;
 mod earlier_form;
 pub(super) mod first;
-mod holidays;
+pub(super) mod holidays;
 mod hours;
 pub(super) mod new;
 mod outside_hours;

@@ -46,7 +46,9 @@ pub(in crate::admin) async fn submit(
     let (failure, warning) = match save(&admin_ctx, &space, &form).await {
         Ok(SaveOutcome::Saved(slug)) => {
             let notice = holidays::removal_notice(ctx, &form).unwrap_or_else(|| done(ctx, "saved"));
-            return Ok(notice.at(ctx, &tab.path(slug.as_str()), ""));
+            let next =
+                holidays::cancel_url(&form, &slug).unwrap_or_else(|| tab.path(slug.as_str()));
+            return Ok(notice.at(ctx, &next, ""));
         }
         Ok(SaveOutcome::Unconfirmed(warning)) => {
             let why = "confirm the new time zone";

@@ -9,11 +9,13 @@ use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::ClosureBody};
 use mesto_booking::Instant;
 use mesto_booking::values::calendar::{Closure, LocalDate};
+use mesto_booking::values::text::Slug;
 use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
 use mesto_service::{Failure, FieldError};
 
 use super::hours;
 use super::tabs::{self, SpaceView, Tab};
+use crate::admin::bulk_cancel;
 use crate::shared::{
     alert::alert, context::PageContext, dates::local_date, field::Field, form::Form, layout::icon,
     notice::Notice,
@@ -30,6 +32,9 @@ const OLD_LAST_DAY: &str = "old/until";
 const OLD_REASON: &str = "old/reason";
 /// The name of the button that removes a holiday.
 const REMOVE: &str = "remove";
+
+/// The name of the button that saves a holiday, and goes on to cancel its bookings.
+const THEN_CANCEL: &str = "then_cancel";
 
 /// The most holidays that are listed outside a fold.
 const MAX_UNFOLDED: usize = 7;
@@ -265,4 +270,23 @@ pub(super) fn removal_notice(ctx: &PageContext, form: &Form) -> Option<Notice> {
     ];
     form.has(REMOVE)
         .then(|| Notice::new(ctx.locale.t("holiday-removed")).undo(form.path().to_owned(), again))
+}
+
+/// The button that offers to cancel the bookings in a holiday, if this form saves one.
+pub(in crate::admin) fn cancel_button(ctx: &PageContext, form: &Form) -> Markup {
+    html! {
+        @if form.text(tabs::PART) == PART {
+            button name=(THEN_CANCEL) value="yes" { (ctx.locale.t("holiday-then-cancel")) }
+        }
+    }
+}
+
+/// The page that cancels the bookings in the saved holiday, if the form asks for it.
+pub(super) fn cancel_url(form: &Form, slug: &Slug) -> Option<String> {
+    if !form.has(THEN_CANCEL) {
+        return None;
+    }
+
+    let (first, last) = dates(form, FIRST_DAY, LAST_DAY).ok()?;
+    Some(bulk_cancel::preview_url(slug, first..=last, form.text(REASON)))
 }
