@@ -23,7 +23,8 @@ use super::{
     context::StaffContext,
     imports,
     layout::{Section, page},
-    people,
+    people, rows,
+    spaces::first::ANY_SPACE,
 };
 use crate::{
     PageResult,
@@ -195,12 +196,9 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         div.page-head {
             h1 { (locale.t("admin-bookings")) }
-            @if !params.space.is_empty() { (space_actions(&staff_ctx, &params.space)) }
+            @if !spaces.is_empty() { (actions(&staff_ctx, &params)) }
         }
 
-        @if staff_ctx.caller.role == Role::Admin {
-            (imports::file_links(ctx, ExportKind::Bookings, &params.export_filters()))
-        }
         (filters(ctx, &params, spaces))
         (params.ignored.show(locale))
 
@@ -235,17 +233,28 @@ fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
     space.map_or_else(utc, |space| space.details.time_zone.clone())
 }
 
-/// Renders the links to what staff can do in one space.
-fn space_actions(staff_ctx: &StaffContext, space: &str) -> Markup {
-    let locale = &staff_ctx.ctx.locale;
-    let space = links::encoded(space);
+/// Renders the actions in the space of the list, or else in the first one.
+fn actions(staff_ctx: &StaffContext, params: &ListParams) -> Markup {
+    let ctx = &staff_ctx.ctx;
+    let locale = &ctx.locale;
+    let space = match params.space.as_str() {
+        "" => ANY_SPACE.to_owned(),
+        name => format!("/admin/spaces/{}", links::encoded(name)),
+    };
+
+    let rarer = html! {
+        div.other-ways {
+            a href={ (space) "/clear" } { (locale.t("clear")) }
+            a href={ (space) "/blocks" } { (locale.t("blocks")) }
+        }
+        @if staff_ctx.caller.role == Role::Admin {
+            (imports::file_links(ctx, ExportKind::Bookings, &params.export_filters()))
+        }
+    };
     html! {
-        nav.tabs aria-label=(locale.t("action")) {
-            a href={ "/admin/spaces/" (space) "/book" } { (locale.t("book-for")) }
-            @if staff_ctx.caller.role != Role::Admin {
-                a href={ "/admin/spaces/" (space) "/blocks" } { (locale.t("blocks")) }
-            }
-            a href={ "/admin/spaces/" (space) "/clear" } { (locale.t("clear")) }
+        div.buttons {
+            a.button.small.main href={ (space) "/book" } { (locale.t("book-for")) }
+            (rows::more(ctx, &rarer))
         }
     }
 }
@@ -278,7 +287,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     };
 
     html! {
-        form.filter method="get" action="/admin/bookings" {
+        form.filter.compact #booking-filters method="get" action="/admin/bookings" {
             (space.show(ctx, None))
             (Picker { name: "user", label: locale.t("who"), value: &params.user, required: false }
                 .show(ctx, None))
