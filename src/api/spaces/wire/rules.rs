@@ -30,9 +30,11 @@ pub struct RulesBody {
     pub open_bookings_per_user: Option<u16>,
     /// The most hours of one user in a week.
     pub hours_per_week: Option<u16>,
-    /// The most bookings for guests that one member can have at a time. 0, also if left out: only staff book for guests.
-    #[schema(maximum = 100)]
-    pub guests_per_member: u16,
+    /// The most bookings for guests that one member can have at a time. With 0, only staff book for guests. If left out, a
+    /// new space has 0 and an existing one keeps its value.
+    #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = u16, required = false, maximum = 100)]
+    pub guests_per_member: Option<u16>,
     /// The fewest slots in one booking.
     #[schema(minimum = 1)]
     pub shortest_slots: Option<u16>,
@@ -101,6 +103,7 @@ impl CheckInBody {
 impl Default for RulesBody {
     fn default() -> Self {
         let mut body = Self::show(&Rules::default(), &[]);
+        body.guests_per_member = None;
         body.book_running_slot = None;
         body
     }
@@ -111,6 +114,7 @@ impl RulesBody {
     /// not know them.
     pub(super) fn left_out(&self) -> impl Iterator<Item = OptionalSetting> + use<> {
         let rules = [
+            (OptionalSetting::GuestsPerMember, self.guests_per_member.is_none()),
             (OptionalSetting::RunningSlot, self.book_running_slot.is_none()),
             (OptionalSetting::ChargeNoShows, self.charge_no_shows.is_none()),
             (OptionalSetting::Approval, self.approval.is_none()),
@@ -134,7 +138,7 @@ impl RulesBody {
             longest_slots: self.longest_slots,
             open_bookings_per_user: self.open_bookings_per_user,
             hours_per_week: self.hours_per_week,
-            guests_per_member: Added(Some(self.guests_per_member).filter(|max| *max > 0)),
+            guests_per_member: Added(self.guests_per_member.filter(|max| *max > 0)),
             shortest_slots: self.shortest_slots,
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
@@ -153,7 +157,7 @@ impl RulesBody {
             longest_slots: rules.longest_slots,
             open_bookings_per_user: rules.open_bookings_per_user,
             hours_per_week: rules.hours_per_week,
-            guests_per_member: rules.guests_per_member.unwrap_or(0),
+            guests_per_member: Some(rules.guests_per_member.unwrap_or(0)),
             shortest_slots: rules.shortest_slots,
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,

@@ -283,8 +283,7 @@ fn parse(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
         longest_slots: limit("rules/longest_slots", 1..=u16::MAX),
         open_bookings_per_user: limit("rules/open_bookings_per_user", 0..=u16::MAX),
         hours_per_week: limit("rules/hours_per_week", 0..=u16::MAX),
-        guests_per_member: limit("rules/guests_per_member", 0..=MAX_GUESTS_PER_MEMBER)
-            .unwrap_or_default(),
+        guests_per_member: limit("rules/guests_per_member", 0..=MAX_GUESTS_PER_MEMBER).or(Some(0)),
         shortest_slots: limit("rules/shortest_slots", 1..=u16::MAX),
         buffer_minutes: limit("rules/buffer_minutes", 0..=MAX_BUFFER_MINUTES).unwrap_or_default(),
         cancel_notice_minutes,

@@ -2,7 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Fixture, OPERATOR, Response, at, booking, get, patch, post};
+use crate::api::{
+    club::Club,
+    fixture::{Fixture, OPERATOR, Response, at, booking, get, patch, post},
+};
 
 const SETTINGS: &str = "/api/v1/admin/settings";
 
@@ -163,4 +166,21 @@ async fn retention_is_set_within_bounds_and_waits_for_format_7() {
         (&off["guest_retention_days"], &off["anonymize_after_days"]),
         (&json!(5), &Value::Null)
     );
+}
+
+#[tokio::test]
+async fn the_limit_of_guests_stays_when_rules_are_sent_without_it() {
+    let club = Club::new(&[]).await;
+    club.rules(json!({"guests_per_member": 2})).await;
+    let limit =
+        async || club.read("spaces/berlin/export").await["rules"]["guests_per_member"].take();
+
+    club.rules(json!({"buffer_minutes": 30})).await;
+    assert_eq!(limit().await, 2, "after a PATCH");
+
+    club.edit_space(|space| space["rules"] = json!({"days_ahead": 20})).await;
+    assert_eq!(limit().await, 2, "after a PUT");
+
+    club.rules(json!({"guests_per_member": 0})).await;
+    assert_eq!(limit().await, 0);
 }

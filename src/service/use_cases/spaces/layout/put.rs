@@ -52,6 +52,8 @@ pub enum OptionalSetting {
     Rules,
     /// The rule `book_running_slot`, which older clients do not know.
     RunningSlot,
+    /// The rule `guests_per_member`, likewise.
+    GuestsPerMember,
     /// The rule `charge_no_shows`, likewise.
     ChargeNoShows,
     /// The rules `approval`, `public_requests` and `questions`, likewise.
@@ -77,6 +79,7 @@ impl OptionalSetting {
                 details.questions = present.questions.clone();
             }
             Self::RunningSlot => rules.book_running_slot = old.book_running_slot,
+            Self::GuestsPerMember => rules.guests_per_member = old.guests_per_member,
             Self::ChargeNoShows => rules.charge_no_shows = old.charge_no_shows,
             Self::Approval => rules.approval = old.approval,
             Self::PublicRequests => rules.public_requests = old.public_requests,
