@@ -256,8 +256,8 @@ fn filter_for(view: &ReadView<'_>, wanted: &BookingList) -> Result<BookingFilter
         Some(name) => match (user_named(view, name), view.caller.map(|caller| caller.role)) {
             (Some(user), _) => Some(user.id),
             // A front desk must not learn who has an account, so an unknown user looks like a user
-            // without bookings.
-            (None, Some(Role::FrontDesk(_))) => Some(UserId::NOBODY),
+            // without bookings. `NOBODY` is not one: outside customers are its guests.
+            (None, Some(Role::FrontDesk(_))) => Some(UserId::from_number(u64::MAX)),
             (None, _) => return Err(Failure::NotFound("user")),
         },
     };

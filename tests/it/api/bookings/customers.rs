@@ -4,7 +4,7 @@ use serde_json::json;
 
 use crate::api::{
     club::{Club, email, local, succeeded},
-    fixture::post,
+    fixture::{get, post},
 };
 
 #[tokio::test]
@@ -40,4 +40,17 @@ async fn a_member_cannot_book_without_a_host() {
     });
 
     club.call("anna", post("/api/v1/bookings").json(&body)).await.is_problem(403, "forbidden");
+}
+
+#[tokio::test]
+async fn the_front_desk_is_not_given_customers_as_the_bookings_of_an_unknown_user() {
+    let club = Club::with_front_desk(&[]).await;
+    let body = json!({"guest": {"name": "Quokka Ltd"}, "without_host": true});
+    succeeded(club.staff_books(&club.room, "03-10", (9, 11), body).await);
+
+    for order in ["newest", "start"] {
+        let path = format!("/api/v1/admin/bookings?space=berlin&user={}&order={order}", email("x"));
+        let listed = succeeded(club.call("desk", get(&path)).await);
+        assert_eq!(listed["items"], json!([]), "{order}");
+    }
 }
