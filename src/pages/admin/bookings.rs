@@ -30,7 +30,6 @@ use crate::{
     PageResult,
     bookings::title::guest_name,
     shared::{
-        calls::read,
         context::PageContext,
         dates, empty,
         field::Field,
@@ -166,7 +165,7 @@ impl ListParams {
 }
 
 pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
-    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let ctx = &staff_ctx.ctx;
     let service = ctx.service();
     let spaces = staff_ctx.spaces().await?;
     let spaces = spaces.as_slice();
@@ -174,12 +173,7 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     params.apply_defaults(spaces);
 
     let zone = zone_of(spaces, &params.space);
-    let mut wanted = params.booking_list(&zone);
-    if let Some(user) = &mut wanted.user {
-        *user = picker::resolve_filter(ctx, user).await?;
-    }
-
-    let found = read(|consistency| service.list_bookings(staff, consistency, &wanted)).await;
+    let found = super::booking_search::find(&staff_ctx, &params.booking_list(&zone)).await;
     let (listed, next, index, stale, is_unknown_user) = match found {
         Ok(read) => {
             let (listed, next) = read.indexed.value;

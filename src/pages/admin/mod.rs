@@ -9,6 +9,7 @@ pub(crate) mod affected;
 mod audit;
 mod blocks;
 pub(crate) mod book_for;
+mod booking_search;
 mod bookings;
 mod branding;
 mod bulk_cancel;

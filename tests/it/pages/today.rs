@@ -207,3 +207,27 @@ async fn a_front_desk_sees_nobody_of_another_space() {
         assert_eq!(desk.open(path).await.status, 404, "{path}");
     }
 }
+
+#[tokio::test]
+async fn staff_find_an_outside_customer_by_name_on_any_day() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.set("anna", json!({"display_name": "Anna Quokkason"})).await;
+    club.book("anna", &club.desk, "03-09", (9, 10)).await;
+    for (name, hour) in [("Quokka Ltd", 9), ("Wombat Ltd", 12)] {
+        let body = json!({"guest": {"name": name}, "without_host": true});
+        succeeded(club.staff_books(&club.room, "03-10", (hour, hour + 1), body).await);
+    }
+
+    let desk = Browser::signed_in_as(&club.app, &email("desk")).await;
+    for mut staff in [desk, super::admin::admin(&club.app).await] {
+        let on_its_day = staff.open(&format!("{TODAY}?date=2026-03-10&q=quokka")).await;
+        assert_eq!(names(&on_its_day, "expected"), ["Quokka Ltd"]);
+
+        let today = staff.open(&format!("{TODAY}?q=quokka")).await;
+        let all_days = staff.open(&today.links("/admin/bookings?space=berlin&amp;user=")[0]).await;
+        for (name, is_found) in [("Quokka Ltd", true), ("Anna Quokkason", true), ("Wombat", false)]
+        {
+            assert_eq!(all_days.text.contains(name), is_found, "{name}: {}", all_days.words());
+        }
+    }
+}

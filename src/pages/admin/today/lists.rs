@@ -81,6 +81,7 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
                 }
             }
             (others(screen, &assigned))
+            @if is_searching { (other_days(screen)) }
         }
     }
 }
@@ -188,6 +189,19 @@ fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Markup {
             section #today-others {
                 h2 { (screen.ctx.locale.t("today-others")) }
                 ul { @for person in others { (rows::member(screen, person)) } }
+            }
+        }
+    }
+}
+
+/// The link to the same search on all days, which finds a customer who comes on another one.
+fn other_days(screen: &TodayView<'_>) -> Markup {
+    let params = &screen.params;
+    let pairs = [("space", params.space.clone()), ("user", params.q.clone())];
+    html! {
+        p.nobody {
+            a href=(crate::shared::links::with_query("/admin/bookings", pairs)) {
+                (screen.ctx.locale.t("today-search-all-days"))
             }
         }
     }

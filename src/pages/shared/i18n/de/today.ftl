@@ -6,6 +6,7 @@ today-ended = Beendet
 today-search = Nach Name, E-Mail oder Platz suchen
 today-nobody = An diesem Tag gibt es keine Buchungen.
 today-no-match = An diesem Tag passt niemand zu dieser Suche.
+today-search-all-days = An allen Tagen suchen
 today-incomplete = Heute ist zu viel los, um alles anzuzeigen. Die vollständige Liste finden Sie unter „Buchungen“.
 today-arrived-at = Angekommen um { $time }
 today-held-until = reserviert bis { $time }

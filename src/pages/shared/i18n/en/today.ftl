@@ -6,6 +6,7 @@ today-ended = Ended
 today-search = Search by name, email or desk
 today-nobody = There are no bookings on this day.
 today-no-match = Nobody on this day matches this search.
+today-search-all-days = Search all days
 today-incomplete = There is too much activity today to show everything. See Bookings for the full list.
 today-arrived-at = Arrived at { $time }
 today-held-until = held until { $time }

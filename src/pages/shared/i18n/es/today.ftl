@@ -6,6 +6,7 @@ today-ended = Finalizadas
 today-search = Buscar por nombre, correo o puesto
 today-nobody = No hay reservas este día.
 today-no-match = Nadie coincide con la búsqueda este día.
+today-search-all-days = Buscar en todos los días
 today-incomplete = Hoy hay demasiada actividad para mostrarlo todo. La lista completa está en «Reservas».
 today-arrived-at = Llegó a las { $time }
 today-held-until = se guarda hasta las { $time }

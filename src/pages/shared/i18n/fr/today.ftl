@@ -6,6 +6,7 @@ today-ended = Terminées
 today-search = Rechercher par nom, e-mail ou poste
 today-nobody = Il n’y a aucune réservation ce jour-là.
 today-no-match = Personne ne correspond à cette recherche ce jour-là.
+today-search-all-days = Chercher sur tous les jours
 today-incomplete = Il y a trop d’activité aujourd’hui pour tout afficher. La liste complète est dans « Réservations ».
 today-arrived-at = Arrivée à { $time }
 today-held-until = gardé jusqu’à { $time }

@@ -6,6 +6,7 @@ today-ended = Завершены
 today-search = Поиск по имени, почте или столу
 today-nobody = В этот день броней нет.
 today-no-match = В этот день по такому запросу никого нет.
+today-search-all-days = Искать по всем дням
 today-incomplete = Сегодня слишком много событий, чтобы показать все. Полный список — в разделе броней.
 today-arrived-at = Приход в { $time }
 today-held-until = держим до { $time }

@@ -1,0 +1,81 @@
+//! Finding bookings by what staff type under "Who": a member, or somebody without an account.
+
+use mesto_booking::query::MAX_PAGE_ITEMS;
+use mesto_service::Failure;
+use mesto_service::shared::shown_booking::ListedBooking;
+use mesto_service::shared::text::Search;
+use mesto_service::use_cases::bookings::booking_list::{BookingList, Next};
+
+use super::context::StaffContext;
+use crate::shared::{
+    calls::{Read, read},
+    picker,
+};
+
+/// The most pages that one request searches. Its cursor then leads on.
+const MAX_SEARCHED_PAGES: usize = 10;
+
+/// Bookings, and the cursor of the next page.
+type Found = Read<(Vec<ListedBooking>, Option<Next>)>;
+
+/// A page of the wanted bookings, whose `user` is as it was typed.
+///
+/// # Errors
+/// Fails with `NotFound("user")` for an address that neither an account nor a guest has.
+pub(super) async fn find(staff_ctx: &StaffContext, wanted: &BookingList) -> Result<Found, Failure> {
+    let Some(typed) = wanted.user.as_deref() else {
+        return list(staff_ctx, wanted).await;
+    };
+
+    let user = picker::resolve_filter(&staff_ctx.ctx, typed).await?;
+    let is_address_or_id = user == typed;
+    let of_member = list(staff_ctx, &BookingList { user: Some(user), ..wanted.clone() }).await;
+
+    // A part of a member's name may be part of a customer's too, so only a whole one settles it.
+    let is_settled = match &of_member {
+        Ok(found) => {
+            let member = found.indexed.value.0.first().and_then(|listed| listed.user.as_ref());
+            member.is_some_and(|member| is_address_or_id || member.name() == typed)
+        }
+        Err(failure) => !matches!(failure, Failure::NotFound("user")),
+    };
+    if is_settled {
+        return of_member;
+    }
+
+    let found = search(staff_ctx, wanted, &Search::new(typed)).await?;
+    let is_nothing = matches!(&found.indexed.value, (listed, None) if listed.is_empty());
+    if is_nothing && typed.contains('@') { of_member } else { Ok(found) }
+}
+
+async fn list(staff_ctx: &StaffContext, wanted: &BookingList) -> Result<Found, Failure> {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    read(|consistency| ctx.service().list_bookings(staff, consistency, wanted)).await
+}
+
+/// Goes through everybody's bookings, since no index has the names of guests.
+async fn search(
+    staff_ctx: &StaffContext,
+    wanted: &BookingList,
+    words: &Search,
+) -> Result<Found, Failure> {
+    let mut all = BookingList { user: None, limit: MAX_PAGE_ITEMS, ..wanted.clone() };
+    let mut found = list(staff_ctx, &all).await?;
+    let (matches, next) = &mut found.indexed.value;
+    matches.retain(|listed| listed.is_found_by(words));
+
+    for _ in 1..MAX_SEARCHED_PAGES {
+        let Some(cursor) = *next else {
+            break;
+        };
+        if matches.len() >= wanted.limit {
+            break;
+        }
+        all.order = all.order.continued(cursor);
+
+        let (page, after) = list(staff_ctx, &all).await?.indexed.value;
+        matches.extend(page.into_iter().filter(|listed| listed.is_found_by(words)));
+        *next = after;
+    }
+    Ok(found)
+}
