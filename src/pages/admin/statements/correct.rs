@@ -10,7 +10,7 @@ use mesto_service::shared::local_time::LocalTime;
 use mesto_service::use_cases::bookings::booking::Move;
 use mesto_service::{Consistency, Failure};
 
-use super::visit::{place_fields, time_of_form};
+use super::visit::{END_DAY, place_fields, time_of_form};
 use crate::{
     PageResult,
     admin::{
@@ -56,17 +56,20 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails) -> Markup {
 }
 
 /// The fields of the form, as a booking fills them.
-fn fields_of(details: &BookingDetails) -> [(&'static str, String); 4] {
+fn fields_of(details: &BookingDetails) -> [(&'static str, String); 5] {
     let booking = &details.booking;
     let local = |at| LocalTime::of(at, &details.time_zone);
     let clock = |time: LocalTime| format!("{:02}:{:02}", time.minute / 60, time.minute % 60);
     let start = local(booking.interval.starts());
+    let ends_later =
+        LocalTime::of_end(booking.interval.ends(), &details.time_zone).date > start.date;
 
     [
         ("desk", booking.desk.to_string()),
         ("date", start.date.to_string()),
         ("starts_at", clock(start)),
         ("ends_at", clock(local(booking.interval.ends()))),
+        (END_DAY, u8::from(ends_later).to_string()),
     ]
 }
 
@@ -160,7 +163,11 @@ async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Resp
 
     // The fields cannot say a booking of several days, or its seconds. So unchanged ones keep its
     // time, and an Undo sends the moments themselves.
-    let keeps_time = fields_of(&old)[1..].iter().all(|(name, value)| form.text(name) == *value);
+    let is_unchanged = |(name, value): &(&str, String)| {
+        // The forms of earlier releases have no day for the end.
+        form.text(name) == *value || *name == END_DAY && !form.has(END_DAY)
+    };
+    let keeps_time = fields_of(&old)[1..].iter().all(is_unchanged);
     let exact = |name| links::instant_in_query(&form.text(name));
     let (starts_at, ends_at) = match exact("from").zip(exact("to")) {
         Some(time) => time,

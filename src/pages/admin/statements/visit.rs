@@ -43,6 +43,8 @@ use crate::{
 };
 
 const GUEST_NAME: &str = "guest/name";
+/// The field that is `1` for an end on the next day.
+pub(super) const END_DAY: &str = "end_day";
 
 pub(crate) async fn form(
     staff_ctx: StaffContext,
@@ -134,6 +136,9 @@ pub(super) fn place_fields(
     let starts_at =
         field("starts_at", "visit-from", "time", String::new()).refused_as(Code::OffGrid);
     let ends_at = field("ends_at", "visit-until", "time", String::new());
+    let days = [("0", "visit-same-day"), ("1", "visit-next-day")];
+    let days = days.map(|(value, id)| (value.to_owned(), locale.t(id)));
+    let end_day = Field::select(END_DAY, locale.t("visit-end-day"), days, &value(END_DAY));
 
     html! {
         (Field::select("desk", locale.t("desk"), desks, &chosen).show(ctx, problem))
@@ -141,6 +146,7 @@ pub(super) fn place_fields(
             (date.show(ctx, problem))
             (starts_at.show(ctx, problem))
             (ends_at.show(ctx, problem))
+            (end_day.show(ctx, problem))
         }
         (overrides::checkbox(ctx, "override-record", !value(OVERRIDE_RULES).is_empty()))
     }
@@ -155,11 +161,11 @@ pub(super) fn time_of_form(
         Failure::field("/date", "not_a_date", "it must be a date, such as 2027-03-01")
     })?;
     let starts_at = moment(form, "starts_at", date, zone)?;
-    let mut ends_at = moment(form, "ends_at", date, zone)?;
+
     // The field has no 24:00, so 00:00 means the end of the day.
-    if form.text("ends_at").starts_with("00:00") {
-        ends_at = moment(form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
-    }
+    let ends_next_day = form.text(END_DAY) == "1" || form.text("ends_at").starts_with("00:00");
+    let end_date = date.plus_days(ends_next_day.into()).unwrap_or(date);
+    let ends_at = moment(form, "ends_at", end_date, zone)?;
     if ends_at <= starts_at {
         return Err(Failure::field("/ends_at", "not_after_start", "it must be later"));
     }

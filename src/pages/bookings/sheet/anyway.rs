@@ -65,6 +65,9 @@ impl Sheet<'_> {
             pairs.push(("date", day.date.to_string()));
             pairs.push(("starts_at", clock(time.from)));
             pairs.push(("ends_at", clock(time.to)));
+            if crate::spaces::DayParams::at(*time, &details.time_zone).end_day > 0 {
+                pairs.push(("end_day", "1".to_owned()));
+            }
         }
         links::with_given(&format!("/admin/spaces/{}/visit", details.slug), pairs)
     }

@@ -67,3 +67,28 @@ async fn an_evening_that_has_passed_leads_to_a_visit_with_all_that_was_entered()
     assert_eq!([visit.value("guest/name"), visit.value("starts_at")], ["Quokka Ltd", "19:00"]);
     assert_eq!(desk.submit(&visit.fill("override_rules", "yes")).await.status, 303);
 }
+
+#[tokio::test]
+async fn a_visit_past_midnight_is_recorded_and_corrected() {
+    const VISIT: &str = "/admin/spaces/berlin/visit";
+    let club = club().await;
+    let mut desk = browser(&club, "desk").await;
+    let form = desk.open(&format!("{SHEET}?date=2026-03-09&desk={}", club.room)).await.form(SHEET);
+    let form = form.fill("for", "customer").fill("guest/name", "Quokka Ltd");
+    let form =
+        form.fill("date", "2026-02-27").fill("starts_at", "22:00").fill("ends_at", "02:00+1");
+    let refused = desk.submit(&form.fill("override_rules", "yes")).await;
+    let visit = desk.open(&refused.links(VISIT)[0]).await.form(VISIT).fill("override_rules", "yes");
+    let stored = async || club.read("bookings?space=berlin").await["items"][0].take();
+
+    let same_day = desk.submit(&visit.clone().fill("end_day", "0")).await;
+    assert!(same_day.text.contains("The end must be after the start."), "{}", same_day.words());
+    assert_eq!(desk.submit(&visit).await.status, 303);
+    let booking = stored().await;
+    assert_eq!(booking["ends_at"], "2026-02-28T02:00:00+01:00");
+
+    let path = format!("/admin/bookings/{}/correct", booking["id"].as_str().expect("an id"));
+    let correction = desk.open(&path).await.form(&path).fill("override_rules", "yes");
+    assert_eq!(desk.submit(&correction.fill("ends_at", "03:00")).await.status, 303);
+    assert_eq!(stored().await["ends_at"], "2026-02-28T03:00:00+01:00");
+}
